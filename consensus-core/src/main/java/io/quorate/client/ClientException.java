@@ -1,7 +1,6 @@
 package io.quorate.client;
 
 import io.quorate.node.Outcome;
-import io.quorate.node.Overload;
 import io.quorate.node.Reply;
 import io.quorate.wire.ClientRequest;
 

@@ -123,8 +123,8 @@ public final class QuorateClient implements AutoCloseable {
      *
      * @return the state machine's reply; or, as the cause of a failure, a {@link ClientException}.
      *         What depends on it runs on the client's own thread, unless
-     *         {@link ClientBuilder#callbacks} names another executor. It may make further calls, but
-     *         not wait for them there: use {@code thenCompose}
+     *         {@link ClientBuilder#callbacks} names another executor. It may make further calls,
+     *         but not wait for them there: use {@code thenCompose}
      */
     public CompletableFuture<Reply> submit(final byte[] command) {
         return future(ClientRequest.COMMAND, 0, command);
