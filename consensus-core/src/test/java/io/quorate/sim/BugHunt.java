@@ -5,22 +5,28 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.quorate.sim.cluster.PlantedBug;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.TestInfo;
 
 /**
- * Looks for a planted bug seed by seed, and keeps the table in docs/SIMULATION.md of how many it
- * took: {@code -Dquorate.record=true} writes what was found into it; without, a bug that the table
- * does not name fails.
+ * Looks for a planted bug, and keeps the table in docs/SIMULATION.md of the first seed that finds
+ * it. That seed is tried first; the search from seed 1 follows only if the simulator has changed so
+ * that it finds nothing. The long run always searches from seed 1, and so does
+ * {@code -Dquorate.record=true}, which writes the seed into the table. A bug that the table does
+ * not name fails.
  */
 final class BugHunt {
     private static final int SEEDS = 500;
+    private static final boolean IS_RECORDING = Boolean.getBoolean("quorate.record");
+    private static final boolean IS_LONG_RUN = Boolean.getBoolean("quorate.long");
     /** It hung, or its history takes too long to judge: neither tells which rule was broken. */
     private static final String NO_VERDICT = "(?s)I13 .*|I11 linearizability: undecided.*";
     private static final Path PAGE = Path.of("../docs/SIMULATION.md");
@@ -48,25 +54,44 @@ final class BugHunt {
     }
 
     void assertFound(final String rule, final LongFunction<Simulation> planted) {
+        if (!IS_RECORDING) {
+            final long recorded = recordedSeed();
+            if (!IS_LONG_RUN && verdict(rule, planted, recorded)
+                    .filter(sentence -> breaks(rule, sentence)).isPresent()) {
+                return;
+            }
+        }
         for (long seed = 1; seed <= SEEDS; seed++) {
-            try {
-                planted.apply(seed).run();
-            } catch (final SimulationFailure failure) {
-                final String sentence = failure.sentence()
-                        .replaceFirst("^java\\.lang\\.", "a member ended by itself: ");
-                System.out.println(bug + ": seed " + seed + ": " + sentence);
-                final boolean isFound = sentence.matches("(?s)" + rule);
-                if (!isFound && sentence.matches(NO_VERDICT)
-                        || sentence.startsWith("I13 ") && !isSound(planted.apply(seed))) {
-                    continue;
+            final Optional<String> sentence = verdict(rule, planted, seed);
+            if (sentence.isPresent()) {
+                assertTrue(breaks(rule, sentence.get()), sentence.get());
+                if (IS_RECORDING) {
+                    record(sentence.get(), seed);
                 }
-                assertTrue(isFound, sentence);
-                note(sentence.replaceAll("(?s):.*", "").replaceFirst("^node \\d+ (misused) its",
-                        "$1"), seed);
                 return;
             }
         }
         fail("not found in " + SEEDS + " seeds: " + bug);
+    }
+
+    /** The sentence of the rule that the bug breaks in this seed, if it breaks one. */
+    private Optional<String> verdict(final String rule, final LongFunction<Simulation> planted,
+            final long seed) {
+        try {
+            planted.apply(seed).run();
+            return Optional.empty();
+        } catch (final SimulationFailure failure) {
+            final String sentence = failure.sentence()
+                    .replaceFirst("^java\\.lang\\.", "a member ended by itself: ");
+            System.out.println(bug + ": seed " + seed + ": " + sentence);
+            final boolean isPassedOver = !breaks(rule, sentence) && sentence.matches(NO_VERDICT)
+                    || sentence.startsWith("I13 ") && !isSound(planted.apply(seed));
+            return isPassedOver ? Optional.empty() : Optional.of(sentence);
+        }
+    }
+
+    private static boolean breaks(final String rule, final String sentence) {
+        return sentence.matches("(?s)" + rule);
     }
 
     /** Whether the same run ends well without the bug: no progress may have any other reason. */
@@ -80,18 +105,29 @@ final class BugHunt {
         }
     }
 
-    private void note(final String rule, final long seeds) {
-        final String row = "| " + bug + " | " + rule + " | " + seeds + " |";
+    private long recordedSeed() {
+        return page().stream().filter(line -> line.startsWith("| " + bug + " |"))
+                .map(row -> Long.parseLong(row.replaceFirst(".*\\| (\\d+) \\|$", "$1")))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(
+                        PAGE + " does not name \"" + bug + "\"; -Dquorate.record=true adds it"));
+    }
+
+    private void record(final String sentence, final long seed) {
+        final String rule = sentence.replaceAll("(?s):.*", "")
+                .replaceFirst("^node \\d+ (misused) its", "$1");
         try {
-            final List<String> page = Files.readAllLines(PAGE);
-            if (Boolean.getBoolean("quorate.record")) {
-                Files.write(PAGE, with(page, row));
-            } else {
-                assertTrue(page.stream().anyMatch(line -> line.startsWith("| " + bug + " |")),
-                        PAGE + " does not name \"" + bug + "\"; -Dquorate.record=true adds it");
-            }
+            Files.write(PAGE, with(page(), "| " + bug + " | " + rule + " | " + seed + " |"));
         } catch (final IOException e) {
-            throw new java.io.UncheckedIOException(e);
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static List<String> page() {
+        try {
+            return Files.readAllLines(PAGE);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
