@@ -416,9 +416,19 @@
           <groupId>com.github.siom79.japicmp</groupId>
           <artifactId>japicmp-maven-plugin</artifactId>
           <version>${japicmp.version}</version>
+          <configuration>
+            <parameter>
+              <onlyModified>true</onlyModified>
+              <ignoreMissingClasses>true</ignoreMissingClasses>
+              <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+              <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+              <skipXmlReport>true</skipXmlReport>
+              <skipHtmlReport>true</skipHtmlReport>
+            </parameter>
+          </configuration>
           <executions>
             <execution>
-              <id>compatibility</id>
+              <id>compatible-with-d93fde2</id>
               <phase>verify</phase>
               <goals>
                 <goal>cmp</goal>
@@ -426,17 +436,23 @@
               <configuration>
                 <oldVersion>
                   <file>
-                    <path>${maven.multiModuleProjectDirectory}/.ci/api/${project.artifactId}.jar</path>
+                    <path>${maven.multiModuleProjectDirectory}/.ci/api/d93fde2/${project.artifactId}.jar</path>
                   </file>
                 </oldVersion>
-                <parameter>
-                  <onlyModified>true</onlyModified>
-                  <ignoreMissingClasses>true</ignoreMissingClasses>
-                  <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-                  <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-                  <skipXmlReport>true</skipXmlReport>
-                  <skipHtmlReport>true</skipHtmlReport>
-                </parameter>
+              </configuration>
+            </execution>
+            <execution>
+              <id>compatible-with-0e15c26a</id>
+              <phase>verify</phase>
+              <goals>
+                <goal>cmp</goal>
+              </goals>
+              <configuration>
+                <oldVersion>
+                  <file>
+                    <path>${maven.multiModuleProjectDirectory}/.ci/api/0e15c26a/${project.artifactId}.jar</path>
+                  </file>
+                </oldVersion>
               </configuration>
             </execution>
           </executions>

@@ -6,6 +6,7 @@ import static jdk.internal.org.objectweb.asm.Opcodes.ASM8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -27,7 +28,8 @@ import jdk.internal.org.objectweb.asm.MethodVisitor;
 /**
  * Copies a jar without what its users can't see: keeps public and protected types and their public
  * and protected members, without code. A type takes the members of a superclass that is not public
- * as its own, as users see it so. The script "make" runs it.
+ * as its own, as users see it so. Packages that are marked as internal are left out. The script
+ * "make" runs it.
  */
 final class Signatures {
     private static final int VISIBLE = ACC_PUBLIC | ACC_PROTECTED;
@@ -48,7 +50,7 @@ final class Signatures {
         }
         final Set<String> kept = new TreeSet<>();
         for (final String name : classes.keySet()) {
-            if (isVisible(name, classes)) {
+            if (isVisible(name, classes) && !isInInternalPackage(name, classes)) {
                 kept.add(name);
             }
         }
@@ -64,6 +66,13 @@ final class Signatures {
         }
         System.out.println(jars[1] + ": " + kept.size() + " types, " + Files.size(Path.of(jars[1]))
                 + " bytes");
+    }
+
+    private static boolean isInInternalPackage(String name, Map<String, byte[]> classes) {
+        final byte[] info =
+                classes.get(name.substring(0, name.lastIndexOf('/')) + "/package-info");
+        return info != null
+                && new String(info, StandardCharsets.ISO_8859_1).contains("Lio/quorate/Internal;");
     }
 
     /** A nested type is as visible as the least visible type around it. */
