@@ -107,6 +107,7 @@
     <enforcer-plugin.version>3.6.2</enforcer-plugin.version>
     <error-prone.version>2.42.0</error-prone.version>
     <exec-plugin.version>3.6.4</exec-plugin.version>
+    <forbiddenapis.version>3.11</forbiddenapis.version>
     <install-plugin.version>3.1.4</install-plugin.version>
     <japicmp.version>0.27.0</japicmp.version>
     <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
@@ -490,6 +491,31 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <!-- No call may use the default locale, character set or time zone: hosts differ in them. -->
+      <plugin>
+        <groupId>de.thetaphi</groupId>
+        <artifactId>forbiddenapis</artifactId>
+        <version>${forbiddenapis.version}</version>
+        <executions>
+          <execution>
+            <id>locale</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>check</goal>
+            </goals>
+          </execution>
+        </executions>
+        <configuration>
+          <skip>${skipTests}</skip>
+          <bundledSignatures>
+            <bundledSignature>jdk-unsafe</bundledSignature>
+          </bundledSignatures>
+          <failOnMissingClasses>false</failOnMissingClasses>
+          <excludes>
+            <exclude>**/jmh_generated/**</exclude>
+          </excludes>
+        </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-checkstyle-plugin</artifactId>

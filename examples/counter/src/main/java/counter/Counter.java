@@ -1,5 +1,7 @@
 package counter;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.NodeConfig;
@@ -50,7 +52,7 @@ public final class Counter implements StateMachine {
         try (RaftNode node = RaftNode.launch(config.build(), new Counter());
                 QuorateClient client = members.connect()) {
             while (node.isRunning()) {
-                String count = client.submit("add one".getBytes()).join().text();
+                String count = client.submit("add one".getBytes(UTF_8)).join().text();
                 System.out.println(count + ", led by member " + node.leaderId());
                 Thread.sleep(500);
             }

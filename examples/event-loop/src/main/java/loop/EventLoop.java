@@ -1,5 +1,7 @@
 package loop;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.quorate.client.QuorateClient;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeConfigBuilder;
@@ -20,7 +22,7 @@ public final class EventLoop {
     private String last;
 
     private void run(Map<Integer, RaftNode> nodes, QuorateClient client) {
-        client.submit("add one".getBytes(), reply -> onReply(client, reply));
+        client.submit("add one".getBytes(UTF_8), reply -> onReply(client, reply));
         IdleStrategy idle = new BackoffIdleStrategy();
         while (answers < COMMANDS) {
             int work = client.doWork();
@@ -35,7 +37,7 @@ public final class EventLoop {
     private void onReply(QuorateClient client, Reply reply) {
         last = reply.text();
         if (++answers < COMMANDS) {
-            client.submit("add one".getBytes(), next -> onReply(client, next));
+            client.submit("add one".getBytes(UTF_8), next -> onReply(client, next));
         }
     }
 

@@ -1,5 +1,7 @@
 package http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.client.ClientBuilder;
@@ -31,7 +33,8 @@ public final class HttpService {
     }
 
     private void keys(HttpExchange exchange) throws IOException {
-        byte[] key = exchange.getRequestURI().getPath().substring("/keys/".length()).getBytes();
+        byte[] key = exchange.getRequestURI().getPath().substring("/keys/".length())
+                .getBytes(UTF_8);
         try {
             switch (exchange.getRequestMethod()) {
                 case "PUT" -> {
@@ -51,13 +54,13 @@ public final class HttpService {
                 default -> answer(exchange, 405, new byte[0]);
             }
         } catch (CompletionException e) {        // no leader for too long, or overloaded
-            answer(exchange, 503, e.getCause().getMessage().getBytes());
+            answer(exchange, 503, e.getCause().getMessage().getBytes(UTF_8));
         }
     }
 
     private void health(HttpExchange exchange) throws IOException {
         boolean isUp = node.isRunning() && node.clusterHealth() != ClusterHealth.RED;
-        answer(exchange, isUp ? 200 : 503, node.explain().toString().getBytes());
+        answer(exchange, isUp ? 200 : 503, node.explain().toString().getBytes(UTF_8));
     }
 
     private static void answer(HttpExchange exchange, int status, byte[] body) throws IOException {

@@ -1,5 +1,7 @@
 package views;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeConfigBuilder;
 import io.quorate.port.Durability;
@@ -38,9 +40,9 @@ public final class PageViews {
                 if (view == 50) {
                     nodes.remove(0).close();     // others lead its shards from now on
                 }
-                byte[] page = ("page-" + view % 10).getBytes();
+                byte[] page = ("page-" + view % 10).getBytes(UTF_8);
                 String count = client.submit(page, page).join().text();
-                System.out.println(new String(page) + " has " + count + " views");
+                System.out.println(new String(page, UTF_8) + " has " + count + " views");
             }
         }
         nodes.forEach(ShardedNode::close);

@@ -1,5 +1,7 @@
 package io.quorate.check;
 
+import java.util.Locale;
+
 /**
  * One thing that a client asked, and when. Times are in nanoseconds of any one clock.
  *
@@ -31,8 +33,9 @@ public record Operation<C>(int client, String key, C call, long callNs, long ret
     /** One line, with times in milliseconds. */
     @Override
     public String toString() {
-        return String.format("%12.6f .. %s ms  client %d  %s %s", callNs / 1e6,
-                isAnswered() ? String.format("%12.6f", returnNs / 1e6) : "           ?", client,
-                key, call);
+        return String.format(Locale.ROOT, "%12.6f .. %s ms  client %d  %s %s", callNs / 1e6,
+                isAnswered() ? String.format(Locale.ROOT, "%12.6f", returnNs / 1e6)
+                        : "           ?",
+                client, key, call);
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.check;
 
 import java.util.List;
+import java.util.Locale;
 
 /**
  * What a check of a history came to. Only {@link Result#LINEARIZABLE} is good news: a check that
@@ -33,12 +34,13 @@ public record Verdict(Result result, int operations, long steps, String key,
     @Override
     public String toString() {
         return switch (result) {
-            case LINEARIZABLE -> String.format("linearizable: %,d operations, %,d steps",
-                    operations, steps);
-            case VIOLATION -> String.format("not linearizable: key %s, as no order explains this:%n"
-                    + "  %s", key, String.join(System.lineSeparator() + "  ", excerpt));
-            case UNDECIDED -> String.format("undecided: key %s was given up after %,d steps", key,
-                    steps);
+            case LINEARIZABLE -> String.format(Locale.ROOT,
+                    "linearizable: %,d operations, %,d steps", operations, steps);
+            case VIOLATION -> String.format(Locale.ROOT,
+                    "not linearizable: key %s, as no order explains this:%n  %s", key,
+                    String.join(System.lineSeparator() + "  ", excerpt));
+            case UNDECIDED -> String.format(Locale.ROOT,
+                    "undecided: key %s was given up after %,d steps", key, steps);
         };
     }
 }

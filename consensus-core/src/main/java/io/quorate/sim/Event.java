@@ -1,5 +1,7 @@
 package io.quorate.sim;
 
+import java.util.Locale;
+
 /** What can happen to a node in a simulation, and how the trace tells it. */
 public enum Event {
     /** A node's process starts: its storage was opened. */
@@ -79,7 +81,7 @@ public enum Event {
     }
 
     public String tell(final String label, final long a, final long b, final long c, final long d) {
-        final String told = String.format(format, label, a, b, c, d);
-        return this == SEND ? told + String.format(label, b, c, d) : told;
+        final String told = String.format(Locale.ROOT, format, label, a, b, c, d);
+        return this == SEND ? told + String.format(Locale.ROOT, label, b, c, d) : told;
     }
 }

@@ -8,6 +8,7 @@ import io.quorate.sim.cluster.PlantedBug;
 import io.quorate.sim.settings.FaultSwitches;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -214,7 +215,7 @@ public final class Simulation {
     /** The command that was given, or the calls that make this simulation once more. */
     private String replay() {
         if (replay != null) {
-            return String.format(replay, seed);
+            return String.format(Locale.ROOT, replay, seed);
         }
         final StringBuilder calls = new StringBuilder("Simulation.of(").append(seed).append("L)");
         set.forEach((name, value) -> calls.append('.').append(name).append('(').append(value)

@@ -1,5 +1,7 @@
 package io.quorate.sim;
 
+import java.util.Locale;
+
 /**
  * What a simulation has been through.
  *
@@ -37,8 +39,9 @@ public record SimulationReport(long seed, int nodes, long simulatedNs, long even
     /** One line. */
     @Override
     public String toString() {
-        return String.format("seed %d: %d nodes, %.0f s, %,d events, %,d of %,d commands "
-                + "committed, %,d elections, trace %016x", seed, nodes, simulatedNs / 1e9, events,
+        return String.format(Locale.ROOT, "seed %d: %d nodes, %.0f s, %,d events, %,d of %,d "
+                + "commands committed, %,d elections, trace %016x", seed, nodes,
+                simulatedNs / 1e9, events,
                 served.committed, served.submitted, leaders, traceHash);
     }
 }

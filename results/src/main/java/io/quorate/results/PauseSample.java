@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32;
 import org.HdrHistogram.EncodableHistogram;
@@ -55,7 +56,7 @@ public final class PauseSample {
         try {
             final CRC32 sum = new CRC32();
             sum.update(Files.readAllBytes(hlog));
-            sample.id = String.format("%08x", sum.getValue());
+            sample.id = String.format(Locale.ROOT, "%08x", sum.getValue());
             return sample;
         } catch (final IOException e) {
             throw Json.unreadable(hlog, e);

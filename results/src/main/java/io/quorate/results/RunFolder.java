@@ -9,6 +9,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * The folder that a run under way writes; {@link RecordedRun} reads it when it is finished.
@@ -32,8 +33,8 @@ public final class RunFolder {
     static final String INCOMPLETE = "INCOMPLETE";
     static final String LATEST = "latest";
 
-    private static final DateTimeFormatter FOLDER_TIME =
-            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter FOLDER_TIME = DateTimeFormatter
+            .ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private final Path path;
     private final RunInfo info;
@@ -152,7 +153,8 @@ public final class RunFolder {
     /** The next free {@code jmh/NN.json}, to be handed to JMH as its result file. */
     public Path nextJmhFile() {
         for (int i = 0;; i++) {
-            final Path file = path.resolve("jmh").resolve(String.format("%02d.json", i));
+            final Path file =
+                    path.resolve("jmh").resolve(String.format(Locale.ROOT, "%02d.json", i));
             if (!Files.exists(file)) {
                 return file;
             }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Optional;
 import org.HdrHistogram.Histogram;
 
@@ -41,7 +42,8 @@ public final class RunPart implements AutoCloseable {
 
     private static Path of(final Path run, final long startedMillis, final long pid) {
         // names sort by time: forks are numbered in the order in which they ran
-        return run.resolve(PARTS).resolve(String.format("%013d-%d", startedMillis, pid));
+        return run.resolve(PARTS)
+                .resolve(String.format(Locale.ROOT, "%013d-%d", startedMillis, pid));
     }
 
     /** When the JVM started that wrote a part. */

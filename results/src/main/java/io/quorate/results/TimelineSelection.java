@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -37,8 +38,9 @@ final class TimelineSelection {
     private static Path file(final Path directory, final Timeline timeline) {
         final String method = timeline.benchmark().replaceFirst(".*\\.", "");
         for (int cell = 1;; cell++) {
-            final Path file = directory.resolve(String.format("%s%s-%04d-%03d.csv", method,
-                    cell == 1 ? "" : "-" + cell, timeline.fork(), timeline.trial()));
+            final Path file = directory.resolve(String.format(Locale.ROOT,
+                    "%s%s-%04d-%03d.csv", method, cell == 1 ? "" : "-" + cell,
+                    timeline.fork(), timeline.trial()));
             if (!Files.exists(file)) {
                 return file;
             }

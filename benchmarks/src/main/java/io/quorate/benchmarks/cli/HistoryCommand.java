@@ -108,7 +108,7 @@ final class HistoryCommand extends Verb {
         final Verdict verdict = Linearizability.check(lines.stream()
                 .filter(line -> line.outcome() != Line.Outcome.FAIL).map(Line::operation).toList(),
                 new KeyValueModel(), MAX_STEPS);
-        say(verdict + String.format(", %.1f s", (System.nanoTime() - beganNs) / 1e9));
+        say(verdict + String.format(Locale.ROOT, ", %.1f s", (System.nanoTime() - beganNs) / 1e9));
         return verdict.isLinearizable();
     }
 

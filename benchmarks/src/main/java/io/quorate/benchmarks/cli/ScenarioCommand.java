@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -135,7 +136,7 @@ final class ScenarioCommand extends Verb {
 
     private void list() {
         for (final String name : Scenarios.NAMES) {
-            out().println(String.format("%-34s %s", name, Scenarios.of(name).title()));
+            out().println(String.format(Locale.ROOT, "%-34s %s", name, Scenarios.of(name).title()));
         }
         out().flush();
     }
@@ -223,7 +224,7 @@ final class ScenarioCommand extends Verb {
             if (times == 1 || !outcome.isGood()) {
                 outcome.lines().forEach(this::say);
             } else {
-                say(String.format("%s, time %d of %d: as expected, failover %.1f ms",
+                say(String.format(Locale.ROOT, "%s, time %d of %d: as expected, failover %.1f ms",
                         scenario.name(), time + 1, times, outcome.failoverNs() / 1e6));
             }
             if (part != null) {

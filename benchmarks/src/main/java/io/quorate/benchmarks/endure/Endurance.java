@@ -201,10 +201,11 @@ public final class Endurance {
 
     private void printTable(final String limit) {
         out.accept("");
-        out.accept(String.format("%-14s  %7s  %s", "strike", "strikes", "longest catch-up"));
+        out.accept(String.format(Locale.ROOT, "%-14s  %7s  %s", "strike", "strikes",
+                "longest catch-up"));
         for (final MemberFault strike : MemberFault.values()) {
-            out.accept(String.format("%-14s  %7d  %s", strike.label(), struck.get(strike),
-                    seconds(longestNs.get(strike))));
+            out.accept(String.format(Locale.ROOT, "%-14s  %7d  %s", strike.label(),
+                    struck.get(strike), seconds(longestNs.get(strike))));
         }
         out.accept("");
         row("longest time without a leader that answers", seconds(figures.longestGapNs()));
@@ -215,7 +216,7 @@ public final class Endurance {
     }
 
     private void row(final String what, final Object value) {
-        out.accept(String.format("%-42s  %s", what, value));
+        out.accept(String.format(Locale.ROOT, "%-42s  %s", what, value));
     }
 
     private long count(final Kind kind) {

@@ -9,6 +9,7 @@ import io.quorate.port.StateMachine;
 import io.quorate.port.Transport;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -95,7 +96,7 @@ public final class HistoryRun {
                 faults.turn(nowNs);
             }
             if (nowNs - tellNs >= 0) {
-                progress.accept(String.format("%,d operations, faults struck: %s",
+                progress.accept(String.format(Locale.ROOT, "%,d operations, faults struck: %s",
                         workbook.done(), faults.struck()));
                 tellNs = nowNs + TELL_NS;
             }

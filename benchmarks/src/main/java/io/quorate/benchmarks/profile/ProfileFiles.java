@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
@@ -34,7 +35,7 @@ public final class ProfileFiles {
     static Path next(final Path directory, final BenchmarkParams benchmark, final String ending) {
         for (int number = 1;; number++) {
             final Path file = directory.resolve(
-                    String.format("%s-%02d.%s", shortName(benchmark), number, ending));
+                    String.format(Locale.ROOT, "%s-%02d.%s", shortName(benchmark), number, ending));
             if (!Files.exists(file)) {
                 return file;
             }

@@ -6,6 +6,7 @@ import io.quorate.results.Quantile;
 import io.quorate.results.Quantiles;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -118,22 +119,23 @@ final class ClientImpact {
         effort.forEach(each -> each.refusals()
                 .forEach((outcome, count) -> refusals.merge(outcome, count, Long::sum)));
         final List<String> lines = new ArrayList<>();
-        lines.add(String.format("requests     %,d issued, %,d acknowledged", traffic.issued(),
-                outcomes.getOrDefault(Outcome.COMMITTED, 0)));
+        lines.add(String.format(Locale.ROOT, "requests     %,d issued, %,d acknowledged",
+                traffic.issued(), outcomes.getOrDefault(Outcome.COMMITTED, 0)));
         lines.add("errors       " + (errors() == 0 ? "none" : outcomes.entrySet().stream()
                 .filter(each -> !each.getKey().isDone())
-                .map(each -> String.format("%s %,d", each.getKey(), each.getValue()))
+                .map(each -> String.format(Locale.ROOT, "%s %,d", each.getKey(), each.getValue()))
                 .collect(Collectors.joining(", "))));
-        traffic.refusedBy().forEach((breaker, count) -> lines.add(String.format(
+        traffic.refusedBy().forEach((breaker, count) -> lines.add(String.format(Locale.ROOT,
                 "refused by   breaker %s: %,d requests", breaker, count)));
-        lines.add(String.format("longest gap  %s without an acknowledged write, from t+%.3f s",
+        lines.add(String.format(Locale.ROOT,
+                "longest gap  %s without an acknowledged write, from t+%.3f s",
                 text(gapNs), (gapFromNs - startNs) / 1e9));
-        lines.add(String.format("waited       %.2f request-seconds beyond the usual, which is %s"
-                + " (p99 before the first fault)", lostSeconds, text(usualNs)));
-        lines.add("retries      " + String.format("%,d",
+        lines.add(String.format(Locale.ROOT, "waited       %.2f request-seconds beyond the usual,"
+                + " which is %s (p99 before the first fault)", lostSeconds, text(usualNs)));
+        lines.add("retries      " + String.format(Locale.ROOT, "%,d",
                 effort.stream().mapToLong(ClientEffort::repeated).sum()) + " sent again; turned"
                 + " away " + (refusals.isEmpty() ? "never" : refusals.entrySet()
-                        .stream().map(each -> String.format("%s %,d", each.getKey(),
+                        .stream().map(each -> String.format(Locale.ROOT, "%s %,d", each.getKey(),
                                 each.getValue()))
                         .collect(Collectors.joining(", ")))
                 + "; dead-list entries " + effort.stream().mapToLong(ClientEffort::rests).sum());
@@ -143,10 +145,10 @@ final class ClientImpact {
     /** A duration in a suitable unit. */
     static String text(final long ns) {
         if (ns >= SECOND_NS) {
-            return String.format("%.2f s", ns / 1e9);
+            return String.format(Locale.ROOT, "%.2f s", ns / 1e9);
         }
-        return ns >= 10_000_000 ? String.format("%.0f ms", ns / 1e6)
-                : String.format("%.2f ms", ns / 1e6);
+        return ns >= 10_000_000 ? String.format(Locale.ROOT, "%.0f ms", ns / 1e6)
+                : String.format(Locale.ROOT, "%.2f ms", ns / 1e6);
     }
 
     /** A quantile if the sample is large enough for it; else a dash. */

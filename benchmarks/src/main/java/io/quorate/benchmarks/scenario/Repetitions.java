@@ -5,6 +5,7 @@ import io.quorate.results.TextTable;
 import io.quorate.results.Trial;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -52,7 +53,7 @@ public final class Repetitions {
         final List<String> lines = new ArrayList<>();
         for (final Line line : LINES) {
             line.of.apply(trial).ifPresent(ns -> lines.add(
-                    String.format("%-36s %8s", line.title, ClientImpact.text(ns))));
+                    String.format(Locale.ROOT, "%-36s %8s", line.title, ClientImpact.text(ns))));
         }
         return lines;
     }

@@ -6,6 +6,7 @@ import io.quorate.results.Measure;
 import io.quorate.results.Trial;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * The outcome of one run of a scenario.
@@ -82,7 +83,7 @@ public record ScenarioOutcome(boolean isGood, List<String> lines, long failoverN
         lines.add("");
         lines.add("time line");
         timeLine.entries().forEach(entry -> lines.add(
-                String.format("  t+%9.1f ms  %s", entry.atNs() / 1e6, entry.what())));
+                String.format(Locale.ROOT, "  t+%9.1f ms  %s", entry.atNs() / 1e6, entry.what())));
         lines.add("");
         lines.add("clients");
         impact.lines().forEach(line -> lines.add("  " + line));

@@ -2,6 +2,7 @@ package io.quorate.benchmarks.scenario;
 
 import io.quorate.node.ClusterHealth;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -123,7 +124,7 @@ public final class ScenarioRun {
             faults.strike(strike);
         } else if (step instanceof Step.Rate rate) {
             traffic.rate(rate.perSecond());
-            timeLine.note("load of " + String.format("%,d", rate.perSecond()) + " writes/s");
+            timeLine.note(String.format(Locale.ROOT, "load of %,d writes/s", rate.perSecond()));
         }
     }
 }

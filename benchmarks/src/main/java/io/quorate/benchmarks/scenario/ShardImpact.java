@@ -3,6 +3,7 @@ package io.quorate.benchmarks.scenario;
 import io.quorate.node.Outcome;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
@@ -86,9 +87,9 @@ final class ShardImpact {
     }
 
     private String line(final NavigableSet<Integer> shards) {
-        return shards.isEmpty() ? "no shard" : String.format(
+        return shards.isEmpty() ? "no shard" : String.format(Locale.ROOT,
                 "shards %s: %,d requests, longest wait %s, errors %s", ShardEventLog.list(shards),
                 requests(shards::contains).count(), ClientImpact.text(waitNs(shards)),
-                errors(shards) == 0 ? "none" : String.format("%,d", errors(shards)));
+                errors(shards) == 0 ? "none" : String.format(Locale.ROOT, "%,d", errors(shards)));
     }
 }

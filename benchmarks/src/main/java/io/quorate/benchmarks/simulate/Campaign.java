@@ -8,6 +8,7 @@ import io.quorate.sim.SimulationFailure;
 import io.quorate.sim.SimulationReport;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -96,8 +97,8 @@ public final class Campaign {
 
     private String progress() {
         synchronized (coverage) {
-            return String.format("%d of %d seeds, %.1f simulated hours, no rule broken", done,
-                    seeds, hours());
+            return String.format(Locale.ROOT,
+                    "%d of %d seeds, %.1f simulated hours, no rule broken", done, seeds, hours());
         }
     }
 
@@ -113,12 +114,12 @@ public final class Campaign {
     /** What all of them went through, in lines. */
     public List<String> report() {
         final List<String> lines = new ArrayList<>(List.of(
-                String.format("seeds               %,d, from %d on", done, firstSeed),
-                String.format("simulated hours     %.1f", hours()),
-                String.format("events              %,d", events),
-                String.format("commands committed  %,d", committed),
-                String.format("operations checked  %,d for linearizability", checked),
-                String.format("slowest check       %.1f ms: %,d operations of seed %d",
+                String.format(Locale.ROOT, "seeds               %,d, from %d on", done, firstSeed),
+                String.format(Locale.ROOT, "simulated hours     %.1f", hours()),
+                String.format(Locale.ROOT, "events              %,d", events),
+                String.format(Locale.ROOT, "commands committed  %,d", committed),
+                String.format(Locale.ROOT, "operations checked  %,d for linearizability", checked),
+                String.format(Locale.ROOT, "slowest check       %.1f ms: %,d operations of seed %d",
                         slowestCheck.served().checkNs() / 1e6, slowestCheck.served().checked(),
                         slowestCheck.seed()),
                 "faults struck       " + coverage.toString().replace(", ", "\n"

@@ -19,6 +19,7 @@ import io.quorate.results.Verdict;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.apache.commons.statistics.distribution.BinomialDistribution;
 
@@ -90,7 +91,7 @@ public final class SelfTest {
         final double foundMs =
                 (most.b().figure().estimate() - most.a().figure().estimate()) / 1e6;
         return new Outcome("planted: " + PLANTED_MS + " ms in the handling of votes",
-                String.format("%.2f ms in phase %s, %s", foundMs, most.metric().name(),
+                String.format(Locale.ROOT, "%.2f ms in phase %s, %s", foundMs, most.metric().name(),
                         most.verdict()),
                 most.metric().name().equals(Measure.VOTE_NS.title())
                         && most.verdict() == Verdict.DIFFERENT
@@ -109,7 +110,7 @@ public final class SelfTest {
         closed.complete(COMMANDS);
         final double openMs = open.latencyNs().getValueAtPercentile(99) / 1e6;
         final double closedMs = closed.latencyNs().getValueAtPercentile(99) / 1e6;
-        return new Outcome("planted: a stall of " + STALL_MS + " ms", String.format(
+        return new Outcome("planted: a stall of " + STALL_MS + " ms", String.format(Locale.ROOT,
                 "p99 %.1f ms in the open loop, %.4f ms in the closed one", openMs, closedMs),
                 openMs > STALL_MS / 4.0 && closedMs < STALL_MS / 4.0);
     }

@@ -49,7 +49,7 @@ public final class TradeOffTables {
 
     /** The page of the repository, with the command that made it. */
     public String page(final String command) {
-        return """
+        return String.format(Locale.ROOT, """
                 # Detectors: how soon right, how often wrong
 
                 A failure detector is quick or patient, and pays for the one with the other. Both
@@ -77,6 +77,6 @@ public final class TradeOffTables {
                 - Where a leader was suspected already when it died, it counts as detected at once.
                 - Checks come and go on the same path as heartbeats, but a lost check costs its
                   whole timeout, and one that can't be answered in time always fails.
-                """.formatted(command, detection().markdown(), falseSuspicions().markdown());
+                """, command, detection().markdown(), falseSuspicions().markdown());
     }
 }

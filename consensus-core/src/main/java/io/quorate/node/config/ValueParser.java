@@ -1,5 +1,6 @@
 package io.quorate.node.config;
 
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -119,7 +120,8 @@ public final class ValueParser {
         }
         require(letter == '\t' || !Character.isISOControl(letter)
                 && Character.getType(letter) != Character.FORMAT,
-                "holds a character that nobody sees, U+" + String.format("%04X", (int) letter)
+                "holds a character that nobody sees, U+"
+                        + String.format(Locale.ROOT, "%04X", (int) letter)
                         + "; type the value anew");
         value.append(letter);
         return at + 1;

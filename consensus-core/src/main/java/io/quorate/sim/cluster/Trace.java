@@ -3,6 +3,7 @@ package io.quorate.sim.cluster;
 import io.quorate.sim.Event;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
@@ -82,6 +83,6 @@ public final class Trace {
         final String what = events[at].tell(labels[at], details[at * 4],
                 details[at * 4 + 1], details[at * 4 + 2], details[at * 4 + 3]);
         final String who = nodes[at] == 0 ? "" : "node " + nodes[at] + " ";
-        return String.format("%13.6f ms  %s%s", timesNs[at] / 1e6, who, what);
+        return String.format(Locale.ROOT, "%13.6f ms  %s%s", timesNs[at] / 1e6, who, what);
     }
 }

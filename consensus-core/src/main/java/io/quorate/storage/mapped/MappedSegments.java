@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
@@ -99,7 +100,7 @@ final class MappedSegments implements Segments {
 
     @Override
     public Path fileOf(final int number) {
-        return directory.resolve(String.format("%08d.log", number));
+        return directory.resolve(String.format(Locale.ROOT, "%08d.log", number));
     }
 
     @Override
@@ -126,7 +127,7 @@ final class MappedSegments implements Segments {
     }
 
     private Path unfinished(final int number) {
-        return directory.resolve(String.format("%08d.new", number));
+        return directory.resolve(String.format(Locale.ROOT, "%08d.new", number));
     }
 
     private Path spareFile() {

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -201,7 +202,8 @@ final class SnapshotDirectory {
     /** Renames the finished file to its final name, which makes it count. */
     SnapshotFile adopt(final long lastIndex, final long lastTerm, final long digest,
             final Durability durability) throws IOException {
-        final Path file = path.resolve(String.format("%020d-%d.snapshot", lastIndex, lastTerm));
+        final Path file =
+                path.resolve(String.format(Locale.ROOT, "%020d-%d.snapshot", lastIndex, lastTerm));
         Files.move(unfinished(), file, ATOMIC_MOVE);
         forceIfSynced(durability);
         return SnapshotFile.open(file, lastIndex, lastTerm, digest);

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -35,7 +36,7 @@ record QueueDirectory(Path path, int number) {
     private static final String PRECREATED = SingleRollCycle.NAME + ".precreated";
 
     static QueueDirectory of(final Path log, final int number) {
-        return new QueueDirectory(log.resolve(String.format("%08d", number)), number);
+        return new QueueDirectory(log.resolve(String.format(Locale.ROOT, "%08d", number)), number);
     }
 
     /** Lists the segments in a log's directory, by rising number. */
