@@ -1,9 +1,11 @@
 package io.quorate.node;
 
+import io.quorate.FileErrors;
 import io.quorate.Internal;
 import io.quorate.port.DiskProbe;
 import io.quorate.port.StorageException;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -68,7 +70,7 @@ public final class FileProbe implements DiskProbe {
             writeNumber(file, isSynced);
         } catch (final IOException e) {
             if (!StorageException.isFull(e)) {
-                throw e;
+                throw FileErrors.naming(file, e);
             }
         }
     }
@@ -84,6 +86,7 @@ public final class FileProbe implements DiskProbe {
     }
 
     private void run() {
+        boolean isFailing = false;
         while (!isClosed) {
             if (sinceNs == NOT_WAITING) {
                 sinceNs = System.nanoTime();
@@ -91,11 +94,21 @@ public final class FileProbe implements DiskProbe {
             try {
                 question.ask();
                 sinceNs = NOT_WAITING;
-            } catch (final IOException refused) {
-                // still unanswered, and asked again
+                isFailing = false;
+            } catch (final IOException e) {      // still unanswered, and asked again
+                if (!isFailing) {
+                    warn(e);
+                }
+                isFailing = true;
             }
             sleep(System.nanoTime() + intervalNs);
         }
+    }
+
+    private static void warn(final IOException error) {
+        System.getLogger(FileProbe.class.getName()).log(Level.WARNING, "the probe of the disk"
+                + " fails (" + FileErrors.describe(error) + "), so this member counts as"
+                + " unhealthy; check the disk and the permissions");
     }
 
     private void sleep(final long untilNs) {

@@ -3,6 +3,7 @@ package io.quorate.storage;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.quorate.FileErrors;
 import io.quorate.port.Durability;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -125,6 +126,8 @@ public final class Disk {
                     channel.write(bytes, at + bytes.position());
                 }
             }
+        } catch (final IOException e) {
+            throw FileErrors.naming(file, e);
         } finally {
             BufferUtil.free(bytes);
         }
@@ -134,6 +137,8 @@ public final class Disk {
     public static void force(final Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, READ, WRITE)) {
             channel.force(true);
+        } catch (final IOException e) {
+            throw FileErrors.naming(file, e);
         }
     }
 
@@ -158,6 +163,8 @@ public final class Disk {
     public static void forceDirectory(final Path directory) throws IOException {
         try (FileChannel channel = FileChannel.open(directory, READ)) {
             channel.force(true);
+        } catch (final IOException e) {
+            throw FileErrors.naming(directory, e);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.storage;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.quorate.FileErrors;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -68,6 +69,8 @@ public final class UninterruptibleFile implements AutoCloseable {
                     isInterrupted |= reopen();
                 }
             }
+        } catch (final IOException e) {
+            throw FileErrors.naming(file, e);
         } finally {
             interruptIf(isInterrupted);
         }
@@ -86,6 +89,8 @@ public final class UninterruptibleFile implements AutoCloseable {
                     isInterrupted |= reopen();
                 }
             }
+        } catch (final IOException e) {
+            throw FileErrors.naming(file, e);
         } finally {
             interruptIf(isInterrupted);
         }

@@ -1,5 +1,6 @@
 package io.quorate.node.config;
 
+import io.quorate.FileErrors;
 import io.quorate.node.ConfigException;
 import io.quorate.node.config.DirectoryParser;
 import java.io.IOException;
@@ -47,8 +48,9 @@ public final class ShardCount {
             final Path whole = Files.writeString(directory.resolve(FILE + ".new"), shards + "\n");
             Files.move(whole, directory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
         } catch (final IOException e) {
-            throw new ConfigException("cannot store the number of shards in " + directory + ": "
-                    + e.getMessage() + "; make the directory writable", e);
+            throw new ConfigException("cannot store the number of shards in "
+                    + directory.resolve(FILE) + " (" + FileErrors.describe(e)
+                    + "); make the directory writable", e);
         }
     }
 
@@ -66,7 +68,8 @@ public final class ShardCount {
         try {
             return Integer.parseInt(Files.readString(file).strip());
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot read " + file, e);
+            throw new UncheckedIOException("cannot read " + file + " (" + FileErrors.describe(e)
+                    + "); check the disk and the permissions", e);
         } catch (final NumberFormatException e) {
             throw new ConfigException(file + " must hold the number of shards, and does not; put"
                     + " back what was in it, which all members have", e);

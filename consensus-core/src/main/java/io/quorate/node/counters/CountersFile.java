@@ -1,5 +1,6 @@
 package io.quorate.node.counters;
 
+import io.quorate.FileErrors;
 import io.quorate.node.ConfigException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -78,7 +79,7 @@ public final class CountersFile {
             return new UnsafeBuffer(channel.map(MapMode.READ_WRITE, 0, length));
         } catch (final IOException e) {
             Files.deleteIfExists(path);
-            throw e;
+            throw FileErrors.naming(path, e);
         }
     }
 
@@ -103,7 +104,7 @@ public final class CountersFile {
             final CountersFile counters = new CountersFile(file, file.getInt(8));
             return new CountersReader(counters.metadata(), counters.values());
         } catch (final IOException e) {
-            throw new ConfigException(path + " cannot be read;"
+            throw new ConfigException(path + " cannot be read (" + FileErrors.describe(e) + ");"
                     + " name the directory of a node that is running", e);
         }
     }

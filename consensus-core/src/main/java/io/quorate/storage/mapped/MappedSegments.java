@@ -8,6 +8,7 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.quorate.FileErrors;
 import io.quorate.port.Durability;
 import io.quorate.storage.Disk;
 import io.quorate.storage.segment.OpenSegment;
@@ -94,7 +95,7 @@ final class MappedSegments implements Segments {
                     channel.map(READ_ONLY, 0, channel.size()));
         } catch (final IOException e) {
             CloseHelper.quietClose(channel);
-            throw e;
+            throw FileErrors.naming(file, e);
         }
     }
 
@@ -144,12 +145,12 @@ final class MappedSegments implements Segments {
         } catch (final IOException e) {
             CloseHelper.quietClose(channel);
             Files.deleteIfExists(unfinished(number));    // on a full disk the log needs the room
-            throw e;
+            throw FileErrors.naming(unfinished(number), e);
         }
     }
 
     private SpareFile refill() throws IOException {
-        spare.fillWithZeros(isSynced() || isCopiedOnWrite);
+        FileErrors.on(spareFile(), () -> spare.fillWithZeros(isSynced() || isCopiedOnWrite));
         return spare;
     }
 

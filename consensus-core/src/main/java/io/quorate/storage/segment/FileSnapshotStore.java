@@ -1,5 +1,6 @@
 package io.quorate.storage.segment;
 
+import io.quorate.FileErrors;
 import io.quorate.port.Durability;
 import io.quorate.port.Snapshot;
 import io.quorate.port.SnapshotStore;
@@ -79,7 +80,8 @@ final class FileSnapshotStore implements SnapshotStore {
         } catch (final IOException e) {
             StorageLogger.warn("a snapshot of entry " + current.lastIndex()
                     + " was given up, as " + directory.path() + " cannot take it ("
-                    + e.getMessage() + "); the log is kept whole meanwhile: make room or check the"
+                    + FileErrors.describe(FileErrors.naming(directory.unfinished(), e))
+                    + "); the log is kept whole meanwhile: make room or check the"
                     + " disk; it is tried again in " + pauseNs / FIRST_PAUSE_NS + " s");
             notBeforeNs = System.nanoTime() + pauseNs;
             pauseNs = Math.min(2 * pauseNs, LONGEST_PAUSE_NS);

@@ -1,7 +1,9 @@
 package io.quorate.storage.segment;
 
+import io.quorate.FileErrors;
 import io.quorate.storage.Stretch;
 import java.io.IOException;
+import java.nio.file.Path;
 
 /**
  * A segment with an index of its entries. The log's thread owns the index; background threads sync
@@ -19,6 +21,10 @@ final class IndexedSegment extends Stretch {
 
     int number() {
         return segment.number();
+    }
+
+    Path file() {
+        return segment.file();
     }
 
     /** The segment for writing; null if an earlier run wrote it. */
@@ -49,6 +55,8 @@ final class IndexedSegment extends Stretch {
             } else {
                 segment.force();
             }
+        } catch (final IOException e) {
+            throw FileErrors.naming(segment.file(), e);
         } finally {
             synchronized (this) {
                 isForcing = false;
@@ -68,7 +76,7 @@ final class IndexedSegment extends Stretch {
             }
             isDeleted = true;
         }
-        segment.delete();
+        FileErrors.on(segment.file(), segment::delete);
         free();
         return true;
     }

@@ -1,5 +1,6 @@
 package io.quorate.storage.segment;
 
+import io.quorate.FileErrors;
 import io.quorate.port.StorageException;
 import java.io.IOException;
 import java.util.Queue;
@@ -75,7 +76,7 @@ final class SegmentPool implements StorageThread.Task {
             isNeededNow = false;
         } catch (final IOException e) {
             if (isNeededNow || !StorageException.isFull(e)) {
-                throw e;
+                throw FileErrors.naming(segments.fileOf(nextNumber), e);
             }
             isDiskFull = true;
             StorageLogger.warn("the disk is full: there is no room for "

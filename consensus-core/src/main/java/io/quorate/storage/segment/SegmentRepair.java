@@ -1,5 +1,6 @@
 package io.quorate.storage.segment;
 
+import io.quorate.FileErrors;
 import io.quorate.storage.Stretches;
 import java.io.IOException;
 import java.util.Collection;
@@ -47,7 +48,10 @@ final class SegmentRepair {
      */
     void clean() throws IOException {
         for (int place = sealed.size() - 1; place >= 0; place--) {
-            clean(sealed.get(place), ends[place], hasLeftovers[place]);
+            final SealedSegment segment = sealed.get(place);
+            final int end = ends[place];
+            final boolean isTorn = hasLeftovers[place];
+            FileErrors.on(segment.file(), () -> clean(segment, end, isTorn));
         }
         for (int place = voided.size() - 1; place >= 0; place--) {
             voided.get(place).delete();

@@ -125,7 +125,7 @@ public final class SegmentedLog implements LogStorage {
             writer.write(term, type, count, payload, offset, length);
             return writer.lastIndex();
         } catch (final InternalError e) {
-            throw failure.set(e);            // the disk had no room for a mapped page
+            throw onMappingFault(e);
         }
     }
 
@@ -142,7 +142,7 @@ public final class SegmentedLog implements LogStorage {
                 from = writer.writeRun(frames, from, to);
             }
         } catch (final InternalError e) {
-            throw failure.set(e);
+            throw onMappingFault(e);
         }
     }
 
@@ -150,10 +150,16 @@ public final class SegmentedLog implements LogStorage {
         try {
             writer.publish(knownDurable());
         } catch (final InternalError e) {
-            throw failure.set(e);
+            throw onMappingFault(e);
         } catch (final UncheckedIOException e) {
             throw failure.set(e.getCause());
         }
+    }
+
+    /** Fails the log, as the disk did not take a page of the mapped file that is written to. */
+    private StorageException onMappingFault(final InternalError fault) {
+        return failure.set(writer.segment() == null ? fault
+                : new InternalError(writer.segment().file() + ": " + fault.getMessage(), fault));
     }
 
     /** Opens a batch with room for a frame of that length, if necessary in a new segment. */

@@ -1,5 +1,7 @@
 package io.quorate.storage.segment;
 
+import io.quorate.FileErrors;
+import io.quorate.Uninterrupted;
 import io.quorate.port.Durability;
 import io.quorate.port.LogStorage;
 import io.quorate.port.Storage;
@@ -59,9 +61,11 @@ public final class SegmentedStorage {
         return new SegmentedStorage(settings, name, opener, HostBootId.id(), true).open();
     }
 
+    /** Opens on a thread of its own: an interrupt of the caller would close the files. */
     Storage open() {
         checkUnlocked();
-        return lockAndOpen();
+        return Uninterrupted.onNewThread("quorate-open " + settings.directory(),
+                this::lockAndOpen);
     }
 
     /** Makes all checks that need no lock on the directory. Changes nothing. */
@@ -95,8 +99,8 @@ public final class SegmentedStorage {
 
     private StorageException unusable(final IOException reason) {
         return new StorageException("the storage in " + settings.directory()
-                + " cannot be opened (" + reason + "); check the disk and the permissions",
-                reason);
+                + " cannot be opened (" + FileErrors.describe(reason)
+                + "); check the disk and the permissions", reason);
     }
 
     private void requireBootstrap(final boolean isNew) {
@@ -127,7 +131,8 @@ public final class SegmentedStorage {
     private Storage openLocked(final boolean isNew) throws IOException {
         if (isNew) {
             directory.prepare();
-            HardStateFile.create(directory.hardState(), newState());
+            FileErrors.on(directory.hardState(),
+                    () -> HardStateFile.create(directory.hardState(), newState()));
         }
         final HardStateFile votes = new HardStateFile(directory.hardState(), advice, directory);
         final SnapshotDirectory snapshots =

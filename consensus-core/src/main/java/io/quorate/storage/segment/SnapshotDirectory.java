@@ -4,6 +4,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.READ;
 
+import io.quorate.FileErrors;
 import io.quorate.port.Durability;
 import io.quorate.port.StorageException;
 import io.quorate.storage.Disk;
@@ -111,9 +112,9 @@ final class SnapshotDirectory {
                 damaged.add(file);
             }
         } catch (final IOException e) {
-            throw new StorageException(file + " cannot be read (" + e.getMessage() + "), so its"
-                    + " disk fails, or this user may not read it; nothing was changed: correct"
-                    + " that, or " + advice.restore(), e);
+            throw new StorageException(file + " cannot be read (" + FileErrors.describe(e)
+                    + "), so its disk fails, or this user may not read it; nothing was changed:"
+                    + " correct that, or " + advice.restore(), e);
         }
     }
 

@@ -154,6 +154,13 @@ class SegmentedLogTest {
     }
 
     @Test
+    void aFailedSyncNamesItsFile() {
+        disk.failNext(new IOException("Input/output error"));
+        append(1, 1);
+        assertPoisoned(disk.fileOf(1) + ": Input/output error");
+    }
+
+    @Test
     void aFaultInTheMappingFailsTheLog() {
         disk.failNext(new InternalError("a fault occurred in an unsafe memory access"));
         append(1, 1);

@@ -1,5 +1,6 @@
 package io.quorate.storage.chronicle;
 
+import io.quorate.FileErrors;
 import io.quorate.port.Durability;
 import io.quorate.storage.segment.OpenSegment;
 import io.quorate.storage.segment.SealedSegment;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import net.openhft.chronicle.core.io.IORuntimeException;
 import org.agrona.CloseHelper;
 
 /**
@@ -32,7 +34,7 @@ final class ChronicleSegments implements Segments {
         final List<SealedSegment> sealed = new ArrayList<>();
         try {
             for (final QueueDirectory directory : QueueDirectory.in(log)) {
-                sealed.add(new RecoveredQueue(directory));
+                FileErrors.on(directory.file(), () -> sealed.add(new RecoveredQueue(directory)));
             }
             return sealed;
         } catch (final IOException e) {
@@ -55,7 +57,11 @@ final class ChronicleSegments implements Segments {
             directory.delete();              // on a full disk the log needs the room
             throw e;
         }
-        return new QueueSegment(directory, segmentBytes, durability);
+        try {
+            return new QueueSegment(directory, segmentBytes, durability);
+        } catch (final IORuntimeException e) {
+            throw new IOException(e.getMessage(), e);        // the log adds the file's name
+        }
     }
 
     @Override
