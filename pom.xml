@@ -201,8 +201,8 @@
         </exclusions>
       </dependency>
       <!--
-        Seven jars of Chronicle are enough. The rest is telemetry, a compiler of generated classes
-        and native code, which we never call: we force through FileChannel ourselves.
+        Six jars of Chronicle are enough. The rest is telemetry, a compiler of generated classes,
+        native code and thread affinity, which we never call: we force through FileChannel ourselves.
       -->
       <dependency>
         <groupId>net.openhft</groupId>
@@ -216,6 +216,10 @@
           <exclusion>
             <groupId>net.openhft</groupId>
             <artifactId>compiler</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>net.openhft</groupId>
+            <artifactId>affinity</artifactId>
           </exclusion>
           <exclusion>
             <groupId>com.github.jnr</groupId>

@@ -1,8 +1,5 @@
 package io.quorate;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,10 +12,14 @@ import org.agrona.DirectBuffer;
  * start-up opens them. Immutable; any thread may call.
  */
 public final class JvmFlags {
-    private static final String RESOURCE = "jvm.flags";
     private static final String OPENING = "--add-opens=java.base/";
+    private static final String CLOSED =
+            "This JVM keeps packages closed that Quorate needs; start java with ";
     private static final Module JAVA_BASE = Object.class.getModule();
-    private static final List<String> FLAGS = read();
+    private static final List<String> FLAGS =
+            List.of(Quorate.resource("jvm.flags").split("\\s+"));
+    /** Off-heap buffers, and the checksum of their bytes. */
+    private static final List<String> CORE_PACKAGES = List.of("jdk.internal.misc", "java.util.zip");
 
     private JvmFlags() {
     }
@@ -41,9 +42,30 @@ public final class JvmFlags {
         }
         final Stream<String> listed = FLAGS.stream().filter(flag -> flag.startsWith(OPENING))
                 .map(flag -> flag.substring(OPENING.length(), flag.indexOf('=', OPENING.length())));
-        throw new IllegalStateException("This JVM keeps packages closed that Quorate needs;"
-                + " start java with " + Stream.concat(listed, Stream.of(packages)).distinct()
-                        .flatMap(name -> missing(name).stream()).collect(Collectors.joining(" ")));
+        throw new IllegalStateException(CLOSED + Stream.concat(listed, Stream.of(packages))
+                .distinct().flatMap(name -> missing(name).stream())
+                .collect(Collectors.joining(" ")));
+    }
+
+    /**
+     * Returns if the packages are open that every member and client needs, and these too.
+     *
+     * @param more what the chosen parts need, such as a storage's {@code jdkPackages()}
+     * @throws IllegalStateException if one is closed; the message names the flags for these
+     *                               packages alone, and the line of a manifest that replaces them
+     */
+    public static void requireCore(List<String> more) {
+        final List<String> needed =
+                Stream.concat(CORE_PACKAGES.stream(), more.stream()).distinct().toList();
+        final List<String> flags = needed.stream().flatMap(name -> missing(name).stream()).toList();
+        if (flags.isEmpty()) {
+            return;
+        }
+        final String manifest = JvmFlags.class.getModule().isNamed() ? ""
+                : " (in a test: surefire's argLine). With java -jar, this line of the jar's"
+                        + " manifest does instead: Add-Opens: " + needed.stream()
+                                .map(name -> "java.base/" + name).collect(Collectors.joining(" "));
+        throw new IllegalStateException(CLOSED + String.join(" ", flags) + manifest);
     }
 
     /** The flags that open that package to the modules that reach into it, if it is closed. */
@@ -70,14 +92,5 @@ public final class JvmFlags {
     private static Stream<Module> chronicle(Module core) {
         return core.getLayer() == null ? Stream.empty()
                 : core.getLayer().findModule("chronicle.core").stream();
-    }
-
-    private static List<String> read() {
-        try (InputStream flags = JvmFlags.class.getResourceAsStream(RESOURCE)) {
-            final String text = new String(flags.readAllBytes(), StandardCharsets.UTF_8);
-            return List.of(text.trim().split("\\s+"));
-        } catch (IOException e) {
-            throw new IllegalStateException("Cannot read " + RESOURCE + " from Quorate's jar", e);
-        }
     }
 }

@@ -70,7 +70,19 @@ class JvmFlagsTest {
         final List<String> told = flagsIn(run(List.of(), "-cp",
                 System.getProperty("java.class.path"), OnlyClient.class.getName()));
 
-        assertEquals(EVERY_PACKAGE_WE_NEED.length, told.size(), told.toString());
+        assertEquals(List.of("--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
+                "--add-opens=java.base/java.util.zip=ALL-UNNAMED"), told);
+    }
+
+    @Test
+    void theCheckOfChosenPartsAlsoNamesTheLineOfTheManifest() {
+        final String message = assertThrows(IllegalStateException.class,
+                () -> JvmFlags.requireCore(List.of("jdk.internal.loader"))).getMessage();
+
+        assertEquals(List.of("--add-opens=java.base/jdk.internal.loader=ALL-UNNAMED"),
+                flagsIn(message));
+        assertTrue(message.endsWith("Add-Opens: java.base/jdk.internal.misc"
+                + " java.base/java.util.zip java.base/jdk.internal.loader"), message);
     }
 
     @Test

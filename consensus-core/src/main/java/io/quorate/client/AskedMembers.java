@@ -54,16 +54,21 @@ final class AskedMembers {
         return settings.clusterId();
     }
 
+    /** A member with its address. */
+    String name(final int member) {
+        final String address = settings.members().getOrDefault(member, "");
+        return "member " + member + (address.isEmpty() ? "" : " at " + address);
+    }
+
     /** Each member with its address and what it said. */
     @Override
     public String toString() {
         final StringJoiner all = new StringJoiner(", ", "asked: ", "");
-        settings.members().forEach((id, address) -> {
+        settings.members().keySet().forEach(id -> {
             final String last = id == channel.foreignMember()
                     ? "is not asked, as it belongs to another cluster with the same cluster.id:"
                             + " look at its address" : said.getOrDefault(id, "");
-            all.add("member " + id + (address.isEmpty() ? "" : " at " + address)
-                    + (last.isEmpty() ? "" : ", which " + last));
+            all.add(name(id) + (last.isEmpty() ? "" : ", which " + last));
         });
         return all.toString();
     }

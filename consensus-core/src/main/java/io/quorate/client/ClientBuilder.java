@@ -2,6 +2,8 @@ package io.quorate.client;
 
 import io.quorate.JvmFlags;
 import io.quorate.node.Adapters;
+import io.quorate.node.ConfigException;
+import io.quorate.node.Link;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.RaftNode;
 import io.quorate.port.Liveness;
@@ -42,6 +44,18 @@ public final class ClientBuilder {
         this.clusterId = clusterId;
     }
 
+    static ClientBuilder of(final NodeConfig config) {
+        if (config.shards() != 1) {
+            throw new ConfigException("shards = " + config.shards() + " spreads the keys over as"
+                    + " many groups; connect by ShardedClient");
+        }
+        final ClientBuilder builder = new ClientBuilder(config.clusterId())
+                .transport(config.wire().transport()).link(config.wire().link());
+        config.members().forEach(member -> builder.member(member.id(), member.address()));
+        config.wire().options().forEach(builder::option);
+        return builder;
+    }
+
     /** Adds a member; the address may be empty where the transport needs none. */
     public ClientBuilder member(final int id, final String address) {
         members.put(id, address);
@@ -75,6 +89,11 @@ public final class ClientBuilder {
     public ClientBuilder link(final String name) {
         link = name;
         return this;
+    }
+
+    /** The same by a constant. */
+    public ClientBuilder link(final Link kind) {
+        return link(kind.label());
     }
 
     /** The same by links of that factory, such as one that several clients share. */
@@ -170,12 +189,12 @@ public final class ClientBuilder {
     /**
      * Connects over the network.
      *
-     * @throws io.quorate.node.ConfigException    if the transport is not on the class path
+     * @throws ConfigException                    if the transport is not on the class path
      * @throws io.quorate.port.TransportException if an address cannot be used
      * @throws IllegalStateException              if the JVM lacks a flag; the message names it
      */
     public QuorateClient connect() {
-        JvmFlags.require("jdk.internal.misc");
+        JvmFlags.requireCore(List.of());
         final ClientSettings settings = settings();
         final List<TransportFactory.Peer> peers = members.entrySet().stream()
                 .map(member -> new TransportFactory.Peer(member.getKey(), member.getValue()))

@@ -9,8 +9,8 @@ import io.quorate.node.Outcome;
 public final class InDoubtException extends ClientException {
     private static final long serialVersionUID = 1L;
 
-    InDoubtException(final AskedMembers asked) {
-        super(Outcome.INDETERMINATE, "the command may have been executed or not; look before you"
-                + " submit it again; " + asked);
+    InDoubtException(final CallKind kind, final AskedMembers asked) {
+        super(Outcome.INDETERMINATE, "the " + kind + " may have been executed or not; "
+                + kind.remedyInDoubt() + "; " + asked);
     }
 }

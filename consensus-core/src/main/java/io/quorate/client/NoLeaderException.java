@@ -9,8 +9,9 @@ import io.quorate.node.Outcome;
 public final class NoLeaderException extends ClientException {
     private static final long serialVersionUID = 1L;
 
-    NoLeaderException(final AskedMembers asked) {
-        super(Outcome.NOT_LEADER, "no leader was found in time, and nothing was executed; " + asked
+    NoLeaderException(final CallKind kind, final AskedMembers asked) {
+        super(Outcome.NOT_LEADER, "no leader was found in time for the " + kind
+                + ", and nothing was executed; " + asked
                 + ". Look at the members' status: a majority of them must run");
     }
 }

@@ -12,8 +12,9 @@ public final class OverloadedException extends ClientException {
 
     private final transient Overload overload;
 
-    OverloadedException(final Overload overload) {
-        super(Outcome.OVERLOADED, overload + "; nothing was executed, try again with less load");
+    OverloadedException(final Overload overload, final String where) {
+        super(Outcome.OVERLOADED,
+                overload + "; nothing was executed, try again with less load" + where);
         this.overload = overload;
     }
 

@@ -2,11 +2,14 @@ package io.quorate.client;
 
 import io.quorate.node.Outcome;
 
-/** Thrown when a read failed in the state machine; the message has the reason that it gave. */
+/**
+ * Thrown when a read failed in the state machine, or the state machine answers no queries. The
+ * message has the reason.
+ */
 public final class QueryFailedException extends ClientException {
     private static final long serialVersionUID = 1L;
 
-    QueryFailedException(final String reason) {
-        super(Outcome.REFUSED, reason);
+    QueryFailedException(final Outcome outcome, final String reason) {
+        super(outcome, reason);
     }
 }

@@ -4,9 +4,12 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.Idle;
 import io.quorate.WaitingIdleStrategy;
+import io.quorate.node.ClusterConfig;
+import io.quorate.node.ConfigException;
 import io.quorate.node.LocalCluster;
 import io.quorate.node.MemberStatus;
 import io.quorate.node.MembershipView;
+import io.quorate.node.NodeConfig;
 import io.quorate.node.Outcome;
 import io.quorate.node.RaftNode;
 import io.quorate.node.ReadLevel;
@@ -34,8 +37,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * ends as {@link Outcome#INDETERMINATE}. The commands of one client are executed in the order in
  * which they were submitted.
  * <pre>
- *   try (QuorateClient client = QuorateClient.builder(1).member(1, "alpha:9001")
- *           .member(2, "beta:9001").member(3, "gamma:9001").transport("aeron-udp").connect()) {
+ *   ClusterConfig cluster = ClusterConfig.of(1, "alpha:9001", "beta:9001", "gamma:9001");
+ *   try (QuorateClient client = QuorateClient.connect(cluster)) {
  *       client.submit(KeyValue.put("key", "value")).join();
  *   }
  * </pre>
@@ -59,7 +62,7 @@ public final class QuorateClient implements AutoCloseable {
     private final WaitingIdleStrategy idle;
     private final AgentRunner runner;            // null if inline
     private final Executor callbacks;
-    private volatile Thread thread;              // the client's own; null if inline
+    private Thread thread;                       // completes the calls; only it must see this
     private volatile Runnable waker;
     private volatile boolean isClosed;
 
@@ -107,6 +110,30 @@ public final class QuorateClient implements AutoCloseable {
         return new ClientBuilder(clusterId);
     }
 
+    /** Starts to set up a client with the members, transport and link of that description. */
+    public static ClientBuilder builder(final ClusterConfig cluster) {
+        return builder(cluster.client());
+    }
+
+    /**
+     * Starts to set up a client with the members, transport and link of a member's configuration.
+     *
+     * @throws ConfigException if the cluster has shards
+     */
+    public static ClientBuilder builder(final NodeConfig config) {
+        return ClientBuilder.of(config);
+    }
+
+    /** Connects to that cluster over the network, as {@link ClientBuilder#connect()} does. */
+    public static QuorateClient connect(final ClusterConfig cluster) {
+        return builder(cluster).connect();
+    }
+
+    /** Connects to the cluster of a member with that configuration. */
+    public static QuorateClient connect(final NodeConfig config) {
+        return builder(config).connect();
+    }
+
     /** Connects to a cluster in this process. */
     public static QuorateClient of(final LocalCluster cluster) {
         final Map<Integer, RaftNode> nodes = new HashMap<>();
@@ -127,7 +154,7 @@ public final class QuorateClient implements AutoCloseable {
      *         but not wait for them there: use {@code thenCompose}
      */
     public CompletableFuture<Reply> submit(final byte[] command) {
-        return future(ClientRequest.COMMAND, 0, command);
+        return future(CallKind.COMMAND, 0, command);
     }
 
     /**
@@ -167,7 +194,7 @@ public final class QuorateClient implements AutoCloseable {
 
     /** Runs a query on the state machine, which must not change it. */
     public CompletableFuture<Reply> read(final ReadLevel level, final byte[] query) {
-        return future(ClientRequest.READ, level.code(), query);
+        return future(CallKind.READ, level.code(), query);
     }
 
     /** Runs a query; the client's thread passes the reply to the handler, whatever the outcome. */
@@ -177,13 +204,13 @@ public final class QuorateClient implements AutoCloseable {
 
     /** The status of the member that this client asks: the leader, if it knows one. */
     public CompletableFuture<MemberStatus> status() {
-        return future(ClientRequest.STATUS, 0, NOTHING)
+        return future(CallKind.STATUS, 0, NOTHING)
                 .thenApply(reply -> MemberStatus.of(reply.bytes()));
     }
 
     /** The configuration of the cluster, as the member knows it that this client asks. */
     public CompletableFuture<MembershipView> members() {
-        return future(ClientRequest.MEMBERS, 0, NOTHING).thenApply(reply -> new MembershipView(
+        return future(CallKind.MEMBERS, 0, NOTHING).thenApply(reply -> new MembershipView(
                 Configuration.decode(new UnsafeBuffer(reply.bytes()), 0, reply.bytes().length),
                 reply.index()));
     }
@@ -193,7 +220,7 @@ public final class QuorateClient implements AutoCloseable {
      * never resent: if the leader is lost meanwhile, it ends as {@link Outcome#INDETERMINATE}.
      */
     public CompletableFuture<Reply> change(final MembershipChange change) {
-        return future(ClientRequest.CHANGE, 0, change.encode());
+        return future(CallKind.CHANGE, 0, change.encode());
     }
 
     /**
@@ -204,7 +231,7 @@ public final class QuorateClient implements AutoCloseable {
     public CompletableFuture<Reply> transfer(final int toId) {
         final byte[] body = new byte[Integer.BYTES];
         new UnsafeBuffer(body).putInt(0, toId, LITTLE_ENDIAN);
-        return future(ClientRequest.TRANSFER, 0, body);
+        return future(CallKind.TRANSFER, 0, body);
     }
 
     /**
@@ -214,7 +241,7 @@ public final class QuorateClient implements AutoCloseable {
      *         status tells when it is complete
      */
     public CompletableFuture<Reply> snapshot() {
-        return future(ClientRequest.SNAPSHOT, 0, NOTHING);
+        return future(CallKind.SNAPSHOT, 0, NOTHING);
     }
 
     /**
@@ -239,23 +266,17 @@ public final class QuorateClient implements AutoCloseable {
     private CompletableFuture<Reply> skip(final long index, final int length) {
         final byte[] body = new byte[length];
         new UnsafeBuffer(body).putLong(0, index, LITTLE_ENDIAN);
-        return future(ClientRequest.SKIP, 0, body);
+        return future(CallKind.SKIP, 0, body);
     }
 
-    private CompletableFuture<Reply> future(final int kind, final int level, final byte[] body) {
-        final CompletableFuture<Reply> future = new ReplyFuture<>(() -> thread);
-        begin(kind, level, body, reply -> {
+    private CompletableFuture<Reply> future(final CallKind kind, final int level,
+            final byte[] body) {
+        final ReplyFuture<Reply> future = new ReplyFuture<>(() -> thread);
+        begin(kind.code, level, body, reply -> {
             final boolean isWhole = reply.outcome().isDone()
                     && reply.outcome() != Outcome.ANSWER_TOO_LONG;
-            final ClientException failure =
-                    isWhole ? null : ClientException.of(kind, reply, asked);
-            callbacks.execute(() -> {
-                if (isWhole) {
-                    future.complete(reply);
-                } else {
-                    future.completeExceptionally(failure);
-                }
-            });
+            future.completeOn(callbacks, reply, isWhole ? null
+                    : new FailedCall(kind, reply, asked, connection.target()).exception(isClosed));
         });
         return future;
     }
@@ -299,6 +320,7 @@ public final class QuorateClient implements AutoCloseable {
             return 0;
         }
         final boolean isInterrupted = Thread.interrupted();      // transports would end by it
+        thread = Thread.currentThread();
         try {
             return work.doWork();
         } catch (final AgentTerminationException e) {
@@ -309,6 +331,7 @@ public final class QuorateClient implements AutoCloseable {
             fatal(e);
             return 0;
         } finally {
+            thread = null;
             if (isInterrupted) {
                 Thread.currentThread().interrupt();
             }

@@ -2,6 +2,8 @@ package io.quorate.client;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -16,6 +18,22 @@ final class ReplyFuture<T> extends CompletableFuture<T> {
     /** {@code completer} returns the thread that completes it; null if any may. */
     ReplyFuture(final Supplier<Thread> completer) {
         this.completer = completer;
+    }
+
+    /**
+     * Completes it on that executor; on this thread if the executor refuses, as one does that was
+     * shut down.
+     *
+     * @param failure null for a success
+     */
+    void completeOn(final Executor executor, final T value, final Throwable failure) {
+        final Runnable end =
+                failure == null ? () -> complete(value) : () -> completeExceptionally(failure);
+        try {
+            executor.execute(end);
+        } catch (final RejectedExecutionException e) {
+            end.run();
+        }
     }
 
     @Override

@@ -11,9 +11,10 @@ public final class ReplyTooLongException extends ClientException {
 
     private final long index;
 
-    ReplyTooLongException(final long index) {
+    ReplyTooLongException(final long index, final String where) {
         super(Outcome.ANSWER_TOO_LONG, "the command was executed at index " + index
-                + ", but its reply is longer than the members' max-reply, and lost; raise it");
+                + ", but its reply is longer than the members' max-reply, and lost; raise it"
+                + where);
         this.index = index;
     }
 

@@ -26,6 +26,7 @@ final class ApplyPipeline {
     private final RequestPipeline requests;
     private final CommittedState committed;
     private final LeadershipNotifier leadership;
+    private final StateMachineCloser closer;
     private long limit = Long.MAX_VALUE;                 // of the entries that a store may contain
 
     ApplyPipeline(final RaftConfig config, final IngressConfig limits, final SnapshotPolicy policy,
@@ -42,6 +43,7 @@ final class ApplyPipeline {
                 new SnapshotContents(requests.sessions, requests.time.timers(), stateMachine),
                 committed, clocks.monotonic().nanoTime());
         leadership = new LeadershipNotifier(raft, stateMachine);
+        closer = new StateMachineCloser(stateMachine);
     }
 
     /** Applies what is committed, within the time budget; returns how much was done. */
@@ -70,6 +72,17 @@ final class ApplyPipeline {
                 throw e;
             }
             reason.addSuppressed(e);
+        }
+    }
+
+    /** Makes the last calls of the state machine: ends leadership and snapshot, then closes it. */
+    void close() {
+        try (closer) {
+            try {
+                stop(null);
+            } finally {
+                snapshots.close();
+            }
         }
     }
 

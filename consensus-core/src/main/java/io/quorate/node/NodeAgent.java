@@ -260,14 +260,14 @@ public final class NodeAgent implements Agent {
         isAskedToStop = true;
     }
 
-    /** Stops the node if it still runs, then closes transport and storage. */
+    /** Stops the node if it still runs, then closes state machine, transport and storage. */
     @Override
     public void onClose() {
         stop();
         final Liveness links = liveness;
         final DiskProbe probe = health.probe();
         try (storage; counters; transport; links; probe) {
-            state.stop(null);        // then the probe is closed first, and the storage last
+            state.close();           // then the probe is closed first, and the storage last
         } catch (final RuntimeException e) {
             fail(e);
             throw e;

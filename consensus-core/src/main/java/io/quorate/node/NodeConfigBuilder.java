@@ -30,8 +30,27 @@ public final class NodeConfigBuilder {
     private final Set<Integer> observers = new HashSet<>();
     private final Map<Integer, Integer> priorities = new HashMap<>();
     private final Map<String, String> options = new HashMap<>();
+    private boolean isLinkedByDefault;
 
     NodeConfigBuilder() {
+    }
+
+    /** A builder with the same settings, which changes independently of this one. */
+    NodeConfigBuilder copy() {
+        final NodeConfigBuilder copy = new NodeConfigBuilder();
+        copy.settings.putAll(settings);
+        copy.members.putAll(members);
+        copy.observers.addAll(observers);
+        copy.priorities.putAll(priorities);
+        copy.options.putAll(options);
+        copy.isLinkedByDefault = isLinkedByDefault;
+        return copy;
+    }
+
+    /** Makes {@link Link#TCP} the default where all members have addresses. */
+    NodeConfigBuilder linkByDefault() {
+        isLinkedByDefault = true;
+        return this;
     }
 
     /**
@@ -124,8 +143,22 @@ public final class NodeConfigBuilder {
 
     /** Sets {@code storage} and {@code durability}, which belong together. */
     public NodeConfigBuilder storage(final String name, final Durability durability) {
-        set(Settings.DURABILITY, durability.label());
+        return storage(name).durability(durability);
+    }
+
+    /** Sets {@code storage}. */
+    public NodeConfigBuilder storage(final String name) {
         return set(Settings.STORAGE, name);
+    }
+
+    /** Sets {@code durability}. */
+    public NodeConfigBuilder durability(final Durability durability) {
+        return set(Settings.DURABILITY, durability.label());
+    }
+
+    /** Sets {@code detector.link}. */
+    public NodeConfigBuilder link(final Link link) {
+        return set(DetectionSettings.LINK, link.label());
     }
 
     /** Sets {@code transport}. */
@@ -246,7 +279,12 @@ public final class NodeConfigBuilder {
     private NodeConfig.Wire wire() {
         return new NodeConfig.Wire(get(Settings.TRANSPORT), options,
                 get(Settings.WINDOW).intValue(), get(Settings.WINDOW_BYTES).intValue(),
-                get(DetectionSettings.LINK), get(DetectionSettings.LINK_UNSHARE));
+                linkName(), get(DetectionSettings.LINK_UNSHARE));
+    }
+
+    private String linkName() {
+        return isLinkedByDefault && !settings.containsKey(DetectionSettings.LINK.key())
+                && !members.containsValue("") ? Link.TCP.label() : get(DetectionSettings.LINK);
     }
 
     private NodeConfig.Limits limits() {

@@ -4,6 +4,7 @@ import io.quorate.Idle;
 import io.quorate.JvmFlags;
 import io.quorate.node.config.HeldEntry;
 import io.quorate.node.config.ShardCount;
+import io.quorate.node.events.LifeEvents;
 import io.quorate.node.events.NodeEventLogger;
 import io.quorate.port.Durability;
 import io.quorate.port.Liveness;
@@ -38,11 +39,13 @@ public final class RaftNode implements AutoCloseable {
     private final NodeAgent agent;
     private final NodeCounters counters;
     private final NodeRunner runner;
+    private final LifeEvents life;
     private final long transferNsMax;
     private final int callerWindow;
 
     private RaftNode(final NodeAgent agent, final NodeCounters counters, final NodeRunner runner,
-            final long transferNsMax, final int callerWindow) {
+            final LifeEvents life, final long transferNsMax, final int callerWindow) {
+        this.life = life;
         this.callerWindow = callerWindow;
         this.agent = agent;
         this.counters = counters;
@@ -73,7 +76,9 @@ public final class RaftNode implements AutoCloseable {
      * Starts a member. It first applies the committed entries of its log, then takes part in the
      * cluster.
      *
-     * @param stateMachine called by the node's thread alone
+     * @param stateMachine called by the node's thread alone. If it is a
+     *                     {@link io.quorate.port.CloseableStateMachine} the node closes it, also if
+     *                     this call fails
      * @param onFailure    called by the node's thread with the reason why the node stopped, before
      *                     its files are closed; it may end the process by {@link System#exit}
      * @throws ConfigException                    if storage or transport are not found, or the log
@@ -84,10 +89,20 @@ public final class RaftNode implements AutoCloseable {
      */
     public static RaftNode launch(final NodeConfig config, final StateMachine stateMachine,
             final NodeParts parts, final ErrorHandler onFailure) {
-        JvmFlags.require("jdk.internal.misc", "java.util.zip");
+        try {
+            return open(config, stateMachine, parts, onFailure);
+        } catch (final RuntimeException | Error e) {
+            new StateMachineCloser(stateMachine).closeAfter(e);
+            throw e;
+        }
+    }
+
+    private static RaftNode open(final NodeConfig config, final StateMachine stateMachine,
+            final NodeParts parts, final ErrorHandler onFailure) {
         requireOneGroup(config);
-        final TransportFactory transports = parts.transportOf(config);
         final StorageFactory storages = parts.storageOf(config);
+        JvmFlags.requireCore(storages.jdkPackages());
+        final TransportFactory transports = parts.transportOf(config);
         final Transport transport = transports.open(config.transportSettings());
         try {
             return launch(config, transport, storages.open(config.storageSettings()), stateMachine,
@@ -140,7 +155,8 @@ public final class RaftNode implements AutoCloseable {
             final NodeEventLogger events = new NodeEventLogger(parts.groupOf(config),
                     config.raft(), agent.raft(), links, counters::get, agent::membership,
                     agent::explain);
-            return new RaftNode(agent, counters, run(agent, events, config, parts, onFailure),
+            final LifeEvents life = LifeEvents.started(parts.groupOf(config), config);
+            return new RaftNode(agent, counters, run(agent, events, config, parts, onFailure), life,
                     2 * config.timing().electionTimeoutNsMin(),
                     Caller.window(config.limits().maxReplyLength()));
         } catch (final RuntimeException | Error e) {
@@ -324,6 +340,7 @@ public final class RaftNode implements AutoCloseable {
     public void close() {
         final boolean isInterrupted = !runner.isInline() && transferLeadership();
         runner.close();
+        life.onClosed(counters.get(NodeCounter.TERM), counters.get(NodeCounter.APPLIED_INDEX));
         if (isInterrupted) {
             Thread.currentThread().interrupt();
         }

@@ -9,8 +9,28 @@ import org.agrona.MutableDirectBuffer;
  *
  * <p>Implement all methods of {@link SnapshotPart} to let the log be shortened, or none to keep the
  * whole log. For more, implement any of {@link LeadershipListener}, {@link MembershipListener},
- * {@link TimedStateMachine}, {@link TimerStateMachine}, {@link BatchListener} and
- * {@link PersistentStateMachine}; docs/STATE-MACHINES.md has an example of each.
+ * {@link TimedStateMachine}, {@link TimerStateMachine}, {@link BatchListener},
+ * {@link PersistentStateMachine} and {@link CloseableStateMachine}; docs/STATE-MACHINES.md has an
+ * example of each.
+ *
+ * <p>The calls come one at a time, and each sees what the one before has written:
+ * <pre>
+ *   when               call                    may
+ *   launch             ability, useTimers,     open its store
+ *                      committedState
+ *   launch, catch-up   beginRestore, restore   replace all state
+ *   each entry         onTime, onTimer,        change state; apply and onTimer may
+ *                      onMembers, apply        set timers
+ *   between entries    query, snapshot         read state
+ *                      onBatchEnd,             commit its store
+ *                      onCheckpoint
+ *                      onLeading, onFollowing, start and stop work outside the state
+ *                      onLeadingEnded
+ *   last               close                   free what it holds
+ * </pre>
+ * The thread that launches the node makes the first calls, the node's thread the others. While a
+ * call runs the member sends no heartbeat, so only {@code close} may block for long. No call may
+ * wait for a client or for the node: the thread that would answer is the one that waits.
  */
 @FunctionalInterface
 public interface StateMachine extends SnapshotPart {

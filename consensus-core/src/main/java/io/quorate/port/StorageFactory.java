@@ -1,6 +1,7 @@
 package io.quorate.port;
 
 import java.nio.file.Path;
+import java.util.List;
 
 /** Opens storage of one kind. Found through {@link java.util.ServiceLoader} and chosen by name. */
 public interface StorageFactory {
@@ -16,6 +17,14 @@ public interface StorageFactory {
      *         damaged, or is empty and {@code isBootstrap} is false; nothing was changed then
      */
     Storage open(Settings settings);
+
+    /**
+     * Packages of {@code java.base} that the JVM must open for this storage, such as
+     * {@code sun.nio.ch}. A node checks them before it opens anything.
+     */
+    default List<String> jdkPackages() {
+        return List.of();
+    }
 
     /** A segment length that is enough for payloads of that length, in every kind of storage. */
     static int segmentBytesFor(final int maxPayloadLength) {

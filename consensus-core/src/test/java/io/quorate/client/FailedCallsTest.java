@@ -28,11 +28,12 @@ import org.junit.jupiter.api.Test;
 /** What the caller of a failed call is told, and what a callback may do. */
 class FailedCallsTest {
     /** Answers with as many bytes as the command says; fails each query. */
-    private static final class Machine implements StateMachine {
+    private final class Machine implements StateMachine {
         @Override
         public int apply(final long index, final DirectBuffer command, final int offset,
                 final int length, final MutableDirectBuffer reply) {
             final int size = command.parseNaturalIntAscii(offset, length);
+            gate.join();
             reply.putBytes(0, new byte[size]);
             return size;
         }
@@ -44,6 +45,7 @@ class FailedCallsTest {
         }
     }
 
+    private volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
     private LocalCluster cluster;
     private QuorateClient client;
 
@@ -125,8 +127,10 @@ class FailedCallsTest {
     /** The next call of the same client is made on its own thread, in a callback. */
     @Test
     void aCallbackThatWaitsForAnotherCallFailsAtOnce() {
+        gate = new CompletableFuture<>();                // no reply before the callback is there
         final CompletableFuture<Reply> both = client.submit(replyOf(1))
                 .thenApply(reply -> client.submit(replyOf(2)).join());
+        gate.complete(null);
         final CompletionException thrown = assertThrows(CompletionException.class,
                 () -> both.orTimeout(60, TimeUnit.SECONDS).join());
         assertInstanceOf(IllegalStateException.class, thrown.getCause());

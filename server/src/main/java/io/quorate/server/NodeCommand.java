@@ -2,6 +2,7 @@ package io.quorate.server;
 
 import io.quorate.CompilerThreads;
 import io.quorate.liveness.LinkRehearsal;
+import io.quorate.node.ClusterConfig;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.Threading;
@@ -66,7 +67,7 @@ public final class NodeCommand extends Verb {
         final RunningMember node;
         logWarningsOnly();
         try {
-            config = NodeConfig.load(file);
+            config = ClusterConfig.loadNode(file);
             isMemberThere = config.disk().holdsMember();
             node = config.shards() == 1 ? RunningMember.ofOneGroup(config)
                     : RunningMember.ofShards(config);

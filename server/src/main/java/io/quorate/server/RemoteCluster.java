@@ -2,6 +2,7 @@ package io.quorate.server;
 
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
+import io.quorate.node.ClusterConfig;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.port.TransportException;
@@ -31,7 +32,7 @@ public final class RemoteCluster {
      */
     public static RemoteCluster of(final Path file) {
         try {
-            return new RemoteCluster(file, NodeConfig.loadCluster(file));
+            return new RemoteCluster(file, ClusterConfig.load(file).client());
         } catch (final ConfigException e) {
             throw new BadInputException(e.getMessage(), e);
         }

@@ -67,6 +67,9 @@ public final class NodeProcess {
         }
         scenario.settings().forEach((key, value) ->
                 text.append(key).append(" = ").append(value).append('\n'));
+        if (!scenario.settings().containsKey("detector.link")) {
+            text.append("detector.link = none\n");       // as in virtual time and in one JVM
+        }
         write(settings, text.toString());
         flags.addAll(heap(scenario.jvm().touchedBytes()));
         flags.addAll(hugePages());

@@ -24,7 +24,8 @@ public final class DetectionSettings {
                     + " port of their address, to notice at once that a process has ended: its"
                     + " host closes the connection and refuses another. The detector still"
                     + " handles hangs and network failures. Clients that read this file do the"
-                    + " same.");
+                    + " same. For `quorate node`, its clients and `ClusterConfig` the default is"
+                    + " `tcp`, if all members have addresses.");
     public static final Setting<Boolean> LINK_UNSHARE = Setting.choice("detector.link-unshare",
             new Boolean[] {false, true}, String::valueOf, "true", "Whether a thread with a file"
                     + " descriptor table of its own serves the connections by which others watch"

@@ -2,8 +2,11 @@ package io.quorate.node.events;
 
 import java.lang.System.Logger.Level;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Hands a node's messages to the application's logger on a daemon thread, so that a slow or blocked
@@ -12,6 +15,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class BackgroundLogger {
     private static final int WAITING_MAX = 1024;
+    private static final int WAIT_MS = 250;
     private static final ThreadPoolExecutor WRITER = new ThreadPoolExecutor(1, 1, 1,
             TimeUnit.SECONDS, new ArrayBlockingQueue<>(WAITING_MAX), task -> {
                 final Thread thread = new Thread(task, "quorate-log");
@@ -25,14 +29,32 @@ final class BackgroundLogger {
 
     private final String name;
 
-    /** Creates the logger of one node; its messages begin with that name. */
-    BackgroundLogger(final String name) {
-        this.name = name;
+    /** Creates the logger of one node; its messages begin with its id and its group. */
+    BackgroundLogger(final int member, final String group) {
+        name = "member " + member + " of " + group + " ";
+    }
+
+    /** How its messages begin. */
+    String name() {
+        return name;
     }
 
     /** Any thread; returns at once. */
     void log(final Level level, final Message message) {
         WRITER.execute(new Task(name, level, message));
+    }
+
+    /** Any thread; waits {@value #WAIT_MS} ms at most until the message is written. */
+    void logAndWait(final Level level, final Message message) {
+        final CompletableFuture<Void> written = CompletableFuture
+                .runAsync(new Task(name, level, message), WRITER);
+        try {
+            written.get(WAIT_MS, TimeUnit.MILLISECONDS);
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (final ExecutionException | TimeoutException e) {
+            // a broken or slow logger must not keep a node from closing
+        }
     }
 
     private record Task(String name, Level level, Message message) implements Runnable {

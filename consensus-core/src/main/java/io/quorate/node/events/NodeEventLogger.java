@@ -49,8 +49,9 @@ public final class NodeEventLogger {
         this.raft = raft;
         this.counters = counters;
         this.membership = membership;
-        name = "member " + config.self() + " of " + group + " ";
-        final BiConsumer<Level, Message> log = new BackgroundLogger(name)::log;
+        final BackgroundLogger writer = new BackgroundLogger(config.self(), group);
+        name = writer.name();
+        final BiConsumer<Level, Message> log = writer::log;
         final long nowNs = System.nanoTime();
         leadership = new LeadershipEvents(config.self(), new LossReasons(raft, links),
                 Math.max(LEADERLESS_NS_MIN, 3 * config.electionTimeoutNsMax()), nowNs, explanation,

@@ -106,6 +106,13 @@ public final class SnapshotManager {
         return purge();
     }
 
+    /** Closes the state machine's view of a snapshot that is not finished, as the node ends. */
+    public void close() {
+        if (taker.isUnderWay()) {
+            taker.end();
+        }
+    }
+
     /** Whether there is a newer snapshot than the one that is being restored. */
     private boolean isOutdated() {
         return restored == null || restored != storage.snapshots().newest();

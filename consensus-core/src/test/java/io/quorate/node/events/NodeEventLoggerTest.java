@@ -1,11 +1,16 @@
 package io.quorate.node.events;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.quorate.Await;
+import io.quorate.Quorate;
 import io.quorate.node.Caller;
 import io.quorate.node.LocalCluster;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.RaftNode;
 import io.quorate.port.Durability;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.logging.Handler;
@@ -56,6 +61,25 @@ class NodeEventLoggerTest {
             awaitLogged("INFO .* in term \\d+; before, member " + first
                     + " led term \\d+, until .+");
         }
+    }
+
+    @Test
+    void aHealthyMemberLogsOneLineAtItsStartOneAtItsEndAndNoWarning() {
+        final RaftNode node = RaftNode.launch(NodeConfig.builder().cluster(78)
+                .member(1, "alpha:9001").bootstrap(true).storage("memory").transport("loopback")
+                .build(), (index, command, offset, length, reply) -> 0);
+        awaitLogged("INFO member 1 of cluster 78 leads.*");
+        node.close();
+        node.close();
+        awaitLogged("INFO member 1 of cluster 78 is closed in term 1, with entries applied .*");
+
+        final List<String> lines =
+                logged.stream().filter(line -> line.contains("cluster 78")).toList();
+        assertEquals(3, lines.size(), lines::toString);
+        assertEquals("INFO member 1 of cluster 78 has started: Quorate " + Quorate.version()
+                + "; storage memory, durability memory; transport loopback, link none;"
+                + " members 1 at alpha:9001", lines.get(0));
+        assertTrue(Quorate.version().matches("\\d+\\.\\d+\\.\\d+.*"), Quorate.version());
     }
 
     private static Integer agreedLeader(final LocalCluster cluster) {

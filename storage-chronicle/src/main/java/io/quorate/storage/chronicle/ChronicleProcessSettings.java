@@ -2,6 +2,8 @@ package io.quorate.storage.chronicle;
 
 import java.lang.System.Logger.Level;
 import java.lang.System.Logger;
+import java.util.ArrayList;
+import java.util.List;
 import net.openhft.chronicle.core.Jvm;
 import net.openhft.chronicle.core.onoes.ExceptionHandler;
 import net.openhft.chronicle.core.onoes.Slf4jExceptionHandler;
@@ -16,14 +18,16 @@ import net.openhft.chronicle.core.onoes.ThreadLocalisedExceptionHandler;
  * and system properties that the application has set stay as they are.
  */
 final class ChronicleProcessSettings {
+    private static final String SLF4J_VERBOSITY = "slf4j.internal.verbosity";
+    private static final String SLF4J_2_PROVIDERS =
+            "META-INF/services/org.slf4j.spi.SLF4JServiceProvider";
+    private static final String SLF4J_1_BINDING = "org/slf4j/impl/StaticLoggerBinder.class";
+
     static {
         setUnlessSet("chronicle.analytics.disable", "true");
         setUnlessSet("chronicle.announcer.disable", "true");
         setUnlessSet("chronicle.disk.monitor.disable", "true");   // and its thread
-        setUnlessSet("slf4j.internal.verbosity", "ERROR");        // no message about SLF4J itself
-        // Chronicle's Jvm loads a file "system.properties" of the working directory into the whole
-        // process when it is initialised, unless this property names another file.
-        setUnlessSet("system.properties", "none.properties");
+        initialiseChronicle();
         final Logger logger = System.getLogger(ChronicleProcessSettings.class.getPackageName());
         if (isUntouched(Jvm.error())) {
             Jvm.setErrorExceptionHandler(
@@ -41,10 +45,36 @@ final class ChronicleProcessSettings {
         }
     }
 
-    private static void setUnlessSet(final String property, final String value) {
-        if (System.getProperty(property) == null) {
-            System.setProperty(property, value);
+    /** Initialises Chronicle's class Jvm, with properties that are set for that moment only. */
+    private static void initialiseChronicle() {
+        final List<String> temporary = new ArrayList<>();
+        // Jvm loads a file "system.properties" of the working directory into the whole process,
+        // unless this property names another file.
+        if (setUnlessSet("system.properties", "io/quorate/storage/chronicle/none.properties")) {
+            temporary.add("system.properties");
         }
+        // Chronicle brings SLF4J along, which would ask an application that does not use it for a
+        // provider.
+        if (!hasSlf4jProvider() && setUnlessSet(SLF4J_VERBOSITY, "ERROR")) {
+            temporary.add(SLF4J_VERBOSITY);
+        }
+        try {
+            Jvm.init();
+        } finally {
+            temporary.forEach(System::clearProperty);
+        }
+    }
+
+    private static boolean hasSlf4jProvider() {
+        final ClassLoader loader = Jvm.class.getClassLoader();
+        return System.getProperty("slf4j.provider") != null
+                || loader.getResource(SLF4J_2_PROVIDERS) != null
+                || loader.getResource(SLF4J_1_BINDING) != null;
+    }
+
+    /** Returns whether the property was set by this call. */
+    private static boolean setUnlessSet(final String property, final String value) {
+        return System.getProperties().putIfAbsent(property, value) == null;
     }
 
     /** Whether the handler is Chronicle's default. */

@@ -4,20 +4,24 @@ import io.quorate.JvmFlags;
 import io.quorate.port.Storage;
 import io.quorate.port.StorageFactory;
 import io.quorate.storage.segment.SegmentedStorage;
+import java.util.List;
 
 /** Opens {@code storage = chronicle}: a log in Chronicle queues, and the hard state beside it. */
 public final class ChronicleStorageFactory implements StorageFactory {
     /** Its name in configuration. */
     public static final String NAME = "chronicle";
 
-    private static final String[] PACKAGES = {
-        "sun.nio.ch", "java.lang.reflect", "jdk.internal.ref",  // for Chronicle
-        "jdk.internal.misc", "java.util.zip"                    // for Quorate
-    };
+    private static final List<String> PACKAGES =
+            List.of("sun.nio.ch", "java.lang.reflect", "jdk.internal.ref");
 
     @Override
     public String name() {
         return NAME;
+    }
+
+    @Override
+    public List<String> jdkPackages() {
+        return PACKAGES;
     }
 
     /**
@@ -27,13 +31,13 @@ public final class ChronicleStorageFactory implements StorageFactory {
      */
     @Override
     public Storage open(final Settings settings) {
-        JvmFlags.require(PACKAGES);
+        JvmFlags.requireCore(PACKAGES);
         return SegmentedStorage.open(settings, NAME, ChronicleSegments::new);
     }
 
     @Override
     public Storage openDespiteLoss(final Settings settings) {
-        JvmFlags.require(PACKAGES);
+        JvmFlags.requireCore(PACKAGES);
         return SegmentedStorage.openDespiteLoss(settings, NAME, ChronicleSegments::new);
     }
 }

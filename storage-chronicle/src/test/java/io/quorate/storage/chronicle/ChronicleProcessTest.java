@@ -62,6 +62,16 @@ class ChronicleProcessTest {
         assertEquals("", Files.readString(output));
     }
 
+    @Test
+    void anApplicationWithSlf4jGetsNoWarningAndKeepsTheMessagesOfSlf4j() throws Exception {
+        final List<String> flags = new ArrayList<>(JvmFlags.list());
+        flags.add("-Dslf4j.provider=" + PrintedWarnings.class.getName());
+        assertEquals(0, run(flags));
+        final List<String> lines = Files.readAllLines(output);
+        assertEquals(1, lines.size(), lines::toString);
+        assertTrue(lines.get(0).startsWith("SLF4J(I): Attempting to load"), lines::toString);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"sun.nio.ch", "java.lang.reflect", "jdk.internal.ref"})
     void aMissingFlagIsNamed(final String missing) throws Exception {
@@ -120,7 +130,9 @@ class ChronicleProcessTest {
         public static void main(final String[] args) {
             use(1);
             use(100);
-            System.out.print(System.getProperty(STRAY, ""));
+            System.out.print(System.getProperty(STRAY, "")
+                    + System.getProperty("slf4j.internal.verbosity", "")
+                    + System.getProperty("system.properties", ""));
         }
 
         private static void use(final int truncateFrom) {

@@ -60,7 +60,7 @@ public final class AeronTransportFactory implements TransportFactory {
 
     @Override
     public Transport open(final Settings settings) {
-        JvmFlags.require("jdk.internal.misc", "sun.nio.ch");
+        JvmFlags.requireCore(List.of());
         final AeronOptions options = AeronOptions.of(settings);
         final TransportCounters counters = new TransportCounters();
         return new AeronTransport(new Reopener<>(() -> {
@@ -98,7 +98,7 @@ public final class AeronTransportFactory implements TransportFactory {
 
     @Override
     public ClientTransport openClient(final Settings settings) {
-        JvmFlags.require("jdk.internal.misc", "sun.nio.ch");
+        JvmFlags.requireCore(List.of());
         final AeronOptions options = AeronOptions.of(settings);
         return new AeronClient(new Reopener<>(() -> {
             final MemberAddresses endpoints = new MemberAddresses(settings);

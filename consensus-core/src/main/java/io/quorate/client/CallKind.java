@@ -1,0 +1,39 @@
+package io.quorate.client;
+
+import io.quorate.wire.ClientRequest;
+
+/** The kinds of calls, as error messages name them. */
+enum CallKind {
+    COMMAND(ClientRequest.COMMAND, "command"),
+    READ(ClientRequest.READ, "read"),
+    STATUS(ClientRequest.STATUS, "request for the status"),
+    MEMBERS(ClientRequest.MEMBERS, "request for the members"),
+    SNAPSHOT(ClientRequest.SNAPSHOT, "request for a snapshot"),
+    CHANGE(ClientRequest.CHANGE, "change of members"),
+    TRANSFER(ClientRequest.TRANSFER, "transfer of leadership"),
+    SKIP(ClientRequest.SKIP, "skip of an entry");
+
+    /** The kind of its {@link ClientRequest}. */
+    final int code;
+    private final String label;
+
+    CallKind(final int code, final String label) {
+        this.code = code;
+        this.label = label;
+    }
+
+    /** What to do if nothing proves whether such a call was executed; null if it does no harm. */
+    String remedyInDoubt() {
+        return switch (this) {
+            case COMMAND -> "read the state before you submit it again";
+            case CHANGE -> "look at the members before you ask again";
+            case TRANSFER, SKIP -> "look at the members' status before you ask again";
+            case READ, STATUS, MEMBERS, SNAPSHOT -> null;
+        };
+    }
+
+    @Override
+    public String toString() {
+        return label;
+    }
+}
