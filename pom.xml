@@ -60,8 +60,9 @@
     <!-- "mvn -DskipTests install" only builds: no tests, no Error Prone, no checkstyle. -->
     <skipTests>false</skipTests>
 
-    <!-- Tests with @Tag("long") run only in the long run of .ci/run, which sets this to nothing. -->
+    <!-- Tests with @Tag("long") run with -Plong only. -->
     <excluded.tags>long</excluded.tags>
+    <quorate.long>false</quorate.long>
 
     <!-- "mvn verify" looks at the format; "mvn -Pfix" mends it. -->
     <format.phase>verify</format.phase>
@@ -380,6 +381,9 @@
           <configuration>
             <argLine>${jvm.flags}</argLine>
             <excludedGroups>${excluded.tags}</excludedGroups>
+            <systemPropertyVariables>
+              <quorate.long>${quorate.long}</quorate.long>
+            </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -594,6 +598,15 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+
+    <!-- The tests tagged "long" too, and more seeds for those that draw them. -->
+    <profile>
+      <id>long</id>
+      <properties>
+        <excluded.tags/>
+        <quorate.long>true</quorate.long>
+      </properties>
     </profile>
 
     <profile>

@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.rig.DataDirectory;
 import io.quorate.port.Durability;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(300)
+@Tag("long")
 class GroupedPeerTest {
     private static final int COMMANDS = 1_000;
 

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,7 @@ class PeersCommandTest {
     }
 
     @Test
+    @Tag("long")
     void twoPeersAreMeasuredInForksShownAndRecorded() {
         assertEquals(0, run("peers --only quorate-in-process,quorate --forks 1 --seconds 0.1"
                 + " --failovers 1"), out + "\n" + err);
@@ -67,6 +69,7 @@ class PeersCommandTest {
 
     /** The first time the program of a user's system ends at once; the second time it works. */
     @Test
+    @Tag("long")
     void aRunWithAnErrorGoesOnWhereItFailed() throws IOException {
         final Path program = home.resolve("mine.sh");
         Files.writeString(program, "#!/bin/sh\nexit 1\n");

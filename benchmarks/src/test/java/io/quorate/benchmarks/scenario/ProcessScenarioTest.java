@@ -12,6 +12,7 @@ import io.quorate.server.BadInputException;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -61,6 +62,7 @@ class ProcessScenarioTest {
     }
 
     @Test
+    @Tag("long")
     void aPausedLeaderFollowsTheNewLeaderWhenItIsResumed() {
         assertGood(SHORT, "none", "fault = \"pause\"");
     }
@@ -71,11 +73,13 @@ class ProcessScenarioTest {
     }
 
     @Test
+    @Tag("long")
     void aLeaderWhoseMessagesAreLostIsReplaced() {
         assertGood(SHORT, "none", "fault = \"one-way\"");
     }
 
     @Test
+    @Tag("long")
     void aLeaderThatLosesMostOfItsMessagesIsReplaced() {
         assertGood(SHORT, "none", "fault = \"lossy-link\"\nshare = 0.98");
     }
@@ -110,6 +114,7 @@ class ProcessScenarioTest {
 
     /** They wait so long before they miss a leader that only an order can have it succeeded. */
     @Test
+    @Tag("long")
     void aLeaderHandsOverWhenAskedAfterAStandbyHasBeenSlow() {
         final Scenario scenario = ScenarioFile.parse("asked", "asked", """
                 version = 1
@@ -134,6 +139,7 @@ class ProcessScenarioTest {
 
     /** No JVM begins to follow a leader within a tenth of a second. */
     @Test
+    @Tag("long")
     void theLoadGoesOnUntilAMemberThatWasStartedAgainIsBack() {
         assertGood(ScenarioFile.parse("late", "late", """
                 version = 1
@@ -154,6 +160,7 @@ class ProcessScenarioTest {
 
     /** By more than a driver and its clients wait for each other's word. */
     @Test
+    @Tag("long")
     void aWallClockThatIsSetByMinutesEndsNoProcess() {
         assumeTrue(FakedWallClock.library() != null, "libfaketime is not there");
         assertGood(ScenarioFile.parse("set", "set", """
