@@ -1,6 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.node.apply.Applier;
+import io.quorate.node.events.Notices;
 import io.quorate.node.membership.LeadershipNotifier;
 import io.quorate.node.snapshots.CommittedState;
 import io.quorate.node.snapshots.SnapshotContents;
@@ -20,6 +21,7 @@ import io.quorate.raft.RaftConfig;
 final class ApplyPipeline {
     private static final int BUDGETS_PER_HEARTBEAT = 4;
 
+    final Notices notices = new Notices();
     final Applier applier;
     final SnapshotManager snapshots;
     private final Raft raft;
@@ -41,7 +43,8 @@ final class ApplyPipeline {
                 requests.time.timers(), applier, stateMachine);
         snapshots = new SnapshotManager(policy, config.clusterId(), storage, raft, applier,
                 new SnapshotContents(requests.sessions, requests.time.timers(), stateMachine),
-                committed, clocks.monotonic().nanoTime());
+                clocks.monotonic(), notices);
+        snapshots.start(committed);
         leadership = new LeadershipNotifier(raft, stateMachine);
         closer = new StateMachineCloser(stateMachine);
     }

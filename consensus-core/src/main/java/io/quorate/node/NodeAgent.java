@@ -22,6 +22,7 @@ import io.quorate.raft.TransferOutcome;
 import io.quorate.session.SessionTable;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
@@ -140,6 +141,11 @@ public final class NodeAgent implements Agent {
     public void watchProcesses(final Liveness links) {
         liveness = links;
         peerAddresses.watchProcesses(links);
+    }
+
+    /** Sets the logger for what the duty cycle reports in words. It must not block. */
+    public void reportTo(final BiConsumer<System.Logger.Level, String> logger) {
+        state.notices.sendTo(logger);
     }
 
     /** Sets the heap whose use is limited. Call it before the first cycle; without it none is. */

@@ -155,6 +155,7 @@ public final class RaftNode implements AutoCloseable {
             final NodeEventLogger events = new NodeEventLogger(parts.groupOf(config),
                     config.raft(), agent.raft(), links, counters::get, agent::membership,
                     agent::explain);
+            agent.reportTo(events::log);
             final LifeEvents life = LifeEvents.started(parts.groupOf(config), config);
             return new RaftNode(agent, counters, run(agent, events, config, parts, onFailure), life,
                     2 * config.timing().electionTimeoutNsMin(),

@@ -1,14 +1,25 @@
 package io.quorate.raft;
 
 import io.quorate.Internal;
+import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 
 /**
  * Tells the node what it needs to take a snapshot of applied entries and then drop them (§7).
- * Changes nothing. Only the node's thread may call it.
+ * Only the node's thread may call it.
  */
 @Internal
 public final class Compaction {
+    /**
+     * A snapshot on its way from the leader.
+     *
+     * @param lastIndex the last entry that it covers
+     * @param written   its bytes that are written here
+     * @param length    all its bytes
+     */
+    public record Reception(long lastIndex, long written, long length) {
+    }
+
     private final RaftParts parts;
 
     Compaction(final RaftParts parts) {
@@ -33,6 +44,16 @@ public final class Compaction {
     /** Whether this member is receiving a snapshot, and so needs the snapshot store for itself. */
     public boolean isReceiving() {
         return parts.receiver.isReceiving();
+    }
+
+    /** The snapshot that this member is receiving; null if there is none. Allocates. */
+    public Reception reception() {
+        return parts.receiver.reception();
+    }
+
+    /** Sets what tells the leader whether this member's state machine has a snapshot to restore. */
+    public void watchRestore(final BooleanSupplier isRestoring) {
+        parts.follower.watchRestore(isRestoring);
     }
 
     /** The last entry that every member has on disk, as the leader knows; 0 on other members. */

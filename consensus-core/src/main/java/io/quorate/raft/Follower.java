@@ -3,6 +3,7 @@ package io.quorate.raft;
 import io.quorate.port.Outbound;
 import io.quorate.wire.AppendEntries;
 import io.quorate.wire.AppendReply;
+import java.util.function.BooleanSupplier;
 
 /**
  * Accepts entries from the leader of this term (§5.3), and reports to it how far the logs agree and
@@ -24,6 +25,8 @@ final class Follower {
     private long rejectedPrev = NONE;
     private long hintTerm;
     private long malformed;
+    private BooleanSupplier isRestoring = () -> false;
+    private boolean wasRestoring;    // as last reported
 
     Follower(final RaftState state, final AppendReply reply) {
         this.state = state;
@@ -44,6 +47,7 @@ final class Follower {
         round = 0;
         reportedRound = 0;
         reportedMatch = 0;
+        wasRestoring = false;
         isReplyDue = false;
         rejectedPrev = NONE;
     }
@@ -105,6 +109,11 @@ final class Follower {
         return true;
     }
 
+    /** Sets what tells whether the state machine has a snapshot to restore. */
+    void watchRestore(final BooleanSupplier restoring) {
+        isRestoring = restoring;
+    }
+
     private long matchIndex() {
         return Math.min(agreedIndex, state.durableIndex());
     }
@@ -112,13 +121,14 @@ final class Follower {
     int emit(final Outbound outbound) {
         final long match = matchIndex();
         final boolean isDue = isReplyDue || round > reportedRound || match > reportedMatch
-                || rejectedPrev != NONE;
+                || rejectedPrev != NONE || wasRestoring && !isRestoring.getAsBoolean();
         if (!isDue || state.leaderId() == 0) {
             return 0;
         }
         reply.term(state.term()).match(match, agreedIndex).round(round)
                 .identity(state.identity())
-                .unfit(state.fitness() != Fitness.FIT).accepted();
+                .unfit(state.fitness() != Fitness.FIT).restoring(isRestoring.getAsBoolean())
+                .accepted();
         if (rejectedPrev != NONE) {
             final long hint = state.log().newestAtMost(rejectedPrev, hintTerm);
             reply.rejected(rejectedPrev, hint, state.log().termAt(hint));
@@ -128,6 +138,7 @@ final class Follower {
         }
         reportedRound = round;
         reportedMatch = match;
+        wasRestoring = reply.isRestoring();
         isReplyDue = false;
         rejectedPrev = NONE;
         return 1;

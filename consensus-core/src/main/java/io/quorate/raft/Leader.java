@@ -86,6 +86,7 @@ final class Leader {
         }
         reconfiguration.onIdentity(peer.updateIdentity(reply.identity()));
         peer.isUnhealthy(reply.isUnfit());
+        peer.onRestoring(reply.isRestoring(), reply.agreedIndex());
         acknowledge(peer, reply.round());
         if (reply.isRejected()) {
             peer.rejected(reply.rejectedPrev(),

@@ -1,9 +1,14 @@
 package io.quorate.raft;
 
+import io.quorate.port.Snapshot;
+
 /**
  * Decides when a new member is up to date enough to become a voter (thesis §4.2.1). A round
  * replicates what was in the leader's log at its start. The member is ready after a round that took
  * less than the shortest election timeout: commits would then stall no longer than that.
+ *
+ * <p>A member that restores a snapshot makes progress for as long as it is heard. Its rounds begin
+ * when it has restored it, because its state machine may keep it from answering until then.
  */
 final class LearnerCatchUp {
     private static final int ROUNDS_MAX = 10;
@@ -12,6 +17,11 @@ final class LearnerCatchUp {
      * yet.
      */
     private static final int TIMEOUTS_TO_COME_UP = 10;
+    /**
+     * Election timeouts for a step that cannot be divided: to sync and install a snapshot, or for
+     * one call of the state machine that restores it. A minute by default.
+     */
+    private static final int TIMEOUTS_TO_LOAD = 120;
 
     private final Progress member;
     private final long timeoutNs;
@@ -20,6 +30,7 @@ final class LearnerCatchUp {
     private long progressNs;
     private long matchIndex;
     private long snapshotBytes;       // written there, if it receives a snapshot
+    private boolean isLoading;        // it installs or restores a snapshot
     private int rounds;
     private boolean wasFast;
 
@@ -37,18 +48,33 @@ final class LearnerCatchUp {
     void onTime(final long lastIndex, final long nowNs) {
         final long match = member.matchIndex();
         final long bytes = member.snapshotTransfer().written();
-        if (match > matchIndex || bytes != snapshotBytes
-                || match >= lastIndex && isHeard(nowNs)) {
+        final boolean isLoadingNow = member.isRestoring() || isInstalling();
+        if (match > matchIndex || bytes != snapshotBytes || isLoadingNow != isLoading
+                || (match >= lastIndex || member.isRestoring()) && isHeard(nowNs)) {
             progressNs = nowNs;
         }
         matchIndex = match;
         snapshotBytes = bytes;
-        if (match >= goalIndex && !wasFast) {
+        isLoading = isLoadingNow;
+        if (member.isRestoring()) {
+            wasFast = false;
+            beginRound(lastIndex, nowNs);
+        } else if (match >= goalIndex && !wasFast) {
             wasFast = nowNs - roundBeganNs < timeoutNs;
             rounds++;
-            goalIndex = lastIndex;
-            roundBeganNs = nowNs;
+            beginRound(lastIndex, nowNs);
         }
+    }
+
+    private void beginRound(final long lastIndex, final long nowNs) {
+        goalIndex = lastIndex;
+        roundBeganNs = nowNs;
+    }
+
+    /** Whether the member has written all of a snapshot, and has yet to report it installed. */
+    private boolean isInstalling() {
+        final Snapshot sent = member.snapshotTransfer().snapshot();
+        return sent != null && member.snapshotTransfer().written() == sent.length();
     }
 
     /** Whether the member is alive and its last round was fast. */
@@ -59,8 +85,8 @@ final class LearnerCatchUp {
     /** Whether the member has used up its rounds, or made no progress for too long. */
     boolean hasFailed(final long nowNs) {
         final boolean hasBegun = matchIndex > 0 || snapshotBytes > 0;
-        final long limitNs = hasBegun ? timeoutNs : TIMEOUTS_TO_COME_UP * timeoutNs;
-        return !wasFast && rounds >= ROUNDS_MAX || nowNs - progressNs > limitNs;
+        final int timeouts = isLoading ? TIMEOUTS_TO_LOAD : hasBegun ? 1 : TIMEOUTS_TO_COME_UP;
+        return !wasFast && rounds >= ROUNDS_MAX || nowNs - progressNs > timeouts * timeoutNs;
     }
 
     private boolean isHeard(final long nowNs) {

@@ -38,6 +38,7 @@ final class Progress {
     private long firstRound;          // replies to earlier rounds are of an older storage
     private long identity;            // of the peer's storage; 0 while unknown
     private boolean isUnhealthy;      // as the peer itself reports
+    private boolean isRestoring;      // likewise
 
     Progress(final int id, final int slot, final RaftConfig config) {
         this.id = id;
@@ -61,6 +62,7 @@ final class Progress {
         firstRound = fromRound;
         identity = Configuration.UNBOUND;
         isUnhealthy = false;
+        isRestoring = false;
         isHeartbeatDue = false;
         becomeProbe(nextIndex);
     }
@@ -254,9 +256,19 @@ final class Progress {
         isUnhealthy = saysSo;
     }
 
-    /** Whether the peer reports that it is not healthy enough to lead. */
+    /** Whether the peer reports that it is not healthy enough to lead, or has no state yet. */
     boolean isUnhealthy() {
-        return isUnhealthy;
+        return isUnhealthy || isRestoring;
+    }
+
+    /** Records what a reply says of a restore, unless it is from before the snapshot came. */
+    void onRestoring(final boolean saysSo, final long agreed) {
+        isRestoring = agreed >= agreedIndex ? saysSo : isRestoring;
+    }
+
+    /** Whether the peer reports that its state machine has a snapshot to restore. */
+    boolean isRestoring() {
+        return isRestoring;
     }
 
     State state() {

@@ -51,6 +51,11 @@ public final class SnapshotReader {
                 + " was sound and is damaged now at byte " + position);
     }
 
+    /** The bytes of the snapshot up to the end of this block. */
+    public long position() {
+        return position;
+    }
+
     /** The kind of this block, one of the constants of {@link SnapshotBlock}. */
     public int section() {
         return SnapshotBlock.section(block, 0);

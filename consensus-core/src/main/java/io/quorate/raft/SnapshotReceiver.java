@@ -162,6 +162,12 @@ final class SnapshotReceiver {
         return writer != null;
     }
 
+    /** The snapshot that is being received; null if there is none. */
+    Compaction.Reception reception() {
+        return writer == null ? null
+                : new Compaction.Reception(writer.lastIndex(), writer.written(), length);
+    }
+
     /** Chunks and snapshots ignored as they were damaged or impossible. */
     long malformed() {
         return malformed;

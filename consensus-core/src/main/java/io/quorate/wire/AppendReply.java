@@ -22,6 +22,7 @@ public final class AppendReply extends Message {
     static final int LENGTH_FIXED = 104;
     private static final int REJECTED = 1;
     private static final int UNFIT = 2;
+    private static final int RESTORING = 0x100;
     private static final int MATCH_INDEX = 48;
     private static final int AGREED_INDEX = 56;
     private static final int ROUND = 64;
@@ -50,6 +51,11 @@ public final class AppendReply extends Message {
     /** Whether the follower is not healthy enough to lead. */
     public boolean isUnfit() {
         return flag(UNFIT);
+    }
+
+    /** Whether the follower's state machine has a snapshot to restore. Older builds do not say. */
+    public boolean isRestoring() {
+        return flag(RESTORING);
     }
 
     /** The last entry known, in this term, to agree with the leader's log and to be durable. */
@@ -109,6 +115,12 @@ public final class AppendReply extends Message {
     /** Sets {@link #isUnfit}. */
     public AppendReply unfit(final boolean unfit) {
         putFlag(UNFIT, unfit);
+        return this;
+    }
+
+    /** Sets {@link #isRestoring}. */
+    public AppendReply restoring(final boolean restoring) {
+        putFlag(RESTORING, restoring);
         return this;
     }
 

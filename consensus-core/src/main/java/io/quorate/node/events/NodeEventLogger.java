@@ -28,6 +28,7 @@ public final class NodeEventLogger {
     private final Raft raft;
     private final ToLongFunction<NodeCounter> counters;
     private final Supplier<MembershipView> membership;
+    private final BiConsumer<Level, Message> log;
     private final LeadershipEvents leadership;
     private final CounterEvents counterEvents;
     private final MemberEvents members;
@@ -51,7 +52,7 @@ public final class NodeEventLogger {
         this.membership = membership;
         final BackgroundLogger writer = new BackgroundLogger(config.self(), group);
         name = writer.name();
-        final BiConsumer<Level, Message> log = writer::log;
+        log = writer::log;
         final long nowNs = System.nanoTime();
         leadership = new LeadershipEvents(config.self(), new LossReasons(raft, links),
                 Math.max(LEADERLESS_NS_MIN, 3 * config.electionTimeoutNsMax()), nowNs, explanation,
@@ -79,6 +80,11 @@ public final class NodeEventLogger {
             }
         }
         return work;
+    }
+
+    /** Logs a text of {@link Notices}, without waiting for the logger. */
+    public void log(final Level level, final String text) {
+        log.accept(level, Message.of(text));
     }
 
     /** Logs a failure at once, as the application's handler for failures has failed, too. */

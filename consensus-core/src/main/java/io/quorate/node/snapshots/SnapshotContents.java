@@ -5,10 +5,8 @@ import io.quorate.port.SnapshotPart;
 import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
-import io.quorate.raft.SnapshotReader;
 import io.quorate.session.SessionTable;
 import io.quorate.wire.SnapshotBlock;
-import java.nio.ByteOrder;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 
@@ -71,23 +69,8 @@ public final class SnapshotContents {
         stateMachine.beginRestore();
     }
 
-    /** Restores the records of a block. Blocks of an unknown section are ignored. */
-    void restore(final SnapshotReader block) {
-        final int section = block.section();
-        if (section != SnapshotBlock.SESSIONS && section != SnapshotBlock.MACHINE) {
-            return;
-        }
-        final DirectBuffer buffer = block.buffer();
-        final int limit = block.offset() + block.length();
-        int at = block.offset();
-        while (at < limit) {
-            final int length = buffer.getInt(at, ByteOrder.LITTLE_ENDIAN);
-            restore(section, buffer, at + Integer.BYTES, length);
-            at += Integer.BYTES + length;
-        }
-    }
-
-    private void restore(final int section, final DirectBuffer record, final int offset,
+    /** Restores a record of that section. */
+    void restore(final int section, final DirectBuffer record, final int offset,
             final int length) {
         if (section == SnapshotBlock.MACHINE) {
             stateMachine.restore(record, offset, length);

@@ -2,11 +2,13 @@ package io.quorate.node.snapshots;
 
 import io.quorate.node.SnapshotPolicy;
 import io.quorate.node.apply.Applier;
+import io.quorate.node.events.Notices;
 import io.quorate.port.Snapshot;
 import io.quorate.port.Storage;
+import io.quorate.raft.Compaction;
 import io.quorate.raft.Raft;
-import io.quorate.raft.SnapshotReader;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -15,19 +17,17 @@ import org.agrona.concurrent.UnsafeBuffer;
  * each duty cycle.
  */
 public final class SnapshotManager {
-    private static final int RESTORED_BYTES = 64 << 10;  // restored in one cycle
     private static final int RETAINED = 4;    // newer snapshots that may be taken during a transfer
 
     private final SnapshotPolicy policy;
     private final Storage storage;
     private final Raft raft;
     private final Applier applier;
-    private final SnapshotContents contents;
     private final SnapshotTaker taker;
+    private final SnapshotRestorer restorer;
+    private final ProgressReport reception;
     private final long[] recent = new long[RETAINED];    // last entries of the newest snapshots
     private int taken;
-    private Snapshot restored;                           // null unless one is being restored
-    private SnapshotReader reader;
     private boolean takesNone;                           // the state machine has no snapshots
     private volatile boolean isAsked;
     private boolean isOwed;                    // a requested snapshot was begun and is not finished
@@ -39,14 +39,20 @@ public final class SnapshotManager {
 
     public SnapshotManager(final SnapshotPolicy policy, final long clusterId, final Storage storage,
             final Raft raft, final Applier applier, final SnapshotContents contents,
-            final CommittedState committed, final long nowNs) {
+            final NanoClock clock, final Notices notices) {
         this.policy = policy;
         this.storage = storage;
         this.raft = raft;
         this.applier = applier;
-        this.contents = contents;
-        taker = new SnapshotTaker(clusterId, storage.snapshots(), contents);
-        beganNs = nowNs;
+        taker = new SnapshotTaker(clusterId, storage.snapshots(), contents, notices);
+        restorer = new SnapshotRestorer(contents, clock, notices);
+        reception = new ProgressReport(notices, "receives");
+        raft.compaction().watchRestore(() -> isRestoring() || isLogAhead());
+        beganNs = clock.nanoTime();
+    }
+
+    /** Finds the state to start from: that of the state machine's store, or the newest snapshot. */
+    public void start(final CommittedState committed) {
         if (committed.restore()) {
             raft.alreadyCommitted(applier.appliedIndex());
             noteNewest();
@@ -72,7 +78,7 @@ public final class SnapshotManager {
 
     /** Whether a snapshot is being restored. Nothing may be applied or queried then. */
     public boolean isRestoring() {
-        return restored != null;
+        return restorer.snapshot() != null;
     }
 
     /** Whether the next cycle has work to do at once. */
@@ -88,14 +94,18 @@ public final class SnapshotManager {
     /** Does the next slice of work. */
     public int doWork(final long nowNs) {
         storage.log().noteCommitted(raft.commitIndex());
-        if (applier.appliedIndex() + 1 < storage.log().firstIndex() && isOutdated()) {
+        if (raft.compaction().isReceiving()) {
+            final Compaction.Reception coming = raft.compaction().reception();
+            reception.update(coming.lastIndex(), coming.written(), coming.length(), nowNs);
+        }
+        if (isLogAhead() && restorer.snapshot() != storage.snapshots().newest()) {
             beginRestore();
         }
         if (isRestoring()) {
             return restore();
         }
         if (taker.isUnderWay()) {
-            final int work = taker.write() + noteNewest();
+            final int work = taker.write(nowNs) + noteNewest();
             isOwed &= taker.isUnderWay() || newestIndex < owedIndex;
             return work;
         }
@@ -113,34 +123,25 @@ public final class SnapshotManager {
         }
     }
 
-    /** Whether there is a newer snapshot than the one that is being restored. */
-    private boolean isOutdated() {
-        return restored == null || restored != storage.snapshots().newest();
+    /** Whether a snapshot has replaced entries that are not applied. */
+    private boolean isLogAhead() {
+        return applier.appliedIndex() + 1 < storage.log().firstIndex();
     }
 
     private void beginRestore() {
-        endRestore();
-        restored = storage.snapshots().newest();
-        restored.retain();
-        reader = new SnapshotReader(restored);
         if (taker.isUnderWay()) {
             taker.end();
         }
-        contents.beginRestore();
+        restorer.begin(storage.snapshots().newest());
         noteNewest();
     }
 
     private int restore() {
-        int bytes = 0;
-        while (bytes < RESTORED_BYTES) {
-            if (!reader.next()) {
-                applier.skipTo(restored.lastIndex(), configurationAsOf(restored.lastIndex()));
-                bytesBefore = applier.appliedBytes();
-                endRestore();
-                return 1;
-            }
-            contents.restore(reader);
-            bytes += reader.length();
+        if (restorer.restoreSlice()) {
+            final long index = restorer.snapshot().lastIndex();
+            applier.skipTo(index, configurationAsOf(index));
+            bytesBefore = applier.appliedBytes();
+            restorer.end();
         }
         return 1;
     }
@@ -151,21 +152,19 @@ public final class SnapshotManager {
                 : raft.compaction().configurationAsOf(index);
     }
 
-    private void endRestore() {
-        if (restored != null) {
-            restored.release();
-            restored = null;
-            reader = null;
-        }
-    }
-
     private boolean isDue(final long nowNs) {
         return !takesNone && applier.appliedIndex() > newestIndex
                 && applier.appliedIndex() <= raft.commitIndex()
                 && !raft.compaction().isReceiving()
-                && (isAsked || isOwed || policy.isDue(applier.appliedIndex() - newestIndex,
-                        applier.appliedBytes() - bytesBefore, nowNs - beganNs))
-                && storage.snapshots().isReady();
+                && (isAsked || isWanted(nowNs)) && storage.snapshots().isReady();
+    }
+
+    private boolean isWanted(final long nowNs) {
+        if (taker.hasFailed()) {
+            return taker.isRetryDue(nowNs);
+        }
+        return isOwed || policy.isDue(applier.appliedIndex() - newestIndex,
+                applier.appliedBytes() - bytesBefore, nowNs - beganNs);
     }
 
     private boolean begin(final long nowNs) {
@@ -176,7 +175,7 @@ public final class SnapshotManager {
         }
         beganNs = nowNs;
         bytesBefore = applier.appliedBytes();
-        takesNone = !taker.begin(applier.appliedIndex(), raft.compaction());
+        takesNone = !taker.begin(applier.appliedIndex(), raft.compaction(), nowNs);
         return !takesNone;
     }
 
@@ -187,6 +186,7 @@ public final class SnapshotManager {
             return 0;
         }
         newestIndex = newest.lastIndex();
+        taker.forgetFailures();
         recent[taken++ % RETAINED] = newestIndex;
         return 1;
     }

@@ -1,5 +1,6 @@
 package io.quorate.node.snapshots;
 
+import io.quorate.node.events.Notices;
 import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotStore;
 import io.quorate.port.SnapshotView;
@@ -8,26 +9,36 @@ import io.quorate.port.SnapshotWriter;
 import io.quorate.raft.Compaction;
 import io.quorate.wire.SnapshotBlock;
 import io.quorate.wire.SnapshotBuilder;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Writes one snapshot at a time, a slice in each duty cycle, while commands go on. The view keeps
  * the state of the moment at which the snapshot was begun. The store decides how fast the disk is
  * used.
+ *
+ * <p>If the state machine cannot give its state, the snapshot is given up, as the log still holds
+ * everything. The next one may begin after 1 s, then after 2 s, and so on up to a minute.
  */
 public final class SnapshotTaker {
     private static final int SLICE_BYTES = 32 << 10;
+    private static final long FIRST_PAUSE_S = 1;
+    private static final long LONGEST_PAUSE_S = 60;
 
     private final long clusterId;
     private final SnapshotStore store;
     private final SnapshotContents contents;
+    private final Notices notices;
     private final SnapshotBuilder builder = new SnapshotBuilder();
     private final SnapshotSink sink = builder::put;
     private SnapshotView view;              // null once all of it is written
     private SnapshotWriter writer;          // null unless a snapshot is being taken
     private int offered;                    // bytes of the builder's slice that the store has taken
+    private long pauseS;                    // after the last failure; 0 if there was none
+    private long retryNs;
 
     SnapshotTaker(final long clusterId, final SnapshotStore store,
-            final SnapshotContents contents) {
+            final SnapshotContents contents, final Notices notices) {
+        this.notices = notices;
         this.clusterId = clusterId;
         this.store = store;
         this.contents = contents;
@@ -47,8 +58,13 @@ public final class SnapshotTaker {
      * Begins a snapshot of the state as of an applied entry. Returns false if the state machine has
      * no snapshots.
      */
-    boolean begin(final long index, final Compaction compaction) {
-        view = contents.machine();
+    boolean begin(final long index, final Compaction compaction, final long nowNs) {
+        try {
+            view = contents.machine();
+        } catch (final RuntimeException | OutOfMemoryError e) {
+            giveUp(index, e, nowNs);
+            return true;
+        }
         if (view == null) {
             return false;
         }
@@ -58,14 +74,18 @@ public final class SnapshotTaker {
         builder.begin(clusterId, index, term, compaction.configurationIndexAsOf(index));
         builder.configuration(configuration, 0, configuration.capacity());
         builder.section(SnapshotBlock.SESSIONS);
-        contents.putSessions(sink);
-        builder.section(SnapshotBlock.MACHINE);
         offered = 0;
+        try {
+            contents.putSessions(sink);
+            builder.section(SnapshotBlock.MACHINE);
+        } catch (final RuntimeException | OutOfMemoryError e) {
+            giveUp(index, e, nowNs);
+        }
         return true;
     }
 
     /** Writes a slice, as much as the store takes. */
-    int write() {
+    int write(final long nowNs) {
         final State state = writer.state();
         if (state != State.WRITING) {
             end();
@@ -75,7 +95,11 @@ public final class SnapshotTaker {
         if (offered == builder.length() && view != null) {
             builder.clear();
             offered = 0;
-            writeSlice();
+            try {
+                writeSlice();
+            } catch (final RuntimeException | OutOfMemoryError e) {
+                giveUp(writer.lastIndex(), e, nowNs);
+            }
             return 1;
         }
         return work;
@@ -96,19 +120,62 @@ public final class SnapshotTaker {
 
     private void writeSlice() {
         if (view.write(sink, SLICE_BYTES)) {
-            view.close();
-            view = null;
+            closeView();
             builder.end();
         } else {
             builder.seal();
         }
     }
 
-    /** Ends the snapshot: it is durable, or a snapshot of the leader has replaced it. */
+    private void closeView() {
+        final SnapshotView open = view;
+        view = null;
+        if (open != null) {
+            open.close();
+        }
+    }
+
+    private void giveUp(final long index, final Throwable reason, final long nowNs) {
+        if (writer != null) {
+            writer.abandon();
+        }
+        end();
+        pauseS = Math.min(Math.max(FIRST_PAUSE_S, 2 * pauseS), LONGEST_PAUSE_S);
+        retryNs = nowNs + TimeUnit.SECONDS.toNanos(pauseS);
+        notices.warn("has given up a snapshot of entry " + index + ": " + describe(reason)
+                + "; the log is kept whole meanwhile, and it is tried again in " + pauseS + " s");
+    }
+
+    private static String describe(final Throwable reason) {
+        if (reason instanceof OutOfMemoryError) {
+            return "there is no memory for a copy of the state (" + reason.getMessage()
+                    + "); give the JVM more, or write the state in smaller records";
+        }
+        final StackTraceElement[] trace = reason.getStackTrace();
+        return "its state machine threw " + reason + (trace.length == 0 ? "" : " at " + trace[0]);
+    }
+
+    /** Whether the last snapshot was given up because of the state machine. */
+    boolean hasFailed() {
+        return pauseS > 0;
+    }
+
+    /** Whether the pause after such a failure is over. */
+    boolean isRetryDue(final long nowNs) {
+        return nowNs - retryNs >= 0;
+    }
+
+    /** A snapshot has become durable, so none has to be tried again. */
+    void forgetFailures() {
+        pauseS = 0;
+    }
+
+    /** Ends the snapshot: it is durable, or given up, or a snapshot of the leader replaces it. */
     void end() {
-        if (view != null) {
-            view.close();
-            view = null;
+        try {
+            closeView();
+        } catch (final RuntimeException e) {
+            notices.warn("could not close the view of a snapshot: " + describe(e));
         }
         builder.clear();
         offered = 0;

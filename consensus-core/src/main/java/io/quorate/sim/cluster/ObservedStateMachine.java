@@ -6,6 +6,7 @@ import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
 import io.quorate.sim.clients.OversizedReplies;
 import io.quorate.wire.Crc32c;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -48,8 +49,19 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
 
     @Override
     public SnapshotView snapshot() {
-        final SnapshotView view = machine.snapshot();
+        final SnapshotView view = orFail(machine::snapshot);
         return view == null ? null : new WatchedView(view);
+    }
+
+    /** Ends the simulation on an exception that a node would only log. */
+    private <T> T orFail(final Supplier<T> snapshotCall) {
+        try {
+            return snapshotCall.get();
+        } catch (final RuntimeException e) {
+            sim.checks.fail("snapshots: the state machine of node {} cannot give its state: {}",
+                    node.id(), e);
+            throw e;
+        }
     }
 
     @Override
@@ -79,7 +91,7 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
         @Override
         public boolean write(final SnapshotSink sink, final int maxBytes) {
             node.crashPoints().onPortCall();
-            return view.write(sink, sim.conditions.compaction().sliceBytes());
+            return orFail(() -> view.write(sink, sim.conditions.compaction().sliceBytes()));
         }
 
         @Override

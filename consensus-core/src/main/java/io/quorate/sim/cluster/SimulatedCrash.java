@@ -3,8 +3,8 @@ package io.quorate.sim.cluster;
 import io.quorate.node.ApplyException;
 import org.agrona.concurrent.AgentTerminationException;
 
-/** Ends a process in the middle of a call, as a kill does. */
-final class SimulatedCrash extends RuntimeException {
+/** Ends a process in the middle of a call, as a kill does. An error, as no node may survive it. */
+final class SimulatedCrash extends Error {
     private static final long serialVersionUID = 1L;
 
     SimulatedCrash() {

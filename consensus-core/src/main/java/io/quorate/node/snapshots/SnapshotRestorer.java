@@ -1,0 +1,100 @@
+package io.quorate.node.snapshots;
+
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+import io.quorate.node.events.Notices;
+import io.quorate.port.Snapshot;
+import io.quorate.raft.SnapshotReader;
+import io.quorate.wire.SnapshotBlock;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * Restores one snapshot at a time, record by record. A slice ends after a millisecond, so that the
+ * member goes on storing and acknowledging new entries however slow its state machine is, and no
+ * leader has to keep them for it.
+ */
+final class SnapshotRestorer {
+    private static final long SLICE_NS = 1_000_000;
+    private static final int SLICE_BYTES = 256 << 10;    // ends a slice in virtual time, too
+
+    private final SnapshotContents contents;
+    private final NanoClock clock;
+    private final ProgressReport progress;
+    private Snapshot snapshot;                           // null unless one is being restored
+    private SnapshotReader block;
+    private int at;                                      // the next record of the block
+    private int limit;                                   // the end of its records
+
+    SnapshotRestorer(final SnapshotContents contents, final NanoClock clock,
+            final Notices notices) {
+        this.contents = contents;
+        this.clock = clock;
+        progress = new ProgressReport(notices, "restores");
+    }
+
+    /** The snapshot that is being restored; null if there is none. */
+    Snapshot snapshot() {
+        return snapshot;
+    }
+
+    /** Clears the state and starts to restore that snapshot, in place of any other. */
+    void begin(final Snapshot newest) {
+        end();
+        snapshot = newest;
+        snapshot.retain();
+        block = new SnapshotReader(snapshot);
+        at = 0;
+        limit = 0;
+        contents.beginRestore();
+    }
+
+    /** Restores the next records, one at least; returns whether all are restored. */
+    boolean restoreSlice() {
+        final long beganNs = clock.nanoTime();
+        long nowNs = beganNs;
+        int bytes = 0;
+        while (bytes < SLICE_BYTES && nowNs - beganNs < SLICE_NS) {
+            if (!findRecord()) {
+                return true;
+            }
+            bytes += restoreRecord();
+            nowNs = clock.nanoTime();
+        }
+        progress.update(snapshot.lastIndex(), block.position() - (limit - at), snapshot.length(),
+                nowNs);
+        return false;
+    }
+
+    /** Moves on to a block with records if this one has none left; false after the last. */
+    private boolean findRecord() {
+        while (at == limit) {
+            if (!block.next()) {
+                return false;
+            }
+            final boolean hasRecords = block.section() == SnapshotBlock.SESSIONS
+                    || block.section() == SnapshotBlock.MACHINE;
+            at = block.offset();
+            limit = hasRecords ? at + block.length() : at;
+        }
+        return true;
+    }
+
+    /** Returns the bytes that the record takes in its block. */
+    private int restoreRecord() {
+        final DirectBuffer buffer = block.buffer();
+        final int length = buffer.getInt(at, LITTLE_ENDIAN);
+        contents.restore(block.section(), buffer, at + Integer.BYTES, length);
+        at += Integer.BYTES + length;
+        return Integer.BYTES + length;
+    }
+
+    /** Lets go of the snapshot, whether it was restored completely or not. */
+    void end() {
+        if (snapshot != null) {
+            snapshot.release();
+            snapshot = null;
+            block = null;
+        }
+    }
+}
