@@ -11,6 +11,7 @@ enum CallKind {
     SNAPSHOT(ClientRequest.SNAPSHOT, "request for a snapshot"),
     CHANGE(ClientRequest.CHANGE, "change of members"),
     TRANSFER(ClientRequest.TRANSFER, "transfer of leadership"),
+    FOUND(ClientRequest.FOUND, "order to found the cluster"),
     SKIP(ClientRequest.SKIP, "skip of an entry");
 
     /** The kind of its {@link ClientRequest}. */
@@ -27,7 +28,7 @@ enum CallKind {
         return switch (this) {
             case COMMAND -> "read the state before you submit it again";
             case CHANGE -> "look at the members before you ask again";
-            case TRANSFER, SKIP -> "look at the members' status before you ask again";
+            case TRANSFER, FOUND, SKIP -> "look at the members' status before you ask again";
             case READ, STATUS, MEMBERS, SNAPSHOT -> null;
         };
     }

@@ -235,6 +235,16 @@ public final class QuorateClient implements AutoCloseable {
     }
 
     /**
+     * Has a member that answers found the cluster without the silent ones, as {@link
+     * RaftNode#found} does. <b>They must never have held data of this cluster.</b> A refusal ends
+     * the call as {@link Outcome#REFUSED}, with the reason.
+     */
+    public CompletableFuture<Reply> found() {
+        // The order is never resent, so a request that is finds the member first.
+        return status().thenCompose(status -> future(CallKind.FOUND, 0, NOTHING));
+    }
+
+    /**
      * Asks the member that this client is connected to for a snapshot.
      *
      * @return a reply whose index is the last entry that the snapshot will cover at least; the

@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Carries out administrative requests: status, members, change of members, transfer of leadership,
- * snapshot, skip of an entry. Each is answered once it is done, and none is forwarded. It
+ * snapshot, skip of an entry, founding. Each is answered once it is done, and none is forwarded. It
  * allocates.
  */
 final class AdminRequests {
@@ -57,6 +57,9 @@ final class AdminRequests {
             case ClientRequest.TRANSFER -> transfer(token, record, body, bodyLength);
             case ClientRequest.SNAPSHOT -> snapshot(token);
             case ClientRequest.SKIP -> skip(token, record, body, bodyLength);
+            case ClientRequest.FOUND -> pipeline.founding.ask(refusal -> answer(token,
+                    refusal == null ? Outcome.ANSWERED : Outcome.REFUSED,
+                    refusal == null ? "" : refusal));
             default -> answer(token, Outcome.UNSUPPORTED, "");
         }
     }

@@ -208,13 +208,14 @@ public final class NodeAgent implements Agent {
     }
 
     private boolean isAskedByOthers() {
-        return state.snapshots.isAsked() || explainRequests.isOpen();
+        return state.snapshots.isAsked() || explainRequests.isOpen() || pipeline.founding.isAsked();
     }
 
     /** Handles what is due at this time, and sends everything, once. */
     private int act() {
         pipeline.reads.watch().settle(nowNs);                    // was the machine suspended?
         int work = raft.onTime(nowNs);                           // elections, heartbeats
+        work += pipeline.founding.settle();
         work += health.settle(nowNs,
                 state.applier.appliedIndex());    // is this member fit to lead?
         peerAddresses.follow();
@@ -257,6 +258,7 @@ public final class NodeAgent implements Agent {
         pipeline.admission.stop();
         membershipRequests.stop();
         transferRequests.stop();
+        pipeline.founding.stop();
         counters.values().set(NodeCounter.STOPPED, 1);
         counters.publish();
     }
@@ -303,6 +305,11 @@ public final class NodeAgent implements Agent {
     /** Any thread: the members as this node knows them. */
     public MembershipView membership() {
         return peerAddresses.view();
+    }
+
+    /** Any thread: see {@link RaftNode#found}. */
+    public CompletableFuture<Void> found() {
+        return pipeline.founding.ask();
     }
 
     /** Any thread: see {@link RaftNode#transfer}. */

@@ -264,6 +264,20 @@ public final class RaftNode implements AutoCloseable {
         return agent.transfer(toId);
     }
 
+    /**
+     * Founds a new cluster without the listed members that do not answer. Empty members do it by
+     * themselves once all have answered; with this call a majority of the listed voters is enough,
+     * and a log that they have only heard of earlier no longer counts. <b>The silent members must
+     * never have held data of this cluster</b>: if one has, there are two clusters.
+     *
+     * @return completed by the node's thread once the first entry is committed; or exceptionally,
+     *         with the reason, if a member has a log or lists others, or too few answer within the
+     *         shortest election timeout. An inline node must be run meanwhile
+     */
+    public CompletableFuture<Void> found() {
+        return agent.found();
+    }
+
     /** The role of this node; after it has stopped, its last role. */
     public Role role() {
         return counters.role();

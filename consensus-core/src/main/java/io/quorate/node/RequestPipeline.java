@@ -7,6 +7,7 @@ import io.quorate.node.apply.Applier;
 import io.quorate.node.apply.LogTime;
 import io.quorate.node.apply.SkipRequests;
 import io.quorate.node.counters.CounterValues;
+import io.quorate.node.membership.FoundingRequests;
 import io.quorate.node.reads.PendingReads;
 import io.quorate.node.replies.HeldReplies;
 import io.quorate.node.replies.PendingCommands;
@@ -57,6 +58,7 @@ final class RequestPipeline {
     final ForwardedRequests forwarded;
     final PendingReads reads;
     final SkipRequests skips;
+    final FoundingRequests founding;
     final Proposer proposer;
     final LogTime time;
     final TimeEntries timeEntries;
@@ -93,6 +95,7 @@ final class RequestPipeline {
         pending = new PendingCommands(raft, router, counters, config.maxUncommitted());
         proposer = new Proposer(raft, pending, limits, clock, admission,
                 new CommandBatch(raft, storage.log().maxPayloadLength()), timeEntries);
+        founding = new FoundingRequests(config.self(), raft);
         skips = new SkipRequests(raft, storage.log(), pending);
         reads = new PendingReads(raft, stateMachine, router, counters, clocks, limits,
                 config.electionTimeoutNsMin());

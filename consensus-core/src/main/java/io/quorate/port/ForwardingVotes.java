@@ -41,6 +41,16 @@ public abstract class ForwardingVotes implements VoteStore {
     }
 
     @Override
+    public int logHolder() {
+        return votes.logHolder();
+    }
+
+    @Override
+    public void storeLogHolder(final int memberId) {
+        votes.storeLogHolder(memberId);
+    }
+
+    @Override
     public boolean isDurable() {
         return votes.isDurable();
     }

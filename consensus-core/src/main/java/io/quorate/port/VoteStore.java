@@ -33,6 +33,20 @@ public interface VoteStore extends AutoCloseable {
      */
     void store(long term, int votedFor, long promiseNs);
 
+    /** The member that {@link #storeLogHolder} has stored, or {@link #NOBODY}. */
+    default int logHolder() {
+        return NOBODY;
+    }
+
+    /**
+     * Stores the member whose log this one has heard of while its own was empty, or {@link
+     * #NOBODY}. Such a member founds no cluster. A store that keeps the default forgets this at a
+     * restart. Like {@link #store}, it never waits for the disk.
+     */
+    default void storeLogHolder(final int memberId) {
+        // remembered by the running node alone
+    }
+
     /** Whether everything stored so far would survive what the chosen durability must survive. */
     boolean isDurable();
 

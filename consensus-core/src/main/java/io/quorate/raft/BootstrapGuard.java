@@ -1,112 +1,114 @@
 package io.quorate.raft;
 
 import io.quorate.port.Outbound;
+import io.quorate.port.VoteStore;
+import io.quorate.raft.Founding.Answer;
+import io.quorate.wire.Message;
 import io.quorate.wire.RequestVote;
+import io.quorate.wire.VoteReply;
 import java.util.Arrays;
 
 /**
- * Prevents members with empty logs from starting a second cluster beside one whose disks were
- * partly lost, or whose last member starts late. Before a member with an empty log is elected, or
- * votes for a candidate that has an empty log too, it asks all others whether they have entries. A
- * new cluster may start only if each of them says no, or does not answer for the shortest election
- * timeout.
+ * Prevents members with empty logs from founding a second cluster beside one that is paused, starts
+ * late or has lost disks. An empty candidate wins only if all other listed members have answered,
+ * in that very election, that they are empty and list the same members. Only an operator's order
+ * lets it go on without the silent ones: see {@link Founding}.
  *
- * <p>While this member is a candidate, its vote requests ask the voters this, too.
+ * <p>A member that hears of a log stores who has it. It then starts no election, and votes for no
+ * empty candidate, until its own log names the members: the list in its file may not be the
+ * cluster's.
+ *
+ * <p>A candidate's vote requests ask the voters. All other questions are inquiries.
  */
 final class BootstrapGuard {
-    private static final byte SILENT = 0;
-    private static final byte EMPTY = 1;
-    private static final byte HAS_LOG = 2;
     private static final int RETRIES_PER_HEARTBEAT = 8;
+    private static final int ORDER_TIMEOUTS = 5;
+    private static final long NO_ELECTION = 0;
 
     private final RaftState state;
-    private final RequestVote query;
-    private final long waitNs;
+    private final RequestVote inquiry;
+    private final long listDigest;
+    private final long silenceNs;
     private final long retryNs;
-    private final byte[] answers = new byte[MemberSlots.CAPACITY];         // by slot
+    private final long orderNs;
+    private final Answer[] answers = new Answer[MemberSlots.CAPACITY];     // the newest, by slot
     private final long[] answeredNs = new long[MemberSlots.CAPACITY];
     private final long[] askAtNs = new long[MemberSlots.CAPACITY];
+    private final boolean[] hasAnsweredElection = new boolean[MemberSlots.CAPACITY];
+    private final boolean[] isEmptyInElection = new boolean[MemberSlots.CAPACITY];
+    private long electionNumber = NO_ELECTION;
     private boolean isBegun;
-    private long begunNs;
+    private boolean hasOrder;
+    private long orderedNs;
 
     BootstrapGuard(final RaftState state, final RaftConfig config, final RequestVote inquiry) {
         this.state = state;
-        this.query = inquiry;
-        waitNs = config.electionTimeoutNsMin();
+        this.inquiry = inquiry;
+        listDigest = digest(config.configuration());
+        silenceNs = config.electionTimeoutNsMin();
         retryNs = config.heartbeatNs();
+        orderNs = ORDER_TIMEOUTS * config.electionTimeoutNsMax();
+        Arrays.fill(answers, Answer.SILENT);
     }
+
+    /** Covers ids and roles. Addresses may differ from file to file. */
+    private static long digest(final Configuration listed) {
+        long digest = 0;
+        for (final Configuration.Member member : listed.members()) {
+            digest = (digest + ((long) member.id() << 8 | member.before().code()))
+                    * 0x9E37_79B9_7F4A_7C15L;
+            digest ^= digest >>> 32;
+        }
+        return digest | Long.MIN_VALUE;
+    }
+
+    /** Stands for the members that this member's file lists; below 0. */
+    long listDigest() {
+        return listDigest;
+    }
+
+    // ---- questions ------------------------------------------------------------------------------
 
     /** Starts to ask, unless that has happened before. */
-    void begin(final long nowNs) {
+    void begin() {
         if (!isBegun) {
             isBegun = true;
-            begunNs = nowNs;
-            // most elections end before and need no question
-            Arrays.fill(askAtNs, nowNs + retryNs);
+            // most elections end before and need no inquiry
+            Arrays.fill(askAtNs, state.nowNs() + retryNs);
         }
     }
 
-    /** A member has reported whether it has log entries. */
-    void onAnswer(final int slot, final boolean hasLog) {
-        answers[slot] = hasLog ? HAS_LOG : EMPTY;
-        answeredNs[slot] = state.nowNs();
-        askAtNs[slot] = state.nowNs() + retryNs;
-    }
-
-    /** Whether another member has recently reported log entries. */
-    boolean anotherHasLog() {
-        return count(HAS_LOG) > 0;
-    }
-
-    /** A member with log entries while this log is empty; 0 if none is known. */
-    int memberWithLog() {
+    /** This member starts a pre-vote or a vote, in which earlier answers do not count. */
+    void onElection(final long number) {
+        if (state.lastIndex() > 0) {
+            return;
+        }
+        begin();
+        electionNumber = number;
+        Arrays.fill(hasAnsweredElection, false);
+        Arrays.fill(isEmptyInElection, false);
         for (final Configuration.Member member : state.configuration().members()) {
-            if (state.lastIndex() == 0 && member.id() != state.id()
-                    && answerOf(member.id()) == HAS_LOG) {
-                return member.id();
-            }
+            askAtNs[slotOf(member.id())] = state.nowNs() + (member.isVoter() ? retryNs : 0);
         }
-        return 0;
     }
 
-    /** Whether all other members have recently reported empty logs, like this one's. */
-    boolean areAllEmpty() {
-        return state.lastIndex() == 0 && !anotherHasLog() && count(SILENT) == 0;
+    private boolean isAsking() {
+        return isBegun && state.lastIndex() == 0 && state.leaderId() == 0
+                && state.configuration().member(state.id()) != null;
     }
 
-    /** Whether a new cluster may start, once {@link #begin} was called. */
-    boolean mayBootstrap() {
-        return !anotherHasLog() && (count(SILENT) == 0 || state.nowNs() - begunNs >= waitNs);
-    }
-
-    private int count(final byte answer) {
-        int count = 0;
-        for (final Configuration.Member member : state.configuration().members()) {
-            count += member.id() != state.id() && answerOf(member.id()) == answer ? 1 : 0;
-        }
-        return count;
-    }
-
-    private byte answerOf(final int id) {
-        final int slot = state.membership().slots().slotOf(id);
-        return state.nowNs() - answeredNs[slot] > waitNs ? SILENT : answers[slot];
-    }
-
-    /**
-     * Asks the members that have not answered recently, except voters that this candidate asks
-     * anyway.
-     */
+    /** Asks each member once a heartbeat, except voters that this candidate is asking anyway. */
     int emit(final Outbound outbound) {
-        if (!isBegun || state.lastIndex() > 0) {
+        if (!isAsking()) {
             return 0;
         }
         int sent = 0;
         for (final Configuration.Member member : state.configuration().members()) {
-            final int slot = state.membership().slots().slotOf(member.id());
-            final boolean isAsked = state.role() != Role.FOLLOWER && member.isVoter();
+            final int slot = slotOf(member.id());
+            final boolean isAsked = state.role() != Role.FOLLOWER && member.isVoter()
+                    && !hasAnsweredElection[slot];
             if (slot != MemberSlots.SELF && !isAsked && state.nowNs() - askAtNs[slot] >= 0
-                    && outbound.send(member.id(), query.term(state.term() + 1).inquiry(true)
-                            .preVote(true).identity(state.identity()))) {
+                    && outbound.send(member.id(), inquiryTo(member))) {
                 askAtNs[slot] = state.nowNs() + retryNs;
                 sent++;
             }
@@ -114,18 +116,144 @@ final class BootstrapGuard {
         return sent;
     }
 
-    /**
-     * How long a candidate waits before it asks for the same vote again, while answers are on the
-     * way.
-     */
+    /** A member without a vote takes part in an election by its answer to this. */
+    private RequestVote inquiryTo(final Configuration.Member member) {
+        return inquiry.term(state.term() + 1).inquiry(true).preVote(true).ordered(isOrdered())
+                .campaign(member.isVoter() ? NO_ELECTION : electionNumber)
+                .identity(state.identity());
+    }
+
+    /** How long a candidate that has not heard from all waits before it asks for a vote again. */
     long quickRetryNs() {
         return retryNs / RETRIES_PER_HEARTBEAT;
     }
 
     /** When to ask again, at the latest at {@code otherwiseNs}. */
     long nextDueNs(final long otherwiseNs) {
-        final boolean isAsking = isBegun && state.lastIndex() == 0 && state.role() == Role.FOLLOWER;
         final long dueNs = state.nowNs() + retryNs;
-        return isAsking && dueNs - otherwiseNs < 0 ? dueNs : otherwiseNs;
+        return isAsking() && dueNs - otherwiseNs < 0 ? dueNs : otherwiseNs;
+    }
+
+    // ---- answers --------------------------------------------------------------------------------
+
+    /** Records a reply to a vote request or to an inquiry. */
+    void onReply(final VoteReply reply, final int slot) {
+        if (state.lastIndex() > 0) {
+            return;
+        }
+        final boolean isOfElection =
+                electionNumber != NO_ELECTION && reply.campaign() == electionNumber;
+        answers[slot] = answerIn(reply);
+        answeredNs[slot] = state.nowNs() + reply.remainingNs();    // a refusal holds so long
+        askAtNs[slot] = answeredNs[slot] + retryNs;
+        hasAnsweredElection[slot] |= isOfElection;
+        isEmptyInElection[slot] = answers[slot] == Answer.EMPTY
+                && (isOfElection || isEmptyInElection[slot]);
+        // A first entry that is not durable may be gone after a crash, and was never acknowledged.
+        if (reply.hasLog() && !reply.isLogVolatile()) {
+            remember(reply.from());
+        }
+    }
+
+    /** Builds that send no digest are taken to list the same members. */
+    private Answer answerIn(final VoteReply reply) {
+        if (reply.hasLog()) {
+            return Answer.HAS_LOG;
+        }
+        return switch (reply.refusal()) {
+            case ANOTHER_HAS_LOG, HEARS_LEADER, PROMISED -> Answer.KNOWS_LOG;
+            case NOT_NAMED -> Answer.JOINS;
+            default -> reply.listDigest() == 0 || reply.listDigest() == listDigest ? Answer.EMPTY
+                    : Answer.LISTS_OTHERS;
+        };
+    }
+
+    /**
+     * Notes a message of the leader while this log does not name the members. If the leader has
+     * committed an entry that names them, this member cannot be elected without it (§5.4.1). If it
+     * has not, the cluster is being founded with this member, which may have to lead it.
+     */
+    void onLeaderMessage(final Message message) {
+        if (state.membership().index() > 0) {
+            return;
+        }
+        if (message.isIdentityCommitted() && message.clusterIdentity() != ClusterIdentity.UNKNOWN) {
+            remember(message.from());
+        } else if (state.logHolder() != VoteStore.NOBODY) {
+            state.storeLogHolder(VoteStore.NOBODY);
+        }
+    }
+
+    private void remember(final int holder) {
+        if (state.logHolder() == VoteStore.NOBODY) {
+            state.storeLogHolder(holder);
+        }
+    }
+
+    /** What a listed member has answered within the shortest election timeout. */
+    Answer answerOf(final int id) {
+        final int slot = slotOf(id);
+        return state.nowNs() - answeredNs[slot] > silenceNs ? Answer.SILENT : answers[slot];
+    }
+
+    private int slotOf(final int id) {
+        return state.membership().slots().slotOf(id);
+    }
+
+    // ---- decisions ------------------------------------------------------------------------------
+
+    /** The member whose log this one has heard of, while its own log names no members; else 0. */
+    int logHolder() {
+        return state.membership().index() == 0 ? state.logHolder() : VoteStore.NOBODY;
+    }
+
+    /** Whether this member must leave elections to those that have the log. */
+    boolean waitsForLog() {
+        return logHolder() != VoteStore.NOBODY && !isOrdered();
+    }
+
+    /**
+     * Whether this member knows of a log, so that it refuses an empty candidate. Against an
+     * operator's order only a member counts that still answers.
+     */
+    boolean knowsLog(final boolean isFoundingOrdered) {
+        for (final Configuration.Member member : state.configuration().members()) {
+            if (answerOf(member.id()) == Answer.HAS_LOG) {
+                return true;
+            }
+        }
+        return !isFoundingOrdered && logHolder() != VoteStore.NOBODY;
+    }
+
+    /** Whether the answers let this empty candidate go on, once a quorum has granted its votes. */
+    boolean mayFound() {
+        for (final Configuration.Member member : state.configuration().members()) {
+            if (member.id() != state.id() && !isEmptyInElection[slotOf(member.id())]
+                    && !(hasWaitedForSilent() && !answerOf(member.id()).isObjection())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    // ---- an operator's order --------------------------------------------------------------------
+
+    /** Lets this member found the cluster without the silent, for a few election timeouts. */
+    void order() {
+        hasOrder = true;
+        orderedNs = state.nowNs();
+    }
+
+    void withdrawOrder() {
+        hasOrder = false;
+    }
+
+    boolean isOrdered() {
+        return hasOrder && state.lastIndex() == 0 && state.nowNs() - orderedNs < orderNs;
+    }
+
+    /** Whether every member has had time to object to the order. */
+    boolean hasWaitedForSilent() {
+        return isOrdered() && state.nowNs() - orderedNs >= silenceNs;
     }
 }

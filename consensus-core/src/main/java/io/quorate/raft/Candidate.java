@@ -67,15 +67,27 @@ final class Candidate {
         }
         if (mayLead() && votes.promiseLeftNs(nowNs) <= -electionTimer.rankDelayNs()
                 && mayStartElection()) {
-            electionTimer.startElection(nowNs);
-            votes.endStickiness(nowNs);               // stays ended if this election fails
-            begin(Role.PRE_CANDIDATE);
-            continueElection(nowNs);
+            startElection(nowNs);
         } else if (!state.membership().mayLead(state.commitIndex()) || !mayStartElection()) {
             electionTimer.waitForLeader(nowNs);
             votes.endStickiness(nowNs);               // the timer has just cleared its suspicion
             roles.becomeFollower(state.term(), 0);
+            bootstrap.begin();                        // so that it can tell what it waits for
         }
+    }
+
+    /** Starts a pre-vote on an operator's order, unless a promise forbids it. */
+    void startElectionNow() {
+        if (votes.promiseLeftNs(state.nowNs()) <= 0) {
+            startElection(state.nowNs());
+        }
+    }
+
+    private void startElection(final long nowNs) {
+        electionTimer.startElection(nowNs);
+        votes.endStickiness(nowNs);                   // stays ended if this election fails
+        begin(Role.PRE_CANDIDATE);
+        continueElection(nowNs);
     }
 
     /** When this member starts an election if no leader appears; preferred members come first. */
@@ -91,8 +103,11 @@ final class Candidate {
         return state.membership().mayLead(state.commitIndex()) && !state.isDisplaced();
     }
 
-    /** Whether priority and health allow an election now. */
+    /** Whether log, priority and health allow an election now. */
     private boolean mayStartElection() {
+        if (bootstrap.waitsForLog()) {
+            return false;
+        }
         final Configuration configuration = state.configuration();
         final boolean isHealthy = state.fitness() != Fitness.UNFIT
                 || !ElectionPriority.hasOtherVoter(configuration, state.id());
@@ -117,8 +132,8 @@ final class Candidate {
         final boolean isPreVote = state.role() == Role.PRE_CANDIDATE;
         if (!state.membership().mayLead(state.commitIndex())) {
             roles.becomeFollower(state.term(), 0);    // an installed snapshot has removed it
-        } else if (hasWon() && isPreVote && state.lastIndex() == 0 && !bootstrap.mayBootstrap()) {
-            waitForBootstrap(nowNs);
+        } else if (bootstrap.waitsForLog()) {
+            roles.becomeFollower(state.term(), 0);
         } else if (hasWon() && isPreVote) {
             electionTimer.startElectionRound(nowNs);
             begin(Role.CANDIDATE);
@@ -139,15 +154,6 @@ final class Candidate {
         }
     }
 
-    /** With an empty log, waits until it is known whether another member has entries. */
-    private void waitForBootstrap(final long nowNs) {
-        if (bootstrap.anotherHasLog()) {
-            roles.becomeFollower(state.term(), 0);
-        } else {
-            restartElectionIfDue(nowNs);
-        }
-    }
-
     /**
      * Starts a real election at once, without a pre-vote and whatever was promised: the leader is
      * transferring its leadership to this member (thesis §3.10).
@@ -162,7 +168,7 @@ final class Candidate {
     private void begin(final Role next) {
         roles.becomeCandidate(next);
         electionNumber++;
-        bootstrap.begin(state.nowNs());
+        bootstrap.onElection(electionNumber);
         Arrays.fill(answers, NONE);
         Arrays.fill(askAtNs, state.nowNs());
         answers[MemberSlots.SELF] = GRANTED;
@@ -198,9 +204,13 @@ final class Candidate {
                 || answers[slot] == GRANTED;
     }
 
-    /** Whether a quorum has granted its votes; this member's own counts once it is durable. */
+    /**
+     * Whether a quorum has granted its votes; this member's own counts once it is durable. With an
+     * empty log it needs the answers of all listed members, too.
+     */
     private boolean hasWon() {
-        return quorum().reached(answers) == GRANTED && state.isHardStateDurable();
+        return quorum().reached(answers) == GRANTED && state.isHardStateDurable()
+                && (state.lastIndex() > 0 || bootstrap.mayFound());
     }
 
     /** Whether so many have refused that no quorum is left. */
@@ -239,7 +249,8 @@ final class Candidate {
                 request.term(isPreVote ? state.term() + 1 : state.term()).preVote(isPreVote)
                         .last(state.lastIndex(), state.log().lastTerm()).campaign(electionNumber)
                         .transfer(!isPreVote && state.term() == transferTerm)
-                        .askedAll(bootstrap.areAllEmpty())
+                        .askedAll(!isPreVote && state.lastIndex() == 0)
+                        .ordered(bootstrap.isOrdered())
                         .identity(state.identity());
                 if (outbound.send(slots.idOf(slot), request)) {
                     askAtNs[slot] = state.nowNs() + retryNs;
@@ -252,7 +263,7 @@ final class Candidate {
 
     /** When the next request is due, at the latest when this election times out. */
     long nextDueNs(final long timeoutNs) {
-        long due = timeoutNs;
+        long due = bootstrap.nextDueNs(timeoutNs);
         for (int slot = 0; slot < state.membership().slots().limit(); slot++) {
             if (isUnanswered(slot) && askAtNs[slot] - due < 0) {
                 due = askAtNs[slot];

@@ -76,11 +76,13 @@ public final class Condition {
     }
 
     /**
-     * A member with a log, while this one's is empty: this member then waits to be added to that
-     * one's cluster instead of founding another. 0 if there is none.
+     * The member whose log this one has heard of; 0 if there is none.
+     *
+     * @deprecated use {@link Founding#logHolder}
      */
+    @Deprecated
     public int memberWithLog() {
-        return parts.bootstrap.memberWithLog();
+        return parts.bootstrap.logHolder();
     }
 
     /** Starts the timeout of a transfer that has just begun at this time, not in the next cycle. */

@@ -70,7 +70,7 @@ final class MessageRouter {
     private void onVoteReply(final VoteReply reply) {
         final int slot = membership.senderSlot(reply, reply.identity());
         if (slot >= 0) {
-            parts.bootstrap.onAnswer(slot, reply.hasLog());
+            parts.bootstrap.onReply(reply, slot);
         }
         final boolean isPreVoteForNextTerm = reply.isGranted() && reply.isPreVote()
                 && reply.term() == state.term() + 1;
@@ -110,6 +110,7 @@ final class MessageRouter {
             roles.becomeFollower(message.term(), message.from());
         }
         parts.electionTimer.onHeartbeat(promiseNs);
+        parts.bootstrap.onLeaderMessage(message);
         return true;
     }
 

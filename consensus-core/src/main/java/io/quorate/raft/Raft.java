@@ -115,6 +115,11 @@ public final class Raft {
         return parts.transfer.outcome();
     }
 
+    /** What keeps a member with an empty log from founding a cluster, and the order to do it. */
+    public Founding founding() {
+        return parts.founding;
+    }
+
     /** The health of this member and what it knows of its cluster. */
     public Condition condition() {
         return condition;

@@ -33,6 +33,7 @@ final class RaftParts {
     final RoleTransitions roles;
     final VoteResponder votes;
     final Candidate candidate;
+    final Founding founding;
     final StaleLeaderNotice staleLeaders;
     final FollowerHealthChecks followerChecks;
     final PeerHealthChecks checks;
@@ -63,6 +64,7 @@ final class RaftParts {
                 fromSelf(VoteReply.allocated()));
         candidate = new Candidate(state, config, electionTimer, roles, votes, bootstrap,
                 fromSelf(RequestVote.allocated()));
+        founding = new Founding(state, bootstrap, candidate);
         staleLeaders = new StaleLeaderNotice(state, fromSelf(AppendReply.allocated()));
         followerChecks = new FollowerHealthChecks(state, leader.tracker(),
                 config.detection().detector());

@@ -18,6 +18,7 @@ final class RaftState {
     private long term;
     private int votedFor;
     private long promiseNs;
+    private int logHolder;
     private int leaderId;
     private long commitIndex;
     private long durableIndex;
@@ -32,6 +33,7 @@ final class RaftState {
         term = votes.term();
         votedFor = votes.votedFor();
         promiseNs = votes.promiseNs();
+        logHolder = votes.logHolder();
         incarnation = new Incarnation(votes, config.seed(), nowNs);
         membership = new Membership(config.configuration(), id);
         final Snapshot newest = disk.snapshots().newest();
@@ -92,6 +94,17 @@ final class RaftState {
     void extendPromise(final long newPromiseNs) {
         promiseNs = newPromiseNs;
         votes.store(term, votedFor, promiseNs);
+    }
+
+    /** The member whose log this one has heard of: see {@link BootstrapGuard}. */
+    int logHolder() {
+        return logHolder;
+    }
+
+    /** Stores that member, or {@link VoteStore#NOBODY}. No message leaves until it is durable. */
+    void storeLogHolder(final int memberId) {
+        logHolder = memberId;
+        votes.storeLogHolder(memberId);
     }
 
     /** Whether term, vote and promise are on disk. */

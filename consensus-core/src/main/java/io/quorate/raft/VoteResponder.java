@@ -81,7 +81,7 @@ final class VoteResponder {
     /** Decides on a request for a vote or pre-vote, and queues the reply. */
     void onRequestVote(final RequestVote request, final int slot) {
         if (request.isInquiry()) {
-            queueReply(request, slot, hasLog() ? VoteRefusal.LOG_BEHIND : VoteRefusal.ASKS_FIRST);
+            queueReply(request, slot, answerTo(request));
             return;
         }
         final boolean isFromTransfer = request.isTransfer() && !request.isPreVote();
@@ -90,7 +90,7 @@ final class VoteResponder {
             roles.becomeFollower(request.term(), VoteStore.NOBODY);
             stickyUntilNs = state.nowNs();        // or a repeated request would be refused
         }
-        final VoteRefusal refusal = hasLeader ? leaderRefusal() : refusal(request, slot);
+        final VoteRefusal refusal = hasLeader ? leaderRefusal() : refusal(request);
         if (refusal == VoteRefusal.NONE && request.isPreVote()) {
             yieldTo(request.from());
         } else if (refusal == VoteRefusal.NONE) {
@@ -142,9 +142,16 @@ final class VoteResponder {
         return isPromised ? VoteRefusal.PROMISED : VoteRefusal.HEARS_LEADER;
     }
 
-    private VoteRefusal refusal(final RequestVote request, final int slot) {
+    private VoteRefusal refusal(final RequestVote request) {
         if (!state.membership().hasBeenMember()) {
             return VoteRefusal.NOT_NAMED;
+        }
+        final boolean isFounding = request.lastIndex() == 0 && !hasLog();
+        if (isFounding) {
+            bootstrap.begin();
+        }
+        if (isFounding && bootstrap.knowsLog(request.isOrdered())) {
+            return VoteRefusal.ANOTHER_HAS_LOG;
         }
         if (!isVoteFree(request)) {
             return VoteRefusal.VOTED;
@@ -152,18 +159,21 @@ final class VoteResponder {
         if (!state.log().isUpToDate(request.lastIndex(), request.lastTerm())) {
             return VoteRefusal.LOG_BEHIND;
         }
-        return request.lastIndex() == 0 ? bootstrapRefusal(request, slot) : VoteRefusal.NONE;
+        // Older builds ask for votes without the answers of all.
+        return isFounding && !request.isPreVote() && !request.hasAskedAll()
+                ? VoteRefusal.ASKS_FIRST : VoteRefusal.NONE;
     }
 
-    /** Both logs are empty, so that the candidate would bootstrap a new cluster. */
-    private VoteRefusal bootstrapRefusal(final RequestVote request, final int slot) {
-        bootstrap.begin(state.nowNs());
-        bootstrap.onAnswer(slot, false);
-        if (bootstrap.anotherHasLog()) {
-            return VoteRefusal.ANOTHER_HAS_LOG;
+    /** Tells a member with an empty log what speaks against founding a cluster. */
+    private VoteRefusal answerTo(final RequestVote inquiry) {
+        if (hasLog()) {
+            return VoteRefusal.LOG_BEHIND;
         }
-        return request.isPreVote() || request.hasAskedAll() || bootstrap.mayBootstrap()
-                ? VoteRefusal.NONE : VoteRefusal.ASKS_FIRST;
+        if (!state.membership().hasBeenMember()) {
+            return VoteRefusal.NOT_NAMED;
+        }
+        return bootstrap.knowsLog(inquiry.isOrdered()) ? VoteRefusal.ANOTHER_HAS_LOG
+                : VoteRefusal.ONLY_ASKED;
     }
 
     /** One vote in each term, first come, first served (§5.2); pre-votes are for a newer term. */
@@ -194,7 +204,10 @@ final class VoteResponder {
                         .preVote(isPreVote[slot]).granted(refusals[slot] == VoteRefusal.NONE)
                         .hasLog(hasLog())
                         .refusal(refusals[slot]).remainingNs(retryAfterNs(refusals[slot]))
-                        .campaign(electionNumbers[slot]);
+                        .logVolatile(state.durableIndex() == 0).campaign(electionNumbers[slot]);
+                if (!hasLog() && !refusals[slot].isForAWhile()) {
+                    reply.listDigest(bootstrap.listDigest());
+                }
                 if (outbound.send(replyTo[slot], reply)) {
                     replyTo[slot] = VoteStore.NOBODY;
                     sent++;

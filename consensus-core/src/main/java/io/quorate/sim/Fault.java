@@ -107,7 +107,9 @@ public enum Fault {
     /** A majority was lost for good, and an operator made the others a cluster. */
     RECOVERY(0.2),
     /** The production client had commands executed over the simulated network. */
-    CLIENT(0.3);
+    CLIENT(0.3),
+    /** A standalone member paused or stopped while empty members that list it ran beside it. */
+    EMPTY_BESIDE_OLD(0.08);
 
     private final double share;
     private final boolean hasSwitch;

@@ -21,6 +21,7 @@ import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.cluster.Trace;
 import io.quorate.sim.disk.SimulatedDiskProbes;
 import io.quorate.sim.faults.DiskReplacements;
+import io.quorate.sim.faults.Foundings;
 import io.quorate.sim.faults.JointConfigTrigger;
 import io.quorate.sim.faults.MembershipChurn;
 import io.quorate.sim.faults.Nemesis;
@@ -91,7 +92,7 @@ final class SimulationRun {
                 : new SimulatedDiskProbes(sim, randomOf(PROBES), simulation.probeNs);
         sim.churn = new MembershipChurn(sim, new SeededRandom(~simulation.seed),
                 simulation.isChurning == null ? new SeededRandom(~simulation.seed).chance(0.3)
-                        : simulation.isChurning);
+                        || sim.faults.has(Fault.EMPTY_BESIDE_OLD) : simulation.isChurning);
         final Configuration founders = Configuration.ofVoters(
                 IntStream.rangeClosed(1, sim.churn.voters()).boxed().toList());
         sim.founders = !sim.faults.has(Fault.PRIORITIES) ? founders
@@ -164,6 +165,7 @@ final class SimulationRun {
         clients.begin();
         traffic.begin();
         clockSteps.begin();
+        new Foundings(sim).begin();
         losses.begin();
         copies.begin();
         final long endNs = simulation.minutes * 60L * RunParameters.SECONDS;

@@ -21,6 +21,7 @@ public final class RequestVote extends Message {
     private static final int TRANSFER = 2;
     private static final int INQUIRY = 4;
     private static final int ASKED_ALL = 8;
+    private static final int ORDERED = 16;
     private static final int LAST_INDEX = 48;
     private static final int LAST_TERM = 56;
     private static final int CAMPAIGN = 64;
@@ -62,11 +63,16 @@ public final class RequestVote extends Message {
     }
 
     /**
-     * Whether all other members have told the candidate that their logs are empty, like its own.
-     * There is no cluster yet then, and the voter need not ask them itself.
+     * Whether all other members have told the candidate that their logs are empty, like its own, or
+     * an operator has ordered it to go on without the silent ones.
      */
     public boolean hasAskedAll() {
         return flag(ASKED_ALL);
+    }
+
+    /** Whether an operator has ordered this empty candidate to found a cluster. */
+    public boolean isOrdered() {
+        return flag(ORDERED);
     }
 
     /** The index of the candidate's last entry (§5.4.1). */
@@ -110,6 +116,12 @@ public final class RequestVote extends Message {
     /** Sets {@link #hasAskedAll}. */
     public RequestVote askedAll(final boolean askedAll) {
         putFlag(ASKED_ALL, askedAll);
+        return this;
+    }
+
+    /** Sets {@link #isOrdered}. */
+    public RequestVote ordered(final boolean ordered) {
+        putFlag(ORDERED, ordered);
         return this;
     }
 

@@ -2,7 +2,7 @@ package io.quorate.wire;
 
 import io.quorate.Internal;
 
-/** Why a voter refused its vote. For people only: a candidate treats all refusals alike. */
+/** Why a voter refused its vote. Only a candidate with an empty log tells the reasons apart. */
 @Internal
 public enum VoteRefusal {
     /** The vote was granted, or no reason was given. */
@@ -17,10 +17,12 @@ public enum VoteRefusal {
     PROMISED("is bound by a promise"),
     /** The voter is not a member yet, by its own log (thesis §4.2.1). */
     NOT_NAMED("is yet to join, and its log does not name it"),
-    /** Both logs are empty, and the voter does not know yet whether another member has entries. */
-    ASKS_FIRST("has an empty log, too, and asks the others first whether they have one"),
+    /** Both logs are empty, and the candidate has not heard from all members yet. */
+    ASKS_FIRST("has an empty log, too, and waits until all members have answered"),
     /** Both logs are empty and another member has entries: a second cluster must not start. */
-    ANOTHER_HAS_LOG("has an empty log, too, and knows a member that has one");
+    ANOTHER_HAS_LOG("has an empty log, too, and knows a member that has one"),
+    /** The voter's log is empty, and it was only asked whether it is. */
+    ONLY_ASKED("has an empty log, too");
 
     private static final VoteRefusal[] ALL = values();
 

@@ -11,7 +11,8 @@ import io.quorate.Internal;
  *  +----------------+----------------+----------------+----------------+----------------+
  * </pre>
  * A voter that refuses because it has a leader says for how long, so that the candidate can ask
- * again at the right time.
+ * again at the right time. Otherwise a voter with an empty log puts a digest of the members that it
+ * lists into that field. The digest is below 0, so builds that do not know it ignore it.
  */
 @Internal
 public final class VoteReply extends Message {
@@ -19,6 +20,7 @@ public final class VoteReply extends Message {
     private static final int PRE_VOTE = 1;
     private static final int GRANTED = 2;
     private static final int HAS_LOG = 4;
+    private static final int LOG_VOLATILE = 8;
     private static final int REFUSAL_SHIFT = 8;          // the flags' higher byte
     private static final int CAMPAIGN = 48;
     private static final int REMAINING_NS = 56;
@@ -51,6 +53,11 @@ public final class VoteReply extends Message {
         return flag(HAS_LOG);
     }
 
+    /** Whether none of the voter's log entries is durable yet. */
+    public boolean isLogVolatile() {
+        return flag(LOG_VOLATILE);
+    }
+
     /** Why the vote was refused. */
     public VoteRefusal refusal() {
         return VoteRefusal.of(flags() >>> REFUSAL_SHIFT);
@@ -66,7 +73,12 @@ public final class VoteReply extends Message {
      * reason.
      */
     public long remainingNs() {
-        return getLong(REMAINING_NS);
+        return Math.max(0, getLong(REMAINING_NS));
+    }
+
+    /** Stands for the members that a voter with an empty log lists; 0 if it does not tell. */
+    public long listDigest() {
+        return Math.min(0, getLong(REMAINING_NS));
     }
 
     /** The identity of the voter's storage. */
@@ -92,6 +104,12 @@ public final class VoteReply extends Message {
         return this;
     }
 
+    /** Sets {@link #isLogVolatile}. */
+    public VoteReply logVolatile(final boolean isVolatile) {
+        putFlag(LOG_VOLATILE, isVolatile);
+        return this;
+    }
+
     /** Sets {@link #refusal}. */
     public VoteReply refusal(final VoteRefusal refusal) {
         putFlags(flags() & (1 << REFUSAL_SHIFT) - 1 | refusal.code() << REFUSAL_SHIFT);
@@ -113,6 +131,12 @@ public final class VoteReply extends Message {
     /** Sets {@link #remainingNs}. */
     public VoteReply remainingNs(final long remainingNs) {
         putLong(REMAINING_NS, remainingNs);
+        return this;
+    }
+
+    /** Sets {@link #listDigest}, which is below 0, in the place of {@link #remainingNs}. */
+    public VoteReply listDigest(final long digest) {
+        putLong(REMAINING_NS, digest);
         return this;
     }
 

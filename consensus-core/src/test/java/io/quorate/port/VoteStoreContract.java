@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.Await;
 import java.lang.management.ManagementFactory;
@@ -79,6 +80,20 @@ public abstract class VoteStoreContract {
         reopen();
         assertStored(3, 2, 1_000);
         assertTrue(votes.isDurable());
+    }
+
+    @Test
+    void aStoreThatKeepsTheHolderOfALogKeepsItBesideVotesAndOverARestart() {
+        assertEquals(VoteStore.NOBODY, votes.logHolder());
+        votes.storeLogHolder(7);
+        assumeTrue(votes.logHolder() == 7, "this store keeps the default");
+        store(3, 2, 1_000);
+        reopen();
+        assertEquals(7, votes.logHolder());
+        votes.storeLogHolder(VoteStore.NOBODY);
+        reopen();
+        assertEquals(VoteStore.NOBODY, votes.logHolder());
+        assertStored(3, 2, 1_000);
     }
 
     @Test

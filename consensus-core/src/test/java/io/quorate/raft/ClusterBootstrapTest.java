@@ -45,12 +45,12 @@ class ClusterBootstrapTest {
         assertEquals(List.of(), cluster.leaders());
     }
 
-    /** Without an answer they start a second cluster, which never mixes with the first. */
+    /** By a wrong order they start a second cluster, which never mixes with the first. */
     @Test
     void aMemberWithCommittedEntriesNeverFollowsAnotherCluster() {
         final TestCluster cluster = withTwoLostDisks();
         cluster.isolate(1);
-        cluster.run(10 * TIMEOUT_MAX);
+        cluster.found(2);
         assertEquals(1, cluster.leaders().size());
         final List<Long> log = cluster.member(1).log.terms();
         cluster.heal();
@@ -64,7 +64,7 @@ class ClusterBootstrapTest {
     void aMemberThatStartsLateHelpsTheOthersToAMajority() {
         final TestCluster cluster = TestCluster.of(3);
         cluster.isolate(3);
-        cluster.run(TIMEOUT_MIN + 2 * TIMEOUT_MAX);
+        cluster.found(1);
         final int first = cluster.leaders().get(0);
         cluster.member(first).propose();
         cluster.run(5 * HEARTBEAT);

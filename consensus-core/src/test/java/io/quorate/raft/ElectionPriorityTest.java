@@ -71,10 +71,10 @@ class ElectionPriorityTest {
     void theMostPreferredLiveMemberLeads(final int dead, final int leads, final int ranges) {
         final TestCluster cluster = with(10, 5, 1);
         if (dead > 0) {
+            cluster.run(2 * TIMEOUT_MAX).members.forEach(TestMember::restart);   // all found it
             cluster.isolate(dead);
         }
-        final long foundingNs = dead > 0 ? TIMEOUT_MIN : 0;      // the dead member may have a log
-        cluster.run(TIMEOUT_MAX + ranges * SLOT + foundingNs + 2 * MS);
+        cluster.run(TIMEOUT_MAX + ranges * SLOT + 2 * MS);
         assertTrue(cluster.leaders().contains(leads), "leaders: " + cluster.leaders());
     }
 
@@ -141,7 +141,7 @@ class ElectionPriorityTest {
     void transfersToAPreferredMemberThatCannotWinBecomeRarer() {
         final TestCluster cluster = with(9, 7, 5, 3, 1);
         cluster.isolate(1);
-        cluster.run(TIMEOUT_MIN + TIMEOUT_MAX + SLOT + 20 * MS);
+        cluster.found(2);
         assertEquals(2, cluster.leader().id);
         cluster.heal();
         for (int other = 3; other <= 5; other++) {
@@ -167,7 +167,7 @@ class ElectionPriorityTest {
     void leadershipReturnsOnceThePreferredMemberHasKeptUpForTheHoldTime() {
         final TestCluster cluster = with(10, 5, 1);
         cluster.isolate(1);
-        cluster.run(TIMEOUT_MIN + TIMEOUT_MAX + SLOT + 10 * MS);
+        cluster.found(2);
         assertTrue(cluster.leaders().contains(2));
         cluster.heal();
         cluster.run(HOLD - 5 * HEARTBEAT);
@@ -180,7 +180,7 @@ class ElectionPriorityTest {
     void aMemberThatComesAndGoesIsNotMadeLeader() {
         final TestCluster cluster = with(10, 5, 1);
         cluster.isolate(1);
-        cluster.run(TIMEOUT_MAX + SLOT + 10 * MS);
+        cluster.found(2);
         for (int i = 0; i < 10; i++) {
             cluster.heal();
             cluster.run(HOLD / 2);

@@ -22,6 +22,13 @@ public final class PlantedRaft {
                 : member.before() == MemberRole.VOTER);
     }
 
+    /** An empty member waits for silent ones only for an election timeout. */
+    public static void foundsWithoutTheSilent(final Raft raft) {
+        if (!raft.parts().bootstrap.isOrdered()) {
+            raft.parts().bootstrap.order();
+        }
+    }
+
     /** Learners count as voters, but not for themselves. */
     public static void countsLearners(final Raft raft) {
         count(raft, raft.configuration(), member -> member.isVoter()

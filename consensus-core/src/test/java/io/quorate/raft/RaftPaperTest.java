@@ -95,14 +95,14 @@ class RaftPaperTest {
         "7,2,4,FOLLOWER"})
     void s5_2_aMajorityOfVotesInOneTermElects(final int n, final int granted, final int refused,
             final Role expected) {
-        final TestMember member = new TestMember(1, n);
+        final TestMember member = new TestMember(1, n, 1);   // with no log it needs all answers
         if (n == 1) {
             member.timeOut().cycle();
         } else {
             winPreVote(member.timeOut());
             final RequestVote asked = lastAsked(member);
             for (int voter = 2; voter < 2 + granted + refused; voter++) {
-                member.onVoteReply(voter, 1, voter < 2 + granted, asked);
+                member.onVoteReply(voter, 2, voter < 2 + granted, asked);
             }
             member.cycle();
         }

@@ -110,15 +110,25 @@ final class TestCluster {
     }
 
     /**
-     * Has a member start an election and win it, if it can. With empty logs, it waits for members
-     * that do not answer.
+     * Has a member start an election and win it, if it can. With empty logs, it is ordered to found
+     * the cluster without members that do not answer.
      */
     TestCluster elect(final int id) {
         final TestMember member = member(id).timeOut();
         settle();
+        if (member.raft().founding().order()) {
+            member.cycle();
+            settle();
+        }
         final long waitedNs = member.raft().lastIndex() > 0 ? 0 : TestMember.TIMEOUT_MIN
                 + TestMember.MS;
         return run(waitedNs);
+    }
+
+    /** Founds the cluster by an operator's order to that member, if that can be done. */
+    TestCluster found(final int id) {
+        member(id).raft().founding().order();
+        return run(TestMember.TIMEOUT_MIN + 5 * TestMember.HEARTBEAT);
     }
 
     /** The leader of the newest term, or null. */

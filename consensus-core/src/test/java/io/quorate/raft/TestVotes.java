@@ -9,6 +9,8 @@ final class TestVotes implements VoteStore {
     private long term;
     private int votedFor;
     private long promiseNs;
+    private int logHolder;
+    private int durableLogHolder;
     private long durableTerm;
     private int durableVotedFor;
     private long durablePromiseNs;
@@ -33,6 +35,7 @@ final class TestVotes implements VoteStore {
         term = durableTerm;
         votedFor = durableVotedFor;
         promiseNs = durablePromiseNs;
+        logHolder = durableLogHolder;
         isDiskStalled = false;
         incarnation++;
     }
@@ -42,6 +45,7 @@ final class TestVotes implements VoteStore {
             durableTerm = term;
             durableVotedFor = votedFor;
             durablePromiseNs = promiseNs;
+            durableLogHolder = logHolder;
         }
     }
 
@@ -79,8 +83,20 @@ final class TestVotes implements VoteStore {
     }
 
     @Override
+    public int logHolder() {
+        return logHolder;
+    }
+
+    @Override
+    public void storeLogHolder(final int memberId) {
+        logHolder = memberId;
+        keep();
+    }
+
+    @Override
     public boolean isDurable() {
-        return durableTerm == term && durableVotedFor == votedFor && durablePromiseNs == promiseNs;
+        return durableTerm == term && durableVotedFor == votedFor && durablePromiseNs == promiseNs
+                && durableLogHolder == logHolder;
     }
 
     @Override

@@ -16,27 +16,28 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 
 /** {@code quorate client}: sends commands, reads and operator requests to a running cluster. */
-@Command(name = "client", subcommands = {StatusCommand.class, MembersCommand.class},
+@Command(name = "client", subcommands = {StatusCommand.class, MembersCommand.class,
+    FoundCommand.class},
         header = "Puts, gets, and looks after the members of a running cluster.",
         synopsisHeading = "%nUsage: ",
         customSynopsis = "quorate client FILE ACTION [WORD...] [--timeout TIME]",
         commandListHeading = "%nActions:%n",
         description = """
 
-        FILE is what a member was started from, or any that names cluster.id, transport and
-        member.1 and so on. The leader is found by itself. What is put is executed once, however
-        often it had to be sent.
-        """,
+            FILE is what a member was started from, or any that names cluster.id, transport and
+            member.1 and so on. The leader is found by itself. What is put is executed once, however
+            often it had to be sent.
+            """,
         footer = """
 
-        Examples:
-          quorate client examples/cluster-1.properties put greeting hello
-          quorate client examples/cluster-1.properties get greeting --level local
-          quorate client examples/cluster-1.properties cas greeting hello goodbye
-          quorate client examples/cluster-1.properties status
-          quorate client examples/cluster-1.properties members add 4 127.0.0.1:9004
+            Examples:
+              quorate client examples/cluster-1.properties put greeting hello
+              quorate client examples/cluster-1.properties get greeting --level local
+              quorate client examples/cluster-1.properties cas greeting hello goodbye
+              quorate client examples/cluster-1.properties status
+              quorate client examples/cluster-1.properties members add 4 127.0.0.1:9004
 
-        Exit codes: 0 done; 1 not done, or no such key; 2 what was typed, or FILE, is wrong.""")
+            Exit codes: 0 done; 1 not done, or no such key; 2 what was typed, or FILE, is wrong.""")
 public final class ClientCommand extends Verb {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -50,7 +51,7 @@ public final class ClientCommand extends Verb {
     @Override
     public Integer call() {
         throw new BadInputException("say what to do: get, put, cas, delete, status, members,"
-                + " transfer, snapshot or skip; \"quorate client --help\" tells more");
+                + " found, transfer, snapshot or skip; \"quorate client --help\" tells more");
     }
 
     /** The cluster of FILE, with {@code --timeout}, or this timeout if none was given. */

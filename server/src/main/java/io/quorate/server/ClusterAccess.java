@@ -10,7 +10,10 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
@@ -23,6 +26,7 @@ import java.util.function.Predicate;
  */
 final class ClusterAccess {
     private static final long PAUSE_NS = 20_000_000;
+    private static final Duration SILENCE = Duration.ofSeconds(3);
 
     private final RemoteCluster cluster;
     private final Duration timeout;
@@ -135,6 +139,27 @@ final class ClusterAccess {
     /** A client of those members. */
     QuorateClient connect(final List<Peer> members) {
         return RemoteCluster.connect(cluster.client(shard).callTimeout(timeout), members);
+    }
+
+    /** Asks those members at once; returns the statuses of those that answer soon, in order. */
+    Map<Peer, MemberStatus> statuses(final List<Peer> members) {
+        final ClusterAccess brief = new ClusterAccess(cluster,
+                timeout.compareTo(SILENCE) < 0 ? timeout : SILENCE, shard);
+        final List<QuorateClient> clients = new ArrayList<>();
+        try {
+            members.forEach(member -> clients.add(brief.connect(List.of(member))));
+            final List<CompletableFuture<MemberStatus>> asked = clients.stream()
+                    .map(client -> client.status().exceptionally(silence -> null)).toList();
+            final Map<Peer, MemberStatus> statuses = new LinkedHashMap<>();
+            for (int i = 0; i < members.size(); i++) {
+                if (asked.get(i).join() != null) {
+                    statuses.put(members.get(i), asked.get(i).join());
+                }
+            }
+            return statuses;
+        } finally {
+            clients.forEach(QuorateClient::close);
+        }
     }
 
     /** Reads that member's status again and again until the condition holds. */

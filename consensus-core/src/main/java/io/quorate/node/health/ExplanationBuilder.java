@@ -47,11 +47,12 @@ public final class ExplanationBuilder {
      * @param applyNs      how long the oldest committed entry has waited to be applied
      * @param reads        how many reads are not answered
      * @param overload     why a request was refused lately; null if none was
-     * @param logHolder    a member that has a log while this one's is empty; 0 if there is none
+     * @param founding     what keeps this member from founding a cluster; null if nothing does
      * @param foreign      a member that belongs to another cluster; 0 if none is known
      */
     public record Waiting(long leaderlessNs, long commitIdleNs, Health health, long healthNs,
-            long applied, long applyNs, long reads, Overload overload, int logHolder, int foreign) {
+            long applied, long applyNs, long reads, Overload overload, FoundingReport founding,
+            int foreign) {
     }
 
     private ExplanationBuilder(final Standing standing, final Waiting waiting) {
@@ -111,8 +112,15 @@ public final class ExplanationBuilder {
     // ---- why there is no leader -----------------------------------------------------------------
 
     private void leader() {
-        find(LEADER, "none known for " + time(waiting.leaderlessNs()) + "; this member "
-                + whyNoElection(), isCandidate() || wasCandidate() ? ballots() : List.of());
+        final String since = "none known for " + time(waiting.leaderlessNs()) + "; this member ";
+        final FoundingReport founding = waiting.founding();
+        if (founding == null) {
+            find(LEADER, since + whyNoElection(),
+                    isCandidate() || wasCandidate() ? ballots() : List.of());
+        } else {
+            find(LEADER, since + founding.reason(), founding.details());
+            founding.remedy().forEach(sentence -> find(MEMBERS, sentence, List.of()));
+        }
     }
 
     private boolean isCandidate() {
@@ -129,11 +137,7 @@ public final class ExplanationBuilder {
 
     private String whyNoElection() {
         final Standing.Member self = standing.member();
-        if (waiting.logHolder() != 0) {
-            return "has an empty log and member " + waiting.logHolder() + " has one, so it starts"
-                    + " no new cluster; have member " + waiting.logHolder() + " add it: members add"
-                    + " " + standing.id() + " HOST:PORT";
-        } else if (self.isDisplaced()) {
+        if (self.isDisplaced()) {
             return "is displaced: the cluster knows it by another storage";
         } else if (!self.isVoter()) {
             return "is no voter, so it starts no election";

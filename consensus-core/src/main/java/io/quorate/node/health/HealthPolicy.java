@@ -21,6 +21,7 @@ public final class HealthPolicy {
 
     private final HealthMonitor monitor;
     private DiskProbe probe = DiskProbe.NONE;
+    private final int self;
     private final Raft raft;
     private final long quietNs;
     private final long retryNs;
@@ -38,6 +39,7 @@ public final class HealthPolicy {
     public HealthPolicy(final HealthLimits limits, final Raft raft, final RaftConfig config,
             final long nowNs) {
         monitor = new HealthMonitor(limits);
+        self = config.self();
         this.raft = raft;
         quietNs = limits.quietNs();
         retryNs = config.electionTimeoutNsMin();
@@ -114,8 +116,9 @@ public final class HealthPolicy {
     /** What an explanation needs to know from outside Raft. */
     public ExplanationBuilder.Waiting waiting(final long nowNs, final long appliedIndex,
             final long reads, final Overload overload) {
+        final FoundingReport founding = new FoundingReport(self, raft);
         return new ExplanationBuilder.Waiting(nowNs - leaderSeenNs, nowNs - committedNs,
                 monitor.health(), nowNs - monitor.sinceNs(), appliedIndex, monitor.applyNs(), reads,
-                overload, raft.condition().memberWithLog(), raft.cluster().foreignMember());
+                overload, founding.isWaiting() ? founding : null, raft.cluster().foreignMember());
     }
 }

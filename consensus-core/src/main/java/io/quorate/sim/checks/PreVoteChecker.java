@@ -28,7 +28,7 @@ final class PreVoteChecker {
     }
 
     public void onSent(final SimulatedNode node, final int to, final Message message) {
-        if (message instanceof RequestVote request) {
+        if (message instanceof RequestVote request && !request.isInquiry()) {
             if (request.isPreVote()) {
                 soundsOut(node.id(), request.campaign());
             } else if (request.term() > terms[node.id()]) {

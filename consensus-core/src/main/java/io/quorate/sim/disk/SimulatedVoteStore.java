@@ -8,7 +8,11 @@ import java.util.Deque;
 /** The vote file (term and vote) as one process sees it, on a disk that lags behind. */
 public final class SimulatedVoteStore implements VoteStore {
     /** What is stored at once. */
-    public record HardState(long term, int votedFor, long promiseNs) {
+    public record HardState(long term, int votedFor, long promiseNs, int logHolder) {
+        /** Of a member that has heard of no log. */
+        public HardState(final long term, final int votedFor, final long promiseNs) {
+            this(term, votedFor, promiseNs, NOBODY);
+        }
     }
 
     private final SimulatedDisk disk;
@@ -61,14 +65,29 @@ public final class SimulatedVoteStore implements VoteStore {
             disk.misused("term " + term + ", vote " + votedFor + " and promise " + promiseNs
                     + " were stored after " + live);
         }
+        write(new HardState(term, votedFor, promiseNs, live.logHolder()));
+    }
+
+    private void write(final HardState next) {
         disk.node().crashPoints().onPerilousMoment();
-        live = new HardState(term, votedFor, promiseNs);
+        live = next;
         written.add(live);
         if (disk.durability() != Durability.FSYNC) {
             keep(1);
         } else if (line.begin()) {
             syncing = written.size();
         }
+    }
+
+    @Override
+    public int logHolder() {
+        return live.logHolder();
+    }
+
+    @Override
+    public void storeLogHolder(final int memberId) {
+        disk.touch();
+        write(new HardState(live.term(), live.votedFor(), live.promiseNs(), memberId));
     }
 
     @Override

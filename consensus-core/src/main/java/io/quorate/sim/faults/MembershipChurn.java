@@ -40,7 +40,12 @@ public final class MembershipChurn {
                 ? sim.faults.random(Fault.PRIORITIES).fork() : null;
         final int nodes = sim.conditions.cluster().nodes();
         this.isOn = isOn && nodes > 1;
-        voters = this.isOn ? 1 + random.below(nodes) : nodes;
+        voters = !this.isOn ? nodes : growsStandalone() ? 1 : 1 + random.below(nodes);
+    }
+
+    /** Whether member 1 begins alone, and the files of the others list all members. */
+    public boolean growsStandalone() {
+        return isOn && sim.faults.has(Fault.EMPTY_BESIDE_OLD);
     }
 
     public boolean isOn() {

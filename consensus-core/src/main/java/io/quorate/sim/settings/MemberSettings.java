@@ -84,11 +84,15 @@ public final class MemberSettings {
         joining.set(id);
     }
 
-    /** The members as its file lists them: the founders, or all others if it is to join them. */
+    /**
+     * The members as its file lists them: the founders; all others if it is to join them; all if it
+     * is started beside a standalone member.
+     */
     private Configuration listed(final int id) {
-        return !joining.get(id) ? sim.founders : Configuration.ofVoters(
+        final boolean listsAll = sim.churn.growsStandalone() && sim.founders.member(id) == null;
+        return !joining.get(id) && !listsAll ? sim.founders : Configuration.ofVoters(
                 IntStream.rangeClosed(1, sim.conditions.cluster().nodes())
-                        .filter(other -> other != id).boxed().toList());
+                        .filter(other -> other != id || !joining.get(id)).boxed().toList());
     }
 
     private long holdNs(final int id) {

@@ -10,6 +10,7 @@ public final class MemoryVoteStore implements VoteStore {
     private final long identity;
     private final Word word = new Word();
     private int incarnation;
+    private int logHolder;
 
     /**
      * Creates new storage.
@@ -57,6 +58,16 @@ public final class MemoryVoteStore implements VoteStore {
     @Override
     public void store(final long term, final int votedFor, final long promiseNs) {
         word.replace(term, votedFor, promiseNs);
+    }
+
+    @Override
+    public int logHolder() {
+        return logHolder;
+    }
+
+    @Override
+    public void storeLogHolder(final int memberId) {
+        logHolder = memberId;
     }
 
     @Override

@@ -24,7 +24,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *  +----------------+---------------------------------+----------------+
  *  |     (name)     | newest | synced |   kept index   |    end index   |
  *  +----------------+--------+--------+----------------+----------------+
- *  |  stop  |   0   |
+ *  |  stop  |holder |
  *  +----------------+
  *  128              136
  * </pre>
@@ -36,7 +36,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>{@code newest} is the number of the newest segment that must exist. {@code synced} is that of
  * the last segment that is on the disk, with all before it. The log reaches at least {@code kept
  * index}: entries up to there are committed and durable. {@code stop} tells how the last run ended;
- * after a clean stop the log ends with {@code end index}.
+ * after a clean stop the log ends with {@code end index}. {@code holder} is the member whose log
+ * this one has heard of while it had none; builds that do not know the field keep it as it is.
  *
  * <p>Version 3 ends before {@code newest}; the fields after it count as 0. A flyweight with a
  * buffer of its own; not thread safe.
@@ -93,6 +94,7 @@ final class HardState {
     private static final int KEPT_INDEX = 112;
     private static final int END_INDEX = 120;
     private static final int STOP = 128;
+    private static final int LOG_HOLDER = 132;
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[LENGTH]);
 
@@ -183,6 +185,16 @@ final class HardState {
         buffer.putInt(VOTED_FOR, word.votedFor(), LITTLE_ENDIAN);
         buffer.putLong(PROMISE_NS, word.promiseNs(), LITTLE_ENDIAN);
         buffer.putLong(SEQUENCE, sequence() + 1, LITTLE_ENDIAN);
+    }
+
+    /** Records the member whose log this one has heard of; 0 for none. */
+    void setLogHolder(final int memberId) {
+        buffer.putInt(LOG_HOLDER, memberId, LITTLE_ENDIAN);
+        buffer.putLong(SEQUENCE, sequence() + 1, LITTLE_ENDIAN);
+    }
+
+    int logHolder() {
+        return buffer.getInt(LOG_HOLDER, LITTLE_ENDIAN);
     }
 
     long sequence() {

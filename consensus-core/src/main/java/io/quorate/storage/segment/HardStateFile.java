@@ -246,6 +246,21 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
         save();
     }
 
+    @Override
+    public int logHolder() {
+        return state.logHolder();
+    }
+
+    @Override
+    public void storeLogHolder(final int memberId) {
+        failure.check();
+        synchronized (state) {
+            state.setLogHolder(memberId);
+            storedSequence = state.sequence();
+        }
+        save();
+    }
+
     private void save() {
         if (sync == null) {
             writeToPageCache();

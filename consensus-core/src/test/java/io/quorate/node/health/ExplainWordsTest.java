@@ -101,7 +101,8 @@ class ExplainWordsTest {
 
     private static Explanation.Finding finding(final Standing standing, final int nth) {
         return ExplanationBuilder.of(standing,
-                new ExplanationBuilder.Waiting(900 * MS, 0, Health.HEALTHY, 0, 7, 0, 2, null, 0, 0),
+                new ExplanationBuilder.Waiting(900 * MS, 0, Health.HEALTHY, 0, 7, 0, 2, null, null,
+                        0),
                 ClusterHealth.RED).findings().get(nth);
     }
 

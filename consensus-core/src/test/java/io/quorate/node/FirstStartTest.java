@@ -1,0 +1,74 @@
+package io.quorate.node;
+
+import static io.quorate.node.InlineCluster.TIMEOUT_MAX;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What members say that wait for their first start, and the call that founds without others. */
+class FirstStartTest {
+    private final InlineCluster cluster = InlineCluster.of(3);
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    private void found(final int id) {
+        final CompletableFuture<Void> founded = cluster.node(id).found();
+        cluster.runUntil(founded::isDone);
+        founded.join();
+    }
+
+    private String refusal(final int id) {
+        return assertThrows(CompletionException.class, () -> found(id)).getCause().getMessage();
+    }
+
+    @Test
+    void aWaitingMemberNamesTheSilentOneTheCommandAndItsRisk() {
+        cluster.node(1).stop();
+        cluster.run(5 * TIMEOUT_MAX);
+        assertNull(cluster.leader());
+        final List<Explanation.Finding> findings = cluster.node(2).explain().findings();
+        assertEquals(List.of(new Explanation.Detail(1, "does not answer"),
+                new Explanation.Detail(3, "is empty, and lists the same members")),
+                findings.get(0).details());
+        assertEquals(List.of("to found a cluster without member 1, run \"quorate client FILE"
+                + " found\" or call RaftNode.found(); it takes 2 of the 3 listed voters",
+                "WARNING: member 1 must never have held data of this cluster; else there are two"
+                        + " clusters, and both take writes"),
+                findings.stream().skip(1).map(Explanation.Finding::sentence).toList());
+    }
+
+    @Test
+    void aMajorityFoundsTheClusterByTheCallAndTheLateMemberCatchesUp() {
+        cluster.node(1).onClose();
+        found(2);
+        assertEquals(2, cluster.id(cluster.leader()));
+        cluster.start(1);
+        assertEquals(2, cluster.id(cluster.lead()));
+        assertEquals("no cluster was founded: member 1 has a log, so its cluster exists already",
+                refusal(1));
+    }
+
+    @Test
+    void aMinorityIsToldHowManyItTakes() {
+        cluster.node(1).stop();
+        cluster.node(3).stop();
+        assertEquals("no cluster was founded: it takes 2 of the 3 listed voters, and there is no"
+                + " answer from members 1, 3; start more of them, and try again", refusal(2));
+    }
+
+    @Test
+    void theCallEndsWhenItsNodeHasStopped() {
+        cluster.node(1).stop();
+        assertEquals("member 1 has stopped; ask the others whether the cluster was founded",
+                refusal(1));
+    }
+}

@@ -1,0 +1,20 @@
+package io.quorate.sim;
+
+import io.quorate.raft.PlantedRaft;
+import io.quorate.sim.cluster.SimulatedNode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+
+/** Bugs by which empty members found a second cluster. */
+class PlantedFoundingTest {
+    /** The seed decides alone whether a standalone member is grown. */
+    @Test
+    void emptyMembersThatFoundAClusterWithoutTheSilentAreFound(final TestInfo test) {
+        new BugHunt(test).assertFound("I[1347] .*", new MessageForger() {
+            @Override
+            void onCycle(final SimulatedNode node) {
+                PlantedRaft.foundsWithoutTheSilent(node.raft());
+            }
+        });
+    }
+}
