@@ -31,7 +31,7 @@ public interface LogStorage extends AutoCloseable {
      */
     long durableIndex();
 
-    /** The longest payload of an entry, in bytes. */
+    /** The longest payload that {@link #append} takes, in bytes. */
     int maxPayloadLength();
 
     /** Whether that many bytes of frames can be appended without waiting. */
@@ -56,7 +56,7 @@ public interface LogStorage extends AutoCloseable {
 
     /**
      * Appends whole frames as they are. The caller has checked each frame and that the indexes
-     * continue the log.
+     * continue the log. A leader has accepted them, so {@link #maxPayloadLength} does not apply.
      *
      * @param lastIndex the index of the last entry in the frames
      */

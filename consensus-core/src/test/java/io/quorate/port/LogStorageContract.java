@@ -20,6 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * ends.
  */
 public abstract class LogStorageContract extends LogEndsContract {
+    private static final int LONGER_THAN_A_SEGMENT = 300_000;
+
     @Test
     void aNewLogIsEmpty() {
         assertEquals(1, log.firstIndex());
@@ -120,7 +122,43 @@ public abstract class LogStorageContract extends LogEndsContract {
         final DirectBuffer payload = new UnsafeBuffer(new byte[MAX_PAYLOAD + 1]);
         assertThrows(IllegalArgumentException.class,
                 () -> log.append(1, EntryType.COMMAND, payload, 0, MAX_PAYLOAD + 1));
-        assertThrows(IllegalArgumentException.class, () -> reference.appendRun(MAX_PAYLOAD + 1));
+    }
+
+    @Test
+    void aLeadersEntryIsStoredEvenIfItIsLongerThanASegment() {
+        reference.appendRun(LONGER_THAN_A_SEGMENT);                  // the segment is still empty
+        reference.appendRun(10, MAX_PAYLOAD + 1, LONGER_THAN_A_SEGMENT, 20);
+        append(BEYOND_A_SEGMENT);
+        reference.appendRun(1 << 20);
+        publish();
+        reference.assertSame();
+        reopen();
+        reference.appendRun(LONGER_THAN_A_SEGMENT);
+        publish();
+        reopen();
+        reference.assertSame();
+    }
+
+    @Test
+    void entriesLongerThanASegmentAreTruncatedAndPurgedLikeOthers() {
+        for (int i = 0; i < 3; i++) {
+            reference.appendRun(LONGER_THAN_A_SEGMENT << i, 30);
+            reference.truncateFrom(reference.lastIndex() - 1);
+            reference.appendRun(LONGER_THAN_A_SEGMENT, LONGER_THAN_A_SEGMENT);
+            append(BEYOND_A_SEGMENT);
+            publish();
+            log.purgeTo(log.durableIndex() - 1);
+            reference.assertSame();
+        }
+        reopen();
+        reference.assertSame();
+    }
+
+    @Test
+    void askingForRoomPreparesItForAnEntryLongerThanASegment() {
+        Await.until("room", () -> log.hasRoom(EntryFrame.frameLength(LONGER_THAN_A_SEGMENT)));
+        reference.appendRun(LONGER_THAN_A_SEGMENT);
+        reference.assertSame();
     }
 
     @Test

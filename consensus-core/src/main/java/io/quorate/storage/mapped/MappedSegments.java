@@ -10,6 +10,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.quorate.FileErrors;
 import io.quorate.port.Durability;
+import io.quorate.port.StorageFactory;
 import io.quorate.storage.Disk;
 import io.quorate.storage.segment.OpenSegment;
 import io.quorate.storage.segment.SealedSegment;
@@ -106,11 +107,22 @@ final class MappedSegments implements Segments {
 
     @Override
     public OpenSegment create(final int number) throws IOException {
+        return spare == null ? install(number, make(number, segmentBytes))
+                : install(number, refill());
+    }
+
+    @Override
+    public OpenSegment createFor(final int number, final int batchLength) throws IOException {
+        return install(number, make(number, StorageFactory.segmentBytesFor(batchLength)));
+    }
+
+    /** Gives a file full of zeros the name of a segment. */
+    private OpenSegment install(final int number, final SpareFile content) throws IOException {
         final Path file = fileOf(number);
-        final SpareFile content = spare == null ? make(number) : refill();
+        final boolean isSpare = spare != null && spare.channel().equals(content.channel());
         try {
-            Files.move(spare == null ? unfinished(number) : spareFile(), file, ATOMIC_MOVE);
-            spare = null;
+            Files.move(isSpare ? spareFile() : unfinished(number), file, ATOMIC_MOVE);
+            spare = isSpare ? null : spare;
             if (isSynced()) {
                 Disk.forceDirectory(directory);
             }
@@ -135,13 +147,15 @@ final class MappedSegments implements Segments {
         return directory.resolve("spare.new");
     }
 
-    private SpareFile make(final int number) throws IOException {
-        Files.deleteIfExists(spareFile());   // left by an earlier run
+    private SpareFile make(final int number, final int bytes) throws IOException {
+        if (spare == null) {
+            Files.deleteIfExists(spareFile());   // left by an earlier run
+        }
         final FileChannel channel =
                 FileChannel.open(unfinished(number), CREATE, TRUNCATE_EXISTING, READ, WRITE);
         try {
-            Disk.fill(channel, segmentBytes, durability);
-            return new SpareFile(channel, channel.map(READ_WRITE, 0, segmentBytes));
+            Disk.fill(channel, bytes, durability);
+            return new SpareFile(channel, channel.map(READ_WRITE, 0, bytes));
         } catch (final IOException e) {
             CloseHelper.quietClose(channel);
             Files.deleteIfExists(unfinished(number));    // on a full disk the log needs the room
@@ -157,10 +171,10 @@ final class MappedSegments implements Segments {
     /**
      * Keeps the file of a deleted segment for the next one.
      *
-     * @return false if one is kept already, and nothing was done
+     * @return false if one is kept already or this one is longer, and nothing was done
      */
     boolean keepForReuse(final MappedOpenSegment removed) throws IOException {
-        if (spare != null) {
+        if (spare != null || removed.memory().capacity() != segmentBytes) {
             return false;
         }
         Files.move(removed.file(), spareFile(), ATOMIC_MOVE);

@@ -13,7 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * A log in memory outside the heap. It consists of chunks that are filled one after the other, each
  * of which is one run. Purged chunks are reused, so a log that has reached its largest size
- * allocates nothing.
+ * allocates nothing. A leader's frame that is longer than a chunk gets a chunk of its own length.
  *
  * <p>Entries live as long as the object. Closing the log keeps them, so a node can be started again
  * on the same {@code MemoryLog} as if only its process had ended.
@@ -51,7 +51,7 @@ public final class MemoryLog implements LogStorage {
         }
         this.chunkBytes = chunkBytes;
         this.maxPayloadLength = maxPayloadLength;
-        addChunk();
+        addChunk(0);
     }
 
     @Override
@@ -105,8 +105,7 @@ public final class MemoryLog implements LogStorage {
         final int limit = offset + length;
         int from = offset;
         while (from < limit) {
-            makeRoom(Stretch.checkedFrameLength(EntryFrame.payloadLength(frames, from),
-                    maxPayloadLength));
+            makeRoom(EntryFrame.frameLengthAt(frames, from));
             from = appendWhatFits(frames, from, limit);
         }
     }
@@ -117,7 +116,7 @@ public final class MemoryLog implements LogStorage {
         int at = from;
         while (at < limit) {
             final int frameLength = EntryFrame.frameLengthAt(frames, at);
-            if (frameLength > chunkBytes - end) {
+            if (frameLength > chunk.memory().capacity() - end) {
                 break;
             }
             final int count = EntryFrame.count(frames, at);
@@ -175,20 +174,34 @@ public final class MemoryLog implements LogStorage {
     }
 
     private void makeRoom(final int frameLength) {
-        if (frameLength > chunkBytes - end) {
-            addChunk();
+        if (frameLength > chunks.last().memory().capacity() - end) {
+            if (end == 0) {
+                spare.push(chunks.removeLast());     // only the newest chunk may be empty
+            }
+            addChunk(frameLength);
         }
     }
 
-    private void addChunk() {
-        final Stretch reused = spare.poll();
-        final Stretch chunk = reused == null
-                ? new Stretch(new UnsafeBuffer(ByteBuffer.allocateDirect(chunkBytes)),
-                        chunkBytes / EXPECTED_FRAME_LENGTH, 1)
-                : reused;
+    private void addChunk(final int frameLength) {
+        final Stretch reused = takeSpare(frameLength);
+        final Stretch chunk = reused != null ? reused : new Stretch(
+                new UnsafeBuffer(ByteBuffer.allocateDirect(Math.max(chunkBytes, frameLength))),
+                chunkBytes / EXPECTED_FRAME_LENGTH, 1);
         chunk.reset(lastIndex + 1);
         chunks.add(chunk);
         end = 0;
+    }
+
+    /** Removes and returns a spare chunk with room for that frame; null if there is none. */
+    private Stretch takeSpare(final int frameLength) {
+        for (int left = spare.size(); left > 0; left--) {
+            final Stretch chunk = spare.poll();
+            if (chunk.memory().capacity() >= frameLength) {
+                return chunk;
+            }
+            spare.add(chunk);
+        }
+        return null;
     }
 
     /** Publishes what was appended. The entries stay. */

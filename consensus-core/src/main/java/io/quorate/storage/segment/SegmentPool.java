@@ -12,6 +12,9 @@ import java.util.concurrent.locks.LockSupport;
  * Creates the next segment ahead of use and deletes segments that the log no longer needs. A
  * background thread does the work.
  *
+ * <p>If the log needs room for a batch that is longer than the next segment, the pool replaces that
+ * segment by a longer one. The one after it is as long, since such entries seldom come alone.
+ *
  * <p>If the disk has no room for the next segment, the log continues in the one it has. The pool
  * tries again after a segment was deleted and when the log needs the next one. Only if there is
  * still no room then, the log fails.
@@ -25,6 +28,8 @@ final class SegmentPool implements StorageThread.Task {
     private final PagePrefault prefault = new PagePrefault();
     private final Queue<IndexedSegment> toDelete = new ConcurrentLinkedQueue<>();
     private volatile IndexedSegment next;
+    private volatile IndexedSegment tooShort;    // was the next one, and is to be replaced
+    private volatile int wantedBatchLength;
     private volatile int expectedEntries;    // as many as the last segment held
     private volatile int expectedRuns;
     private IndexedSegment taken;            // owned by the log's thread
@@ -52,7 +57,11 @@ final class SegmentPool implements StorageThread.Task {
         if (!isClosing && prefault.work()) {    // first: the log may already write there
             return true;
         }
-        if (next == null && !isClosing && (!isDiskFull || isRetried || isNeededNow)) {
+        final boolean isMissing = next == null;  // read first: it is cleared after tooShort is set
+        if (tooShort != null) {
+            deleteTooShort();
+        }
+        if (isMissing && !isClosing && (!isDiskFull || isRetried || isNeededNow)) {
             make();
             return true;
         }
@@ -65,10 +74,18 @@ final class SegmentPool implements StorageThread.Task {
         return isDeleted;
     }
 
+    private void deleteTooShort() throws IOException {
+        nextNumber = tooShort.number();
+        tooShort.delete();
+        tooShort = null;
+    }
+
     private void make() throws IOException {
         isRetried = false;
         try {
-            final OpenSegment made = segments.create(nextNumber);
+            final int batchLength = wantedBatchLength;
+            final OpenSegment made = batchLength <= segments.maxBatchLength()
+                    ? segments.create(nextNumber) : segments.createFor(nextNumber, batchLength);
             prefault.begin(made);
             next = new IndexedSegment(made, expectedEntries, expectedRuns);
             nextNumber++;
@@ -86,15 +103,31 @@ final class SegmentPool implements StorageThread.Task {
     }
 
     /**
-     * Whether the next segment is ready. Call it only if the log needs one: it makes the pool try
-     * again after a full disk.
+     * Whether the next segment is ready and takes a batch of that length. Call it only if the log
+     * needs one: it makes the pool replace a segment that is too short, and try again after a full
+     * disk.
      */
-    boolean isReady() {
-        final boolean isReady = next != null;
-        if (!isReady) {
+    boolean isReady(final int batchLength) {
+        if (batchLength > segments.maxBatchLength()) {
+            want(batchLength);
+        }
+        final IndexedSegment ready = next;
+        final boolean isReady = ready != null
+                && (batchLength <= segments.maxBatchLength() || ready.open().room() >= batchLength);
+        if (ready == null) {
             retryIfDiskWasFull();
         }
         return isReady;
+    }
+
+    private void want(final int batchLength) {
+        wantedBatchLength = Math.max(wantedBatchLength, batchLength);
+        final IndexedSegment ready = next;
+        if (ready != null && ready.open().room() < batchLength) {
+            tooShort = ready;
+            next = null;
+            thread.wake();
+        }
     }
 
     private void retryIfDiskWasFull() {
@@ -105,21 +138,21 @@ final class SegmentPool implements StorageThread.Task {
     }
 
     /**
-     * Returns the next segment, which is empty and full of zeros. Waits until there is one. This is
-     * the only wait of the log's thread; {@link io.quorate.port.LogStorage#hasRoom} tells how to
-     * avoid it.
+     * Returns the next segment, which is full of zeros and takes a batch of that length. Waits
+     * until there is one. This is the only wait of the log's thread;
+     * {@link io.quorate.port.LogStorage#hasRoom} tells how to avoid it.
      */
-    IndexedSegment take() {
+    IndexedSegment take(final int batchLength) {
         if (taken != null) {
             expectedEntries = taken.count();
             expectedRuns = taken.runCount();
         }
-        while (next == null) {
+        while (!isReady(batchLength)) {
             failure.check();
-            retryIfDiskWasFull();
             LockSupport.parkNanos(this, PAUSE_NS);
         }
         taken = next;
+        wantedBatchLength = batchLength;
         next = null;
         thread.wake();
         return taken;
@@ -147,6 +180,9 @@ final class SegmentPool implements StorageThread.Task {
         toDelete.forEach(IndexedSegment::close);    // not empty only if the thread failed
         if (next != null) {
             next.close();
+        }
+        if (tooShort != null) {
+            tooShort.close();
         }
         try {
             segments.close();

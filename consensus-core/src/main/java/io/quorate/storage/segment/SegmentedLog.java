@@ -70,7 +70,7 @@ public final class SegmentedLog implements LogStorage {
             final LogSettings settings, final LogEndRecorder recorder) {
         final SegmentedLog log = new SegmentedLog(recovery, segments, settings, recorder);
         try {
-            log.switchToNextSegment();
+            log.switchToNextSegment(0);
             return log;
         } catch (final StorageException e) {
             log.release();
@@ -107,13 +107,12 @@ public final class SegmentedLog implements LogStorage {
     /**
      * {@inheritDoc}
      *
-     * <p>Also true for a frame that is longer than a segment if a new segment is ready: waiting
-     * would not help.
+     * <p>If they are longer than a segment, this call has a segment of their size made.
      */
     @Override
     public boolean hasRoom(final int frameBytes) {
         failure.check();
-        return frameBytes <= writer.roomAhead() || pool.isReady();
+        return frameBytes <= writer.roomAhead() || pool.isReady(Batch.HEADER_LENGTH + frameBytes);
     }
 
     @Override
@@ -137,8 +136,7 @@ public final class SegmentedLog implements LogStorage {
             final int to = offset + length;
             int from = offset;
             while (from < to) {
-                makeRoom(Stretch.checkedFrameLength(EntryFrame.payloadLength(frames, from),
-                        maxPayloadLength));
+                makeRoom(EntryFrame.frameLengthAt(frames, from));
                 from = writer.writeRun(frames, from, to);
             }
         } catch (final InternalError e) {
@@ -167,14 +165,26 @@ public final class SegmentedLog implements LogStorage {
         if (frameLength > writer.room()) {
             publish();                        // not announced before endBatch()
             if (frameLength > writer.room()) {
-                switchToNextSegment();
+                markIfEmpty();
+                switchToNextSegment(frameLength);
             }
         }
         writer.begin(frameLength);
     }
 
-    private void switchToNextSegment() {
-        writer.switchTo(pool.take());
+    /**
+     * Writes a batch without entries into a segment that is left before its first entry. Recovery
+     * takes an oldest segment without any batch for one that has lost its content.
+     */
+    private void markIfEmpty() {
+        if (writer.room() >= 0 && writer.segment().count() == 0) {
+            writer.begin(0);
+            publish();
+        }
+    }
+
+    private void switchToNextSegment(final int frameLength) {
+        writer.switchTo(pool.take(Batch.HEADER_LENGTH + frameLength));
         segments.add(writer.segment());
         if (sync != null) {
             syncer.add(writer.segment());
@@ -277,7 +287,7 @@ public final class SegmentedLog implements LogStorage {
         termBeforeFirst = term;
         resetIndex = index;
         watermark.reset(index);
-        switchToNextSegment();
+        switchToNextSegment(0);
         writer.beginReset();
         publish();
         advanceWatermark();
@@ -286,7 +296,7 @@ public final class SegmentedLog implements LogStorage {
     @Override
     public boolean isReadyToReset() {
         failure.check();
-        return pool.isReady();
+        return pool.isReady(Batch.HEADER_LENGTH);
     }
 
     /**

@@ -42,7 +42,16 @@ public interface Segments extends AutoCloseable {
      */
     OpenSegment create(int number) throws IOException;
 
-    /** The longest batch that fits into a new segment, in bytes. */
+    /**
+     * Creates a segment like {@link #create}, with room for a batch that is longer than
+     * {@link #maxBatchLength}: a leader with a higher {@code max-command} has sent it.
+     */
+    default OpenSegment createFor(final int number, final int batchLength) throws IOException {
+        throw new IOException("the leader has sent " + batchLength + " bytes at once, and a segment"
+                + " takes " + maxBatchLength() + "; start this member with a longer segment");
+    }
+
+    /** The longest batch that fits into a segment of {@link #create}, in bytes. */
     int maxBatchLength();
 
     /**

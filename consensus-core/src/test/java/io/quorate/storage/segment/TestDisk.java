@@ -52,6 +52,12 @@ final class TestDisk implements Segments {
         return files.get(number);
     }
 
+    @Override
+    public synchronized OpenSegment createFor(final int number, final int batchLength) {
+        files.put(number, new TestSegment(this, number, new byte[batchLength]));
+        return files.get(number);
+    }
+
     /** Opens a recovered and repaired log without a {@link LogEndRecorder}. */
     SegmentedLog open(final long identity, final Durability durability,
             final int maxPayloadLength) throws IOException {

@@ -2,6 +2,7 @@ package io.quorate.storage.chronicle;
 
 import io.quorate.FileErrors;
 import io.quorate.port.Durability;
+import io.quorate.port.StorageFactory;
 import io.quorate.storage.segment.OpenSegment;
 import io.quorate.storage.segment.SealedSegment;
 import io.quorate.storage.segment.Segments;
@@ -50,15 +51,24 @@ final class ChronicleSegments implements Segments {
 
     @Override
     public OpenSegment create(final int number) throws IOException {
+        return create(number, segmentBytes);
+    }
+
+    @Override
+    public OpenSegment createFor(final int number, final int batchLength) throws IOException {
+        return create(number, StorageFactory.segmentBytesFor(batchLength));
+    }
+
+    private OpenSegment create(final int number, final int bytes) throws IOException {
         final QueueDirectory directory = QueueDirectory.of(log, number);
         try {
-            directory.prepare(segmentBytes, durability);
+            directory.prepare(bytes, durability);
         } catch (final IOException e) {
             directory.delete();              // on a full disk the log needs the room
             throw e;
         }
         try {
-            return new QueueSegment(directory, segmentBytes, durability);
+            return new QueueSegment(directory, bytes, durability);
         } catch (final IORuntimeException e) {
             throw new IOException(e.getMessage(), e);        // the log adds the file's name
         }
