@@ -51,6 +51,11 @@ public abstract class ForwardingVotes implements VoteStore {
     }
 
     @Override
+    public boolean markUpgraded() {
+        return votes.markUpgraded();
+    }
+
+    @Override
     public boolean isDurable() {
         return votes.isDurable();
     }

@@ -47,6 +47,18 @@ public interface VoteStore extends AutoCloseable {
         // remembered by the running node alone
     }
 
+    /**
+     * Marks the storage so that builds from before the cluster's upgrade refuse to open it. The
+     * node stores nothing in a new format before this has returned true. Like {@link #store} it
+     * never waits for the disk, and {@link #isDurable} is false until the mark is durable.
+     * Idempotent. By default there is no mark.
+     *
+     * @return whether the mark is durable
+     */
+    default boolean markUpgraded() {
+        return true;
+    }
+
     /** Whether everything stored so far would survive what the chosen durability must survive. */
     boolean isDurable();
 

@@ -252,6 +252,7 @@ final class Candidate {
                         .askedAll(!isPreVote && state.lastIndex() == 0)
                         .ordered(bootstrap.isOrdered())
                         .identity(state.identity());
+                request.upgraded(!isPreVote && state.upgrade().isFounding());
                 if (outbound.send(slots.idOf(slot), request)) {
                     askAtNs[slot] = state.nowNs() + retryNs;
                     sent++;

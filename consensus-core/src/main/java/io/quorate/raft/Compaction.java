@@ -3,6 +3,7 @@ package io.quorate.raft;
 import io.quorate.Internal;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 
 /**
  * Tells the node what it needs to take a snapshot of applied entries and then drop them (§7).
@@ -31,9 +32,13 @@ public final class Compaction {
         return parts.state.log().termAt(index);
     }
 
-    /** The configuration in effect at an applied entry, encoded. */
+    /** The configuration in effect at an applied entry, encoded for a snapshot. */
     public DirectBuffer configurationAsOf(final long index) {
-        return parts.state.membership().asOf(index).encode();
+        final MutableDirectBuffer encoded = parts.state.membership().asOf(index).encode();
+        if (parts.state.upgrade().isInEffectAt(index)) {
+            Configuration.markUpgraded(encoded);
+        }
+        return encoded;
     }
 
     /** The index of the entry with that configuration; 0 if it is the one from the start. */

@@ -23,6 +23,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *  +--------+--------+       flags: 1 = forced by an operator after a quorum was lost
  *  | count  | flags  |              2 = the cluster's identity follows the members, 8 bytes
  *  +--------+--------+              4 = that identity was committed before this entry
+ *                                   8 = in a snapshot: it is of an upgraded cluster
  *  0        4      5      6        8                16       20       24
  *  +--------+------+------+--------+----------------+--------+--------+------------------+
  *  |   id   |before| after| length |    identity    |priority|reserved| address, padded  |
@@ -55,6 +56,7 @@ public final class Configuration {
     private static final int FORCED = 1;
     private static final int IDENTIFIED = 2;
     private static final int AGREED = 4;
+    private static final int UPGRADED = 8;
 
     /**
      * One member.
@@ -224,6 +226,16 @@ public final class Configuration {
             payload.putLong(at, clusterIdentity, LITTLE_ENDIAN);
         }
         return payload;
+    }
+
+    /** Marks an encoded configuration as that of a snapshot which covers the {@link Upgrade}. */
+    static void markUpgraded(final MutableDirectBuffer encoded) {
+        encoded.putInt(4, encoded.getInt(4, LITTLE_ENDIAN) | UPGRADED, LITTLE_ENDIAN);
+    }
+
+    /** Whether an encoded configuration has the mark of {@link #markUpgraded}. */
+    static boolean isMarkedUpgraded(final DirectBuffer encoded, final int offset) {
+        return (encoded.getInt(offset + 4, LITTLE_ENDIAN) & UPGRADED) != 0;
     }
 
     /**

@@ -58,7 +58,8 @@ final class EntrySender {
 
     private boolean sendHeartbeat(final Progress peer, final Outbound outbound) {
         final long prev = peer.heartbeatPrev(state.log().lastIndex());
-        fill(prev >= state.log().firstIndex() - 1 ? prev : 0).commitIndex(state.commitIndex());
+        fill(prev >= state.log().firstIndex() - 1 ? prev : 0).commitIndex(state.commitIndex())
+                .upgraded(false);
         if (!outbound.send(peer.id, message)) {
             return false;
         }
@@ -92,7 +93,7 @@ final class EntrySender {
         }
         final long last = log.read(next, outbound.frameCapacity() - message.fixedLength());
         final DirectBuffer entries = log.entries();
-        fill(next - 1).commitIndex(state.commitIndex());
+        fill(next - 1).commitIndex(state.commitIndex()).upgraded(state.upgrade().isInLog());
         if (!outbound.send(peer.id, message, entries, 0, entries.capacity())) {
             return false;
         }

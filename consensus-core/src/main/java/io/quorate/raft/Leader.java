@@ -69,7 +69,9 @@ final class Leader {
     }
 
     private void appendNoOp() {
-        if (!hasAppendedNoOp && state.log().hasRoom(0)) {
+        if (!hasAppendedNoOp && state.upgrade().isFounding()) {
+            hasAppendedNoOp = state.upgrade().append(state.term());
+        } else if (!hasAppendedNoOp && state.log().hasRoom(0)) {
             state.log().append(state.term(), EntryType.NO_OP, 1, NOTHING, 0, 0);
             hasAppendedNoOp = true;
         }

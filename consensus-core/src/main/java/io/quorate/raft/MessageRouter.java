@@ -39,6 +39,9 @@ final class MessageRouter {
             membership.countRefused();
             return;
         }
+        if (!state.upgrade().admits(message)) {
+            return;
+        }
         switch (message.type()) {
             case MessageType.REQUEST_VOTE -> onRequestVote((RequestVote) message);
             case MessageType.VOTE_REPLY -> onVoteReply((VoteReply) message);
@@ -63,6 +66,7 @@ final class MessageRouter {
     private void onRequestVote(final RequestVote request) {
         final int slot = membership.senderSlot(request);
         if (slot >= 0 && !state.isDisplaced()) {
+            state.upgrade().onRequestVote(request);
             parts.votes.onRequestVote(request, slot);
         }
     }
@@ -82,14 +86,14 @@ final class MessageRouter {
     }
 
     private void onAppendEntries(final AppendEntries message) {
-        if (isFromLeader(message, message.promiseNs())) {
+        if (isFromLeader(message, message.promiseNs()) && state.upgrade().mayStore(message)) {
             condition.onLeaderDegraded(message.isDegraded());
             parts.follower.onAppendEntries(message);
         }
     }
 
     private void onInstallSnapshot(final InstallSnapshot message) {
-        if (isFromLeader(message, message.promiseNs())) {
+        if (isFromLeader(message, message.promiseNs()) && state.upgrade().mayStore(message)) {
             parts.receiver.onInstallSnapshot(message);
         }
     }

@@ -120,6 +120,16 @@ public final class Raft {
         return parts.founding;
     }
 
+    /** Where in the log the new formats begin, and which members run an old build. */
+    public Upgrade upgrade() {
+        return state.upgrade();
+    }
+
+    /** Starts an attempt to upgrade the cluster; the caller polls it until it has ended. */
+    public UpgradeAttempt beginUpgrade() {
+        return parts.upgradeAttempt();
+    }
+
     /** The health of this member and what it knows of its cluster. */
     public Condition condition() {
         return condition;

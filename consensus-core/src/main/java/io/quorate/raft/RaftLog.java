@@ -5,16 +5,20 @@ import io.quorate.port.Snapshot;
 import io.quorate.port.Storage;
 import io.quorate.wire.EntryFrame;
 import io.quorate.wire.EntryType;
+import io.quorate.wire.UpgradeEntry;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** The log of a member: its storage, with the terms and configurations of its entries in memory. */
 final class RaftLog {
+    private static final long NOT_UPGRADED = Long.MAX_VALUE;
+
     private final LogStorage storage;
     private final EntryTerms terms;
     private final Membership membership;
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
     private final UnsafeBuffer gathered = new UnsafeBuffer(0, 0);
+    private long upgradeIndex = NOT_UPGRADED;
 
     /** Reads all entries once, for their terms and configurations. */
     RaftLog(final LogStorage storage, final Membership membership) {
@@ -41,7 +45,11 @@ final class RaftLog {
             }
             SnapshotReader.readConfiguration(newest, membership);
         }
-        return new RaftLog(disk.log(), membership);
+        final RaftLog log = new RaftLog(disk.log(), membership);
+        if (newest != null && log.upgradeIndex == NOT_UPGRADED) {
+            log.noteUpgradeIn(newest);
+        }
+        return log;
     }
 
     /**
@@ -69,6 +77,27 @@ final class RaftLog {
         storage.resetTo(snapshot.lastIndex(), snapshot.lastTerm());
         terms.resetTo(snapshot.lastIndex(), snapshot.lastTerm());
         SnapshotReader.readConfiguration(snapshot, membership);
+        noteUpgradeIn(snapshot);
+    }
+
+    /** Sets {@link #upgradeIndex} for a log that does not hold the upgrade's entry. */
+    private void noteUpgradeIn(final Snapshot snapshot) {
+        upgradeIndex = SnapshotReader.isUpgraded(snapshot) ? firstIndex() - 1 : NOT_UPGRADED;
+    }
+
+    private void noteUpgrade(final long index, final int type, final DirectBuffer payload,
+            final int offset, final int length) {
+        if (UpgradeEntry.isOne(type, payload, offset, length)) {
+            upgradeIndex = Math.min(upgradeIndex, index);
+        }
+    }
+
+    /**
+     * The index of the {@link UpgradeEntry}. If only a snapshot tells of it, an index before the
+     * first of this log; {@link Long#MAX_VALUE} if there is none.
+     */
+    long upgradeIndex() {
+        return upgradeIndex;
     }
 
     private void noteFrames(final long firstIndex, final DirectBuffer buffer, final int offset,
@@ -82,6 +111,8 @@ final class RaftLog {
                 membership.append(index, buffer, at + EntryFrame.HEADER_LENGTH,
                         EntryFrame.payloadLength(buffer, at));
             }
+            noteUpgrade(index, EntryFrame.type(buffer, at), buffer, at + EntryFrame.HEADER_LENGTH,
+                    EntryFrame.payloadLength(buffer, at));
             index += EntryFrame.count(buffer, at);
             at += EntryFrame.frameLengthAt(buffer, at);
         }
@@ -96,12 +127,13 @@ final class RaftLog {
         if (type == EntryType.CONFIGURATION) {
             membership.append(first, payload, offset, length);
         }
+        noteUpgrade(first, type, payload, offset, length);
         return last;
     }
 
     /** Appends entries from the leader. */
     void append(final ReceivedEntries run) {
-        if (run.isOfOneTerm() && !run.hasConfiguration()) {
+        if (run.isOfOneTerm() && !run.hasRaftEntry()) {
             terms.append(run.firstIndex(), run.firstTerm());
         } else {
             noteFrames(run.firstIndex(), run.buffer(), run.offset(), run.length());
@@ -113,6 +145,7 @@ final class RaftLog {
         storage.truncateFrom(index);
         terms.truncateFrom(index);
         membership.truncateFrom(index);
+        upgradeIndex = upgradeIndex < index ? upgradeIndex : NOT_UPGRADED;
     }
 
     /**

@@ -72,6 +72,12 @@ final class RaftParts {
                 fromSelf(Check.allocated()), fromSelf(CheckReply.allocated()));
     }
 
+    /** Creates an attempt that gives the members the longest election timeout to answer. */
+    UpgradeAttempt upgradeAttempt() {
+        return new UpgradeAttempt(this,
+                state.nowNs() + config.heartbeatNs() + config.electionTimeoutNsMax());
+    }
+
     private ElectionTimer electionTimer() {
         final SplittableRandom random = new SplittableRandom(config.seed());
         final long minNs = config.electionTimeoutNsMin();

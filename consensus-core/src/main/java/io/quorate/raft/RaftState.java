@@ -14,6 +14,7 @@ final class RaftState {
     private final Incarnation incarnation;
     private final Membership membership;
     private final RaftLog log;
+    private final Upgrade upgrade;
     private Role role = Role.FOLLOWER;
     private long term;
     private int votedFor;
@@ -38,6 +39,7 @@ final class RaftState {
         membership = new Membership(config.configuration(), id);
         final Snapshot newest = disk.snapshots().newest();
         log = RaftLog.open(disk, membership);
+        upgrade = new Upgrade(log, votes, membership);
         commitIndex = Math.max(log.firstIndex() - 1, newest == null ? 0 : newest.lastIndex());
         durableIndex = log.storage().durableIndex();
     }
@@ -126,6 +128,10 @@ final class RaftState {
 
     RaftLog log() {
         return log;
+    }
+
+    Upgrade upgrade() {
+        return upgrade;
     }
 
     long lastIndex() {

@@ -16,7 +16,7 @@ final class ReceivedEntries {
     private long firstTerm;
     private long lastIndex;
     private long lastTerm;
-    private boolean hasConfiguration;
+    private boolean hasRaftEntry;
 
     /** Checks all entries; if it returns false, none may be used. */
     boolean check(final DirectBuffer frames, final int from, final int bytes, final long prevIndex,
@@ -28,7 +28,7 @@ final class ReceivedEntries {
         lastIndex = prevIndex;
         lastTerm = prevTerm;
         firstTerm = bytes == 0 ? prevTerm : -1;
-        hasConfiguration = false;
+        hasRaftEntry = false;
         final int limit = from + bytes;
         int at = from;
         while (at < limit) {
@@ -49,7 +49,8 @@ final class ReceivedEntries {
         lastIndex += EntryFrame.count(buffer, at);
         lastTerm = term;
         firstTerm = firstTerm < 0 ? term : firstTerm;
-        hasConfiguration |= EntryFrame.type(buffer, at) == EntryType.CONFIGURATION;
+        final int type = EntryFrame.type(buffer, at);
+        hasRaftEntry |= type == EntryType.CONFIGURATION || type == EntryType.NO_OP;
         return true;
     }
 
@@ -96,7 +97,8 @@ final class ReceivedEntries {
         return firstTerm == lastTerm;
     }
 
-    boolean hasConfiguration() {
-        return hasConfiguration;
+    /** Whether there is an entry that Raft itself reads: a configuration or a no-op. */
+    boolean hasRaftEntry() {
+        return hasRaftEntry;
     }
 }

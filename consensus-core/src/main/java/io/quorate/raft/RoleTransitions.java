@@ -50,6 +50,7 @@ final class RoleTransitions {
         reads.onLeadershipChange();
         if (next == Role.CANDIDATE) {
             state.startTerm(state.term() + 1, state.id());
+            state.upgrade().onElection();
         }
     }
 

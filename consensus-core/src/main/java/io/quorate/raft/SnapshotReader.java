@@ -76,6 +76,14 @@ public final class SnapshotReader {
         return SnapshotBlock.bodyLength(block, 0);
     }
 
+    /** Whether a snapshot covers the entry of the {@link Upgrade}. */
+    static boolean isUpgraded(final Snapshot snapshot) {
+        final SnapshotReader reader = new SnapshotReader(snapshot);
+        reader.next();
+        reader.next();
+        return Configuration.isMarkedUpgraded(reader.buffer(), reader.offset());
+    }
+
     /** Makes the configuration in a snapshot the newest one. */
     static void readConfiguration(final Snapshot snapshot, final Membership membership) {
         final SnapshotReader reader = new SnapshotReader(snapshot);

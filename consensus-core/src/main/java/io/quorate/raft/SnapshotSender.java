@@ -73,6 +73,7 @@ final class SnapshotSender {
         message.term(state.term()).last(snapshot.lastIndex(), snapshot.lastTerm())
                 .content(snapshot.length(), snapshot.digest()).offset(shipment.sent())
                 .round(round).promiseNs(config.promiseNs()).body(chunk, 0, length);
+        message.upgraded(state.upgrade().isInLog());
         if (!outbound.send(peer.id, message, chunk, 0, length)) {
             return false;
         }

@@ -5,7 +5,10 @@ import io.quorate.Internal;
 /** The types of log entries. */
 @Internal
 public final class EntryType {
-    /** The first entry of a new leader, with which entries of earlier terms can commit (§8). */
+    /**
+     * The first entry of a new leader, with which entries of earlier terms can commit (§8). With a
+     * payload it is the {@link UpgradeEntry}.
+     */
     public static final int NO_OP = 1;
     /** A command for the state machine. */
     public static final int COMMAND = 2;

@@ -19,7 +19,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <ul>
  * <li>{@code length} is that of the whole frame, with the body.
  * <li>{@code v} is the wire version of this frame, {@code new} the newest version that the sender
- * supports. A later release can start with version 4 and then use what both sides support.
+ * supports. Versions 4 and 5 have the same fields. A frame has version 5 only if an old build must
+ * drop it, see {@link #isUpgraded}.
  * <li>{@code incarnation} is a random number that the sender draws when it opens its storage. What
  * is remembered of a peer is valid for one incarnation.
  * <li>The cluster id is set by users. The cluster identity is a random number from the cluster's
@@ -34,14 +35,16 @@ import org.agrona.concurrent.UnsafeBuffer;
 public abstract class Message {
     /** The length of the header in bytes. */
     public static final int HEADER_LENGTH = 40;
-    /** The wire version that this build writes and reads. */
+    /** The wire version of all frames that old builds may read. */
     public static final byte VERSION = 4;
+    /** The newest wire version that this build writes and reads. */
+    public static final byte NEWEST_VERSION = 5;
 
     static final int LENGTH = 0;
     static final int VERSION_AT = 4;
     static final int TYPE = 5;
     static final int FLAGS = 6;
-    static final int NEWEST_VERSION = 8;
+    static final int NEWEST_VERSION_AT = 8;
     static final int IDENTITY_COMMITTED = 9;
     static final int FROM = 12;
     static final int INCARNATION = 16;
@@ -85,7 +88,8 @@ public abstract class Message {
         if (length < HEADER_LENGTH || offset < 0 || offset > frame.capacity() - length) {
             return Verdict.MALFORMED;
         }
-        if (frame.getByte(offset + VERSION_AT) != VERSION) {
+        final byte version = frame.getByte(offset + VERSION_AT);
+        if (version != VERSION && version != NEWEST_VERSION) {
             return Verdict.UNKNOWN_VERSION;
         }
         final int fixedLength = MessageType.fixedLength(frame.getByte(offset + TYPE));
@@ -125,7 +129,7 @@ public abstract class Message {
         buffer.wrap(new byte[fixedLength]);
         buffer.putByte(VERSION_AT, VERSION);
         buffer.putByte(TYPE, (byte) type);
-        buffer.putByte(NEWEST_VERSION, VERSION);
+        buffer.putByte(NEWEST_VERSION_AT, NEWEST_VERSION);
     }
 
     /**
@@ -191,7 +195,17 @@ public abstract class Message {
 
     /** The newest wire version that the sender supports. */
     public final int newestVersion() {
-        return buffer.getByte(NEWEST_VERSION);
+        return buffer.getByte(NEWEST_VERSION_AT);
+    }
+
+    /** Whether this frame has wire version 5: it may carry what only an upgraded cluster writes. */
+    public final boolean isUpgraded() {
+        return buffer.getByte(VERSION_AT) == NEWEST_VERSION;
+    }
+
+    /** Sets {@link #isUpgraded}. Old builds drop such a frame unread. */
+    public final void upgraded(final boolean isUpgraded) {
+        buffer.putByte(VERSION_AT, isUpgraded ? NEWEST_VERSION : VERSION);
     }
 
     /** The random number of the sender's cluster, from its log; 0 if unknown. */

@@ -23,9 +23,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Keeps the messages that a member sends, for a test to read or deliver. */
 final class Outbox implements Outbound {
     private static final int FRAME_CAPACITY = 512;
+    private static final int NEWEST_VERSION_AT = 8;
 
     private final List<SentMessage> letters = new ArrayList<>();
     private boolean isBlocked;
+    private byte newestVersion = Message.NEWEST_VERSION;
 
     /** One message in flight. */
     record SentMessage(int to, UnsafeBuffer frame) {
@@ -125,6 +127,11 @@ final class Outbox implements Outbound {
         }
     }
 
+    /** Sets the newest wire version that the messages name. */
+    void newestVersion(final byte version) {
+        newestVersion = version;
+    }
+
     void block(final boolean blocked) {
         isBlocked = blocked;
     }
@@ -147,6 +154,7 @@ final class Outbox implements Outbound {
         if (isBlocked) {
             return false;
         }
+        message.buffer().putByte(NEWEST_VERSION_AT, newestVersion);
         message.seal(length);
         final byte[] bytes = new byte[message.fixedLength() + length];
         message.buffer().getBytes(0, bytes, 0, message.fixedLength());

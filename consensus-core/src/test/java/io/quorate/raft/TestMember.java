@@ -30,6 +30,7 @@ final class TestMember {
     final Outbox outbox = new Outbox();
     private final RaftConfig config;
     private Raft raft;
+    private boolean isOldBuild;
     private long nowNs = 1_000 * MS;
 
     /** Creates member {@code id} of 1..n, with entries of those terms in its log. */
@@ -77,6 +78,19 @@ final class TestMember {
     /** Opens the member with what its disk has. */
     void open() {
         raft = new Raft(config, disk(), nowNs);
+        if (isOldBuild) {
+            raft.upgrade().foundWithoutUpgrade();
+        }
+    }
+
+    /** Starts the member again with an old build, which knows only wire version 4, or a new one. */
+    void restartAs(final boolean isOld) {
+        if (isOld && votes.isMarkedUpgraded()) {
+            throw new AssertionError("an old build refuses the disk of member " + id);
+        }
+        isOldBuild = isOld;
+        outbox.newestVersion(isOld ? Message.VERSION : Message.NEWEST_VERSION);
+        restart();
     }
 
     /** Crashes the machine and starts the member again. */
@@ -131,7 +145,9 @@ final class TestMember {
     }
 
     void receive(final Outbox.SentMessage letter) {
-        raft.hear(letter.read());
+        if (!isOldBuild || !letter.read().isUpgraded()) {
+            raft.hear(letter.read());
+        }
     }
 
     long propose() {

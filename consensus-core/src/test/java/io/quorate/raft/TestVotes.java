@@ -15,6 +15,8 @@ final class TestVotes implements VoteStore {
     private int durableVotedFor;
     private long durablePromiseNs;
     private boolean isDiskStalled;
+    private boolean isMarked;
+    private boolean isMarkDurable;
 
     TestVotes(final long identity) {
         this.identity = identity;
@@ -36,12 +38,14 @@ final class TestVotes implements VoteStore {
         votedFor = durableVotedFor;
         promiseNs = durablePromiseNs;
         logHolder = durableLogHolder;
+        isMarked = isMarkDurable;
         isDiskStalled = false;
         incarnation++;
     }
 
     private void keep() {
         if (!isDiskStalled) {
+            isMarkDurable = isMarked;
             durableTerm = term;
             durableVotedFor = votedFor;
             durablePromiseNs = promiseNs;
@@ -94,9 +98,21 @@ final class TestVotes implements VoteStore {
     }
 
     @Override
+    public boolean markUpgraded() {
+        isMarked = true;
+        keep();
+        return isMarkDurable;
+    }
+
+    /** Whether an old build would refuse this disk. */
+    boolean isMarkedUpgraded() {
+        return isMarkDurable;
+    }
+
+    @Override
     public boolean isDurable() {
         return durableTerm == term && durableVotedFor == votedFor && durablePromiseNs == promiseNs
-                && durableLogHolder == logHolder;
+                && durableLogHolder == logHolder && isMarkDurable == isMarked;
     }
 
     @Override

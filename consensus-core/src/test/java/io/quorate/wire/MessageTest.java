@@ -37,31 +37,31 @@ class MessageTest {
         return Stream.of(
                 new Golden("RequestVote", () -> spoken(RequestVote.allocated().preVote(true)
                         .term(3).last(17, 2).campaign(5).identity(9)), """
-                                50000000 04 01 0100 04010000 02000000 04000000 CRC 0807060504030201
+                                50000000 04 01 0100 05010000 02000000 04000000 CRC 0807060504030201
                                 1817161514131211
                                 0300000000000000 1100000000000000 0200000000000000 0500000000000000
                                 0900000000000000"""),
                 new Golden("RequestVote by transfer", () -> spoken(RequestVote.allocated()
                         .transfer(true).term(3).last(17, 2).campaign(5).identity(9)), """
-                                50000000 04 01 0200 04010000 02000000 04000000 CRC 0807060504030201
+                                50000000 04 01 0200 05010000 02000000 04000000 CRC 0807060504030201
                                 1817161514131211
                                 0300000000000000 1100000000000000 0200000000000000 0500000000000000
                                 0900000000000000"""),
                 new Golden("VoteReply", () -> spoken(VoteReply.allocated().granted(true)
                         .term(3).campaign(5).remainingNs(7).identity(9)), """
-                                48000000 04 02 0200 04010000 02000000 04000000 CRC 0807060504030201
+                                48000000 04 02 0200 05010000 02000000 04000000 CRC 0807060504030201
                                 1817161514131211
                                 0300000000000000 0500000000000000 0700000000000000
                                 0900000000000000"""),
                 new Golden("AppendEntries", () -> spoken(AppendEntries.allocated().term(3)
                         .prev(17, 2).commitIndex(16).round(5).promiseNs(6)), """
-                                58000000 04 03 0000 04010000 02000000 04000000 CRC 0807060504030201
+                                58000000 04 03 0000 05010000 02000000 04000000 CRC 0807060504030201
                                 1817161514131211
                                 0300000000000000 1100000000000000 0200000000000000 1000000000000000
                                 0500000000000000 0600000000000000"""),
                 new Golden("AppendReply", () -> spoken(AppendReply.allocated().term(3)
                         .match(16, 17).round(5).rejected(20, 18, 2).identity(9)), """
-                                68000000 04 04 0100 04010000 02000000 04000000 CRC 0807060504030201
+                                68000000 04 04 0100 05010000 02000000 04000000 CRC 0807060504030201
                                 1817161514131211
                                 0300000000000000 1000000000000000 1100000000000000 0500000000000000
                                 1400000000000000 1200000000000000 0200000000000000
@@ -73,58 +73,58 @@ class MessageTest {
                 new Golden("InstallSnapshot", () -> spoken(InstallSnapshot.allocated().term(3)
                         .last(17, 2).content(300, 8).offset(256).round(5).promiseNs(6)
                         .body(new UnsafeBuffer("123456789".getBytes(US_ASCII)), 0, 9)), """
-                                70000000 04 05 0000 04010000 02000000 04000000 CRC 0807060504030201
+                                70000000 04 05 0000 05010000 02000000 04000000 CRC 0807060504030201
                                 1817161514131211
                                 0300000000000000 1100000000000000 0200000000000000 2c01000000000000
                                 0800000000000000 0001000000000000 0500000000000000 0600000000000000
                                 839206e300000000"""),
                 new Golden("SnapshotReply", () -> spoken(SnapshotReply.allocated().term(3)
                         .snapshot(17, 8).needed(256, true).round(5).identity(9)), """
-                                58000000 04 06 0100 04010000 02000000 04000000 CRC 0807060504030201
+                                58000000 04 06 0100 05010000 02000000 04000000 CRC 0807060504030201
                                 1817161514131211
                                 0300000000000000 1100000000000000 0800000000000000 0001000000000000
                                 0500000000000000 0900000000000000"""),
                 new Golden("TimeoutNow", () -> spoken(TimeoutNow.allocated().term(3)
                         .lastIndex(17)), """
-                                38000000 04 07 0000 04010000 02000000 04000000 CRC 0807060504030201
+                                38000000 04 07 0000 05010000 02000000 04000000 CRC 0807060504030201
                                 1817161514131211
                                 0300000000000000 1100000000000000"""),
                 new Golden("ReadRequest", () -> spoken(ReadRequest.allocated().term(3).number(5)
                         .byLease(true)), """
-                                38000000 04 08 0100 04010000 02000000 04000000 CRC 0807060504030201
+                                38000000 04 08 0100 05010000 02000000 04000000 CRC 0807060504030201
                                 1817161514131211
                                 0300000000000000 0500000000000000"""),
                 new Golden("ReadReply", () -> spoken(ReadReply.allocated().term(3).number(5)
                         .readIndex(17)), """
-                                40000000 04 09 0000 04010000 02000000 04000000 CRC 0807060504030201
+                                40000000 04 09 0000 05010000 02000000 04000000 CRC 0807060504030201
                                 1817161514131211
                                 0300000000000000 0500000000000000 1100000000000000"""),
                 new Golden("Check", () -> spoken(Check.allocated().term(3).number(5)
                         .ofFollower(true)), """
-                                38000000 04 0c 0100 04010000 02000000 04000000 CRC 0807060504030201
+                                38000000 04 0c 0100 05010000 02000000 04000000 CRC 0807060504030201
                                 1817161514131211
                                 0300000000000000 0500000000000000"""),
                 new Golden("CheckReply", () -> spoken(CheckReply.allocated().term(3).to(5, false)
                         .good(true).unhealthy(true)), """
-                                38000000 04 0d 0600 04010000 02000000 04000000 CRC 0807060504030201
+                                38000000 04 0d 0600 05010000 02000000 04000000 CRC 0807060504030201
                                 1817161514131211
                                 0300000000000000 0500000000000000"""),
                 new Golden("ClientRequest", () -> spoken(ClientRequest.allocated()
                         .term(6).kind(ClientRequest.READ, 1).correlation(3).session(17).seq(5, 4)
                         .body(NOTHING, 0, 0)), """
-                                60000000 04 0a 0000 04010000 02000000 04000000 CRC 0807060504030201
+                                60000000 04 0a 0000 05010000 02000000 04000000 CRC 0807060504030201
                                 1817161514131211
                                 0600000000000000 03000000 01000000 0300000000000000
                                 1100000000000000 0500000000000000 0400000000000000
                                 00000000 00000000"""),
                 new Golden("ClientReply", () -> spoken(ClientReply.allocated().outcome(2, 3)
                         .correlation(5).index(17).body(NOTHING, 0, 0)), """
-                                50000000 04 0b 0000 04010000 02000000 04000000 CRC 0807060504030201
+                                50000000 04 0b 0000 05010000 02000000 04000000 CRC 0807060504030201
                                 1817161514131211
                                 0000000000000000 02000000 03000000 0500000000000000 1100000000000000
                                 00000000 00000000"""),
                 new Golden("ClientReplies", () -> spoken(ClientReplies.allocated()), """
-                        30000000 04 0e 0000 04010000 02000000 04000000 CRC 0807060504030201
+                        30000000 04 0e 0000 05010000 02000000 04000000 CRC 0807060504030201
                         1817161514131211
                         00000000 00000000"""));
     }
@@ -189,9 +189,18 @@ class MessageTest {
     void aFrameOfAnotherVersionOrClusterIsRecognised() {
         final UnsafeBuffer frame = frame(goldens().toList().get(0));
         assertEquals(Verdict.WRONG_CLUSTER, Message.check(frame, 0, frame.capacity(), 1));
-        frame.putByte(4, (byte) (Message.VERSION + 1));
+        frame.putByte(4, (byte) (Message.NEWEST_VERSION + 1));
         assertEquals(Verdict.UNKNOWN_VERSION,
                 Message.check(frame, 0, frame.capacity(), CLUSTER));
+    }
+
+    @Test
+    void aFrameThatOldBuildsMustDropHasVersionFive() {
+        final AppendEntries message = AppendEntries.allocated();
+        message.upgraded(true);
+        final UnsafeBuffer frame = new UnsafeBuffer(spoken(message).buffer());
+        assertEquals(5, frame.getByte(4));
+        assertEquals(Verdict.SOUND, Message.check(frame, 0, frame.capacity(), CLUSTER));
     }
 
     @Test

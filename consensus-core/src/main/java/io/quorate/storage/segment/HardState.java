@@ -39,16 +39,19 @@ import org.agrona.concurrent.UnsafeBuffer;
  * after a clean stop the log ends with {@code end index}. {@code holder} is the member whose log
  * this one has heard of while it had none; builds that do not know the field keep it as it is.
  *
- * <p>Version 3 ends before {@code newest}; the fields after it count as 0. A flyweight with a
- * buffer of its own; not thread safe.
+ * <p>Version 3 ends before {@code newest}; the fields after it count as 0. Version 5 has the fields
+ * of version 4. It marks a directory that may hold the formats of an upgraded cluster, so that old
+ * builds refuse it. A flyweight with a buffer of its own; not thread safe.
  */
 final class HardState {
     /** Length of the whole record, in bytes. */
     static final int LENGTH = 136;
     /** Length of the longest storage name. */
     static final int MAX_NAME_LENGTH = 16;
-    /** The version of this record that is written. */
+    /** The version of this record that is written until the cluster is upgraded. */
     static final int VERSION = 4;
+    /** The version that is written from then on, and the newest that is read. */
+    static final int UPGRADED_VERSION = 5;
     /** The version of the segment format that is written; see {@link Batch}. */
     static final int LOG_VERSION = 1;
 
@@ -105,13 +108,19 @@ final class HardState {
      */
     boolean read(final DirectBuffer file, final int at) {
         final int version = version(file, at);
-        if (version < OLDEST_VERSION || version > VERSION) {
+        if (version < OLDEST_VERSION || version > UPGRADED_VERSION) {
             return false;
         }
         final int length = version == OLDEST_VERSION ? OLDEST_LENGTH : LENGTH;
         buffer.setMemory(0, LENGTH, (byte) 0);
         buffer.putBytes(0, file, at, length);
-        return buffer.getInt(CRC, LITTLE_ENDIAN) == Crc32c.of(buffer, MEMBER, length - MEMBER);
+        return buffer.getInt(CRC, LITTLE_ENDIAN) == checksum(length);
+    }
+
+    /** The version is outside the checksum's range, so version 5 inverts the checksum. */
+    private int checksum(final int length) {
+        final int crc = Crc32c.of(buffer, MEMBER, length - MEMBER);
+        return isUpgraded() ? ~crc : crc;
     }
 
     /** The version of a slot; -1 if no hard state was ever written there. */
@@ -137,9 +146,23 @@ final class HardState {
      * @return the first {@link #LENGTH} bytes are ready to be written
      */
     DirectBuffer seal() {
-        buffer.putLong(0, (long) VERSION << VERSION_SHIFT | MAGIC, LITTLE_ENDIAN);
-        buffer.putInt(CRC, Crc32c.of(buffer, MEMBER, LENGTH - MEMBER), LITTLE_ENDIAN);
+        putVersion(isUpgraded() ? UPGRADED_VERSION : VERSION);
+        buffer.putInt(CRC, checksum(LENGTH), LITTLE_ENDIAN);
         return buffer;
+    }
+
+    private void putVersion(final int version) {
+        buffer.putLong(0, (long) version << VERSION_SHIFT | MAGIC, LITTLE_ENDIAN);
+    }
+
+    /** Raises the version for good, so that old builds refuse the file. */
+    void setUpgraded() {
+        putVersion(UPGRADED_VERSION);
+        buffer.putLong(SEQUENCE, sequence() + 1, LITTLE_ENDIAN);
+    }
+
+    boolean isUpgraded() {
+        return version(buffer, 0) == UPGRADED_VERSION;
     }
 
     /** Sets the owner of new storage. */

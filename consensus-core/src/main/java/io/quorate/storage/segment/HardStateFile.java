@@ -56,6 +56,7 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     private long identity;
     private int incarnation;
     private long storedSequence;             // sequence of the newest term and vote
+    private long upgradedSequence;           // sequence of the mark of the upgrade, if of this run
     private volatile long durableSequence;   // sequence of the newest state in both slots
     private StorageThread sync;              // null without fsync
     private boolean isStarted;
@@ -120,7 +121,8 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
             }
         }
         if (!isAnyWhole) {
-            throw version > HardState.VERSION ? newer("format " + version, HardState.VERSION)
+            throw version > HardState.UPGRADED_VERSION
+                    ? newer("format " + version, HardState.UPGRADED_VERSION)
                     : HardState.isOutdated(slots, 0) && HardState.isOutdated(slots, SLOT_BYTES)
                             ? outdated() : damaged();
         }
@@ -259,6 +261,20 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
             storedSequence = state.sequence();
         }
         save();
+    }
+
+    @Override
+    public boolean markUpgraded() {
+        failure.check();
+        if (!state.isUpgraded()) {
+            synchronized (state) {
+                state.setUpgraded();
+                storedSequence = state.sequence();
+            }
+            upgradedSequence = storedSequence;
+            save();
+        }
+        return durableSequence >= upgradedSequence;
     }
 
     private void save() {

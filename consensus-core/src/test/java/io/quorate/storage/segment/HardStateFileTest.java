@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.Await;
 import io.quorate.port.Durability;
 import io.quorate.port.StorageException;
 import io.quorate.wire.Crc32c;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.UUID;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
@@ -96,13 +98,32 @@ class HardStateFileTest {
     @Test
     void aFileOfANewerVersionIsRefusedAsNewerNotAsDamaged() throws IOException {
         final byte[] whole = store(Durability.FSYNC, 9);
-        whole[7]++;
-        whole[SLOT + 7]++;
+        whole[7] = HardState.UPGRADED_VERSION + 1;
+        whole[SLOT + 7] = HardState.UPGRADED_VERSION + 1;
         Files.write(file, whole);
         final StorageException refusal = assertThrows(StorageException.class, this::open);
-        assertTrue(refusal.getMessage().contains("newer version of Quorate, with format 5"),
+        assertTrue(refusal.getMessage().contains("newer version of Quorate, with format 6"),
                 refusal.getMessage());
         assertEquals(0, Arrays.compare(whole, Files.readAllBytes(file)));
+    }
+
+    @ParameterizedTest
+    @EnumSource(value = Durability.class, names = "MEMORY", mode = EnumSource.Mode.EXCLUDE)
+    void theMarkOfTheUpgradeRaisesTheVersionOfBothSlotsForGood(final Durability durability)
+            throws IOException {
+        assertEquals(List.of(4, 4), versions(store(durability, 9)));
+        try (HardStateFile votes = open()) {
+            votes.startRun(durability, BOOT, 0);
+            Await.until("the mark is durable", votes::markUpgraded);
+            assertEquals(List.of(5, 5), versions(Files.readAllBytes(file)));
+        }
+        assertTerm(9);
+        assertEquals(List.of(5, 5), versions(store(durability, 10)));
+        assertTerm(10);
+    }
+
+    private static List<Integer> versions(final byte[] whole) {
+        return List.of((int) whole[7], (int) whole[SLOT + 7]);
     }
 
     @Test

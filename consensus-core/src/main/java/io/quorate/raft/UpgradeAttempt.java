@@ -1,0 +1,106 @@
+package io.quorate.raft;
+
+import io.quorate.Internal;
+import io.quorate.wire.UpgradeEntry;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+
+/**
+ * One attempt to append the {@link Upgrade}, on an operator's request. Every member, with or
+ * without a vote, must first answer a new heartbeat round as a new build. What a member said
+ * earlier does not count: it may have gone back to the old build since.
+ */
+@Internal
+public final class UpgradeAttempt {
+    /** How far an attempt has come. */
+    public enum State {
+        /** It waits for the members or for the commit; poll it again. */
+        UNDER_WAY,
+        /** The upgrade is committed, by this attempt or an earlier one. */
+        DONE,
+        /** Nothing was changed; {@link UpgradeAttempt#refusal} says why. */
+        REFUSED,
+        /** This member does not lead, or no longer; the leader may be asked again. */
+        NOT_LEADER
+    }
+
+    private final RaftParts parts;
+    private final RaftState state;
+    private final Upgrade upgrade;
+    private final long term;
+    private final long round;
+    private final long deadlineNs;
+    private boolean isAgreed;
+    private String refusal = "";
+
+    UpgradeAttempt(final RaftParts parts, final long deadlineNs) {
+        this.parts = parts;
+        this.deadlineNs = deadlineNs;
+        state = parts.state;
+        upgrade = state.upgrade();
+        term = state.role() == Role.LEADER ? state.term() : 0;
+        round = parts.lease.rounds().newest() + 1;
+    }
+
+    /** Takes the next step. Call it in each duty cycle, where commands are proposed. */
+    public State poll() {
+        if (upgrade.isInEffectAt(state.commitIndex())) {
+            return State.DONE;
+        }
+        if (state.role() != Role.LEADER || state.term() != term) {
+            return upgrade.isOldBuild(state.leaderId())      // it would ignore the request
+                    ? refuse(List.of(state.leaderId()), List.of()) : State.NOT_LEADER;
+        }
+        if (upgrade.isInLog()) {
+            return State.UNDER_WAY;
+        }
+        if (!isAgreed) {
+            return askMembers();
+        }
+        if (parts.leader.room(UpgradeEntry.LENGTH) > 0) {
+            upgrade.append(term);
+        }
+        return State.UNDER_WAY;
+    }
+
+    private State askMembers() {
+        final List<Integer> silent = state.configuration().members().stream()
+                .map(Configuration.Member::id).filter(id -> id != state.id()
+                        && parts.leader.tracker().progress(id).acknowledgedRound() < round)
+                .toList();
+        if (!silent.isEmpty() && state.nowNs() - deadlineNs < 0) {
+            return State.UNDER_WAY;
+        }
+        final List<Integer> old = upgrade.oldBuilds();
+        isAgreed = old.isEmpty() && silent.isEmpty();
+        return isAgreed ? poll()
+                : refuse(old, silent.stream().filter(id -> !old.contains(id)).toList());
+    }
+
+    private State refuse(final List<Integer> old, final List<Integer> silent) {
+        final StringJoiner reasons = new StringJoiner("; ", "the cluster was not upgraded: ",
+                "; start every member with the new build, or remove it, and ask again");
+        if (!old.isEmpty()) {
+            reasons.add(named(old) + (old.size() == 1 ? " runs" : " run") + " an old build");
+        }
+        if (!silent.isEmpty()) {
+            reasons.add(named(silent) + " did not answer, and may not read the new formats");
+        }
+        refusal = reasons.toString();
+        return State.REFUSED;
+    }
+
+    private String named(final List<Integer> ids) {
+        return ids.stream().map(id -> {
+            final Configuration.Member member = state.configuration().member(id);
+            return "member " + id + (member == null || member.address().isEmpty() ? ""
+                    : " at " + member.address());
+        }).collect(Collectors.joining(" and "));
+    }
+
+    /** Why the attempt was refused, with the members that stand in the way and what to do. */
+    public String refusal() {
+        return refusal;
+    }
+}
