@@ -246,7 +246,8 @@ public final class NodeAgent implements Agent {
         return explainRequests.ask(this::isStopped);
     }
 
-    private void fail(final Throwable reason) {
+    /** Stops for good with that reason, unless there is an earlier one. */
+    void fail(final Throwable reason) {
         failure = failure == null ? reason : failure;
         stop();
         state.stop(reason);

@@ -1,6 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.Threads;
+import io.quorate.Uninterrupted;
 import io.quorate.node.events.NodeEventLogger;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -10,7 +11,8 @@ import org.agrona.concurrent.IdleStrategy;
 
 /**
  * Runs the duty cycles of a node, on a thread of its own or in its caller's loop. When the node
- * stops, it reports why, and closes the node once.
+ * stops, it reports why, and closes the node once. An error between two cycles, while the node
+ * idles, stops it as one within a cycle does.
  *
  * <p>An interrupt must not reach a cycle, as it would close the file channels in use. The node's
  * own thread ignores interrupts. In a caller's loop the interrupt is set again after the cycle.
@@ -57,7 +59,28 @@ final class NodeRunner {
     private void run(final IdleStrategy idle) {
         while (!isClosed.get()) {
             Thread.interrupted();                // clears an interrupt, which the node ignores
-            idle.idle(cycle());
+            final int work = cycle();
+            if (!isClosed.get()) {
+                idle(idle, work);
+            }
+        }
+    }
+
+    private void idle(final IdleStrategy idle, final int work) {
+        try {
+            idle.idle(work);
+        } catch (final Throwable reason) {
+            fail(reason);
+        }
+    }
+
+    /** How long an inline node needs no cycle; for ever once it is closed. */
+    long idleNs() {
+        try {
+            return agent.isStopped() ? Long.MAX_VALUE : agent.idleNs();
+        } catch (final Throwable reason) {
+            Uninterrupted.run(() -> fail(reason));
+            return Long.MAX_VALUE;
         }
     }
 
@@ -80,14 +103,28 @@ final class NodeRunner {
         try {
             return events.onCycle(agent.doWork());
         } catch (final AgentTerminationException stopped) {
-            try {
-                if (agent.failure() != null) {
-                    report(agent.failure());
-                }
-            } finally {
-                closeAgent();
+            reportAndClose();
+        } catch (final Throwable reason) {
+            fail(reason);
+        }
+        return 0;
+    }
+
+    private void fail(final Throwable reason) {
+        try {
+            agent.fail(reason);
+        } finally {
+            reportAndClose();
+        }
+    }
+
+    private void reportAndClose() {
+        try {
+            if (agent.failure() != null) {
+                report(agent.failure());
             }
-            return 0;
+        } finally {
+            closeAgent();
         }
     }
 
@@ -111,7 +148,7 @@ final class NodeRunner {
             return;
         }
         try {
-            agent.onClose();
+            Uninterrupted.run(agent::onClose);
         } catch (final RuntimeException e) {
             report(e);
         }

@@ -2,6 +2,7 @@ package io.quorate.node;
 
 import io.quorate.Idle;
 import io.quorate.JvmFlags;
+import io.quorate.Uninterrupted;
 import io.quorate.node.config.HeldEntry;
 import io.quorate.node.config.ShardCount;
 import io.quorate.node.events.LifeEvents;
@@ -19,9 +20,7 @@ import io.quorate.raft.Role;
 import io.quorate.raft.TransferOutcome;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.IdleStrategy;
@@ -35,6 +34,7 @@ import org.agrona.concurrent.IdleStrategy;
  */
 public final class RaftNode implements AutoCloseable {
     private static final long CALLER_PARK_NS = 20_000;
+    private static final long HURRIED_TRANSFER_NS = 500_000_000;
 
     private final NodeAgent agent;
     private final NodeCounters counters;
@@ -74,7 +74,7 @@ public final class RaftNode implements AutoCloseable {
 
     /**
      * Starts a member. It first applies the committed entries of its log, then takes part in the
-     * cluster.
+     * cluster. An interrupt of the caller stays set, and does not harm the start.
      *
      * @param stateMachine called by the node's thread alone. If it is a
      *                     {@link io.quorate.port.CloseableStateMachine} the node closes it, also if
@@ -90,7 +90,7 @@ public final class RaftNode implements AutoCloseable {
     public static RaftNode launch(final NodeConfig config, final StateMachine stateMachine,
             final NodeParts parts, final ErrorHandler onFailure) {
         try {
-            return open(config, stateMachine, parts, onFailure);
+            return Uninterrupted.get(() -> open(config, stateMachine, parts, onFailure));
         } catch (final RuntimeException | Error e) {
             new StateMachineCloser(stateMachine).closeAfter(e);
             throw e;
@@ -196,12 +196,13 @@ public final class RaftNode implements AutoCloseable {
 
     /**
      * How long the owner of an inline node may wait after {@link #doWork} has returned 0, unless a
-     * message arrives or the {@linkplain #wakeBy waker} runs.
+     * message arrives or the {@linkplain #wakeBy waker} runs. If the disk reports an error here,
+     * the node stops as in a cycle.
      *
      * @return nanoseconds; 0 or less if the node must not wait
      */
     public long idleNs() {
-        return isRunning() ? agent.idleNs() : Long.MAX_VALUE;
+        return runner.idleNs();
     }
 
     /**
@@ -328,20 +329,13 @@ public final class RaftNode implements AutoCloseable {
 
     /**
      * Transfers leadership before closing, so that the others need not detect the loss of their
-     * leader. Returns whether the caller was interrupted.
+     * leader. If no member takes over in time, they will elect one.
      */
-    private boolean transferLeadership() {
-        if (role() != Role.LEADER || !isRunning() || runner.isOwnThread()) {
-            return false;
+    private void transferLeadership(final long timeoutNs) {
+        if (role() == Role.LEADER && isRunning() && !runner.isInline() && !runner.isOwnThread()) {
+            transfer(0).exceptionally(refusal -> null)
+                    .completeOnTimeout(null, timeoutNs, TimeUnit.NANOSECONDS).join();
         }
-        try {
-            transfer(0).get(transferNsMax, TimeUnit.NANOSECONDS);
-        } catch (final InterruptedException e) {
-            return true;
-        } catch (final ExecutionException | TimeoutException e) {
-            return false;                   // no member can take over: they will elect a leader
-        }
-        return false;
     }
 
     /**
@@ -349,15 +343,17 @@ public final class RaftNode implements AutoCloseable {
      * Waits until that is done, without interrupting any thread. A leader with a thread of its own
      * first transfers leadership if it can. Idempotent. An inline node is closed by the thread that
      * owns it. A shutdown hook may call this, even if the node's thread has called
-     * {@link System#exit}.
+     * {@link System#exit}. An interrupt of the caller stays set; it only shortens the wait for the
+     * next leader to half a second.
      */
     @Override
     public void close() {
-        final boolean isInterrupted = !runner.isInline() && transferLeadership();
-        runner.close();
-        life.onClosed(counters.get(NodeCounter.TERM), counters.get(NodeCounter.APPLIED_INDEX));
-        if (isInterrupted) {
-            Thread.currentThread().interrupt();
-        }
+        final long transferNs = Thread.currentThread().isInterrupted()
+                ? Math.min(transferNsMax, HURRIED_TRANSFER_NS) : transferNsMax;
+        Uninterrupted.run(() -> {
+            transferLeadership(transferNs);
+            runner.close();
+            life.onClosed(counters.get(NodeCounter.TERM), counters.get(NodeCounter.APPLIED_INDEX));
+        });
     }
 }

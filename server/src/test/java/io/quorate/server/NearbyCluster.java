@@ -76,7 +76,7 @@ public final class NearbyCluster implements AutoCloseable {
         return RemoteCluster.of(file);
     }
 
-    /** Who closes a leader while interrupted does not wait for another to take over. */
+    /** An interrupted caller waits only briefly for another member to take over. */
     @Override
     public void close() {
         for (final RaftNode node : nodes) {
