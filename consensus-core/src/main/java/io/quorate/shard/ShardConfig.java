@@ -12,7 +12,6 @@ import io.quorate.port.StorageFactory;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +19,6 @@ import java.util.concurrent.TimeUnit;
 /** Derives the configuration of one shard's group from that of the whole node. */
 @Internal
 public final class ShardConfig {
-    private static final int PREFERRED = Configuration.DEFAULT_PRIORITY + 1;
     /** Leadership of a returned member's shards comes back to it one shard after the other. */
     private static final long RETURN_STEP_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int SEGMENT_BYTES_MIN = 4 << 20;
@@ -35,7 +33,7 @@ public final class ShardConfig {
      * share of the node's memory limits. It runs in its caller's loop.
      *
      * <p>Unless the file sets priorities, shard <i>s</i> prefers the <i>s</i>-th voter as leader,
-     * counted round, so leaders are spread evenly.
+     * counted round, so leaders are spread evenly. {@link LeaderSpread} follows later changes.
      *
      * @return {@code node} itself if it has one shard
      */
@@ -82,9 +80,9 @@ public final class ShardConfig {
         if (!roles.priorities().isEmpty()) {
             return roles;
         }
-        final Map<Integer, Integer> priorities = new HashMap<>();
-        priorities.put(voters.get(shard % voters.size()), PREFERRED);
-        return new Roles(roles.observers(), priorities, roles.isJoining());
+        return new Roles(roles.observers(),
+                Map.of(LeaderSpread.preferred(voters, shard), LeaderSpread.PREFERRED),
+                roles.isJoining());
     }
 
     private static NodeConfig.Disk disk(final NodeConfig node, final int shard) {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
@@ -16,16 +17,25 @@ import org.agrona.concurrent.IdleStrategy;
  * transfer leadership first.
  */
 final class ShardLoop implements AutoCloseable {
+    private static final long UPKEEP_NS = 100_000_000;
+
     private final SharedTransport transport;
     private final RaftNode[] nodes;
     private final ShardRunner[] runners;
+    private final LongConsumer[] upkeep;
     private final IdleStrategy idle;
     private final long transferNs;
     private final Thread thread;
+    private long upkeepDueNs = System.nanoTime();
     private volatile boolean isClosed;
 
-    /** A group, and whether something has arrived for it. */
-    record Group(RaftNode node, BooleanSupplier hasInput) {
+    /**
+     * A group of this loop.
+     *
+     * @param hasInput whether something has arrived for it
+     * @param upkeep   called with the time, about ten times a second
+     */
+    record Group(RaftNode node, BooleanSupplier hasInput, LongConsumer upkeep) {
         private ShardRunner runner() {
             final ShardRunner runner = new ShardRunner(node::doWork, node::idleNs, hasInput);
             node.wakeBy(runner::wake);
@@ -44,6 +54,7 @@ final class ShardLoop implements AutoCloseable {
         this.transport = transport;
         nodes = groups.stream().map(Group::node).toArray(RaftNode[]::new);
         runners = groups.stream().map(Group::runner).toArray(ShardRunner[]::new);
+        upkeep = groups.stream().map(Group::upkeep).toArray(LongConsumer[]::new);
         this.idle = isAlone && idle == Idle.BACKOFF ? waiting(idle.strategy()) : idle.strategy();
         this.transferNs = transferNs;
         thread = new Thread(this::run, name);
@@ -75,7 +86,6 @@ final class ShardLoop implements AutoCloseable {
     private void run() {
         try {
             while (!isClosed) {
-                Thread.interrupted();                    // only close() ends the thread
                 idle.idle(runAll());
             }
             transferLeadership();
@@ -92,6 +102,13 @@ final class ShardLoop implements AutoCloseable {
         for (final ShardRunner runner : runners) {
             work += runner.run(nowNs);
         }
+        if (nowNs - upkeepDueNs >= 0 && !isClosed) {
+            upkeepDueNs = nowNs + UPKEEP_NS;
+            for (final LongConsumer ofGroup : upkeep) {
+                ofGroup.accept(nowNs);
+            }
+        }
+        Thread.interrupted();                            // only close() ends the thread
         transport.flush();
         return work;
     }

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.AgentTerminationException;
 
 /**
  * A client of a cluster with shards. It sends each command to the shard of its key, whose leader it
@@ -69,6 +70,12 @@ public final class ShardedClient implements AutoCloseable {
     /** The same with other settings, such as timeouts, for the client of each shard. */
     public static ShardedClient connect(final NodeConfig cluster,
             final UnaryOperator<ClientBuilder> settings) {
+        return connect(cluster, cluster.members(), settings);
+    }
+
+    /** The same with only some of the members, such as one whose status is wanted. */
+    public static ShardedClient connect(final NodeConfig cluster, final List<Peer> members,
+            final UnaryOperator<ClientBuilder> settings) {
         final SharedLiveness links = cluster.wire().hasLinks()
                 ? new SharedLiveness(Adapters.liveness(cluster.wire().link()), cluster.clusterId())
                 : null;
@@ -77,8 +84,8 @@ public final class ShardedClient implements AutoCloseable {
         final List<QuorateClient> clients = new ArrayList<>();
         try {
             for (int shard = 0; shard < cluster.shards(); shard++) {
-                final ClientBuilder builder = settings.apply(builder(cluster, shard)).inline()
-                        .transport(cluster.wire().transport(), transport);
+                final ClientBuilder builder = settings.apply(builder(cluster, members, shard))
+                        .inline().transport(cluster.wire().transport(), transport);
                 clients.add((links == null ? builder : builder.link(links)).connect());
             }
         } catch (final RuntimeException | Error e) {
@@ -90,8 +97,13 @@ public final class ShardedClient implements AutoCloseable {
 
     /** A client of one shard, still to be connected; without links to processes. */
     public static ClientBuilder builder(final NodeConfig cluster, final int shard) {
+        return builder(cluster, cluster.members(), shard);
+    }
+
+    private static ClientBuilder builder(final NodeConfig cluster, final List<Peer> members,
+            final int shard) {
         final ClientBuilder builder = ShardConfig.client(cluster, shard);
-        for (final Peer member : cluster.members()) {
+        for (final Peer member : members) {
             builder.member(member.id(), member.address());
         }
         return builder;
@@ -131,23 +143,41 @@ public final class ShardedClient implements AutoCloseable {
         return shortestNs;
     }
 
+    /** Treats errors of the transport as the thread of a {@link QuorateClient} does. */
     private void run() {
-        while (!isClosed) {
-            int work = transport.receive();
-            final long nowNs = System.nanoTime();
-            for (final ShardRunner runner : runners) {
-                work += runner.run(nowNs);
+        try {
+            while (!isClosed) {
+                try {
+                    idle.idle(runAll());
+                } catch (final RuntimeException e) {
+                    if (e instanceof AgentTerminationException) {
+                        isClosed = true;
+                    }
+                    thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
+                }
             }
-            transport.flush();
-            idle.idle(work);
+        } finally {
+            CloseHelper.quietCloseAll(clients);          // no call waits for a thread that ended
         }
-        CloseHelper.quietCloseAll(clients);
+    }
+
+    private int runAll() {
+        int work = transport.receive();
+        final long nowNs = System.nanoTime();
+        for (final ShardRunner runner : runners) {
+            work += runner.run(nowNs);
+        }
+        Thread.interrupted();                            // a handler's; only close() ends this
+        transport.flush();
+        return work;
     }
 
     /** Ends as {@link QuorateClient#close} does, for all shards. Idempotent. */
     @Override
     public void close() {
         isClosed = true;
-        Threads.awaitEnd(thread);
+        if (Thread.currentThread() != thread) {
+            Threads.awaitEnd(thread);
+        }
     }
 }

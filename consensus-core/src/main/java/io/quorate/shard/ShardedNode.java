@@ -13,6 +13,7 @@ import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.LongConsumer;
 import org.agrona.CloseHelper;
 
 /**
@@ -29,6 +30,12 @@ import org.agrona.CloseHelper;
  * its own. A group that fails stops alone, which is logged. Any thread may call.
  */
 public final class ShardedNode implements AutoCloseable {
+    /** The least that may wait for one group. A leader's whole window always may. */
+    private static final int BACKLOG_BYTES_MIN = 4 << 20;
+    private static final int BACKLOG_BYTES_MAX = 1 << 30;
+    /** Room for the headers of a window's messages, and for heartbeats. */
+    private static final int HEADER_BYTES = 1 << 20;
+
     private final List<RaftNode> nodes;
     private final List<ShardLoop> loops;
 
@@ -48,7 +55,8 @@ public final class ShardedNode implements AutoCloseable {
             final IntFunction<StateMachine> stateMachines) {
         found(config);
         final SharedTransport transport = new SharedTransport(
-                Adapters.transport(config.wire().transport()), config.clusterId());
+                Adapters.transport(config.wire().transport()), config.clusterId(),
+                backlogBytes(config), System::nanoTime);
         NodeParts parts = NodeParts.standard().transport(transport);
         if (config.wire().hasLinks()) {
             parts = parts.liveness(new SharedLiveness(Adapters.liveness(config.wire().link()),
@@ -64,6 +72,11 @@ public final class ShardedNode implements AutoCloseable {
             CloseHelper.quietCloseAll(nodes);
             throw e;
         }
+    }
+
+    private static int backlogBytes(final NodeConfig config) {
+        return HEADER_BYTES + Math.min(BACKLOG_BYTES_MAX,
+                Math.max(BACKLOG_BYTES_MIN, config.wire().windowBytes()));
     }
 
     /** Stores the number of shards where a member begins; elsewhere only checks it. */
@@ -95,14 +108,25 @@ public final class ShardedNode implements AutoCloseable {
         for (int i = 0; i < count; i++) {
             final List<ShardLoop.Group> own = new ArrayList<>();
             for (int shard = i; shard < nodes.size(); shard += count) {
-                own.add(new ShardLoop.Group(nodes.get(shard), transport.inputOf(
-                        ShardMap.groupId(config.clusterId(), shard, nodes.size()))));
+                own.add(group(config, transport, nodes.get(shard), shard));
             }
             loops.add(new ShardLoop("quorate-" + config.clusterId() + "-" + config.memberId()
                     + "-shards-" + i, transport, own, config.idle(), count == 1,
                     2 * config.timing().electionTimeoutNsMin()));
         }
         return List.copyOf(loops);
+    }
+
+    private static ShardLoop.Group group(final NodeConfig config, final SharedTransport transport,
+            final RaftNode node, final int shard) {
+        final long groupId = ShardMap.groupId(config.clusterId(), shard, config.shards());
+        LongConsumer upkeep = new DropWarning("member " + config.memberId() + " of shard " + shard
+                + " of cluster " + config.clusterId(), transport.droppedOf(groupId))::onTime;
+        if (config.roles().priorities().isEmpty()) {
+            upkeep = upkeep.andThen(new LeaderSpread(node, shard,
+                    config.timing().leading().preferenceHoldNs())::onTime);
+        }
+        return new ShardLoop.Group(node, transport.inputOf(groupId), upkeep);
     }
 
     /** The groups, by their shards. They run already; call neither {@code doWork} nor close. */

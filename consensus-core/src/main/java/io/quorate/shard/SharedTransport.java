@@ -10,10 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
+import org.agrona.LangUtil;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * One transport for all groups of a node, so that their messages travel together: what the groups
@@ -23,35 +27,45 @@ import org.agrona.collections.Long2ObjectHashMap;
  * <p>The first group opens the transport, the last one that closes ends it. {@link #receive}, which
  * each loop calls once a round, reads what has arrived for all groups; {@link #flush} ends a round.
  * Several loops may call at the same time; a lock lets one of them in.
+ *
+ * <p>A group that is far behind loses frames instead of holding up the others ({@link Backlog}). An
+ * error of the transport, whichever call meets it, is thrown to each group at its next poll.
  */
 final class SharedTransport implements TransportFactory, Wakeable {
     private static final int MEMBER_FRAMES = 1024;       // in one round
     private static final int CLIENT_FRAMES = 4096;
-    /** While a group is that far behind, what arrives waits in the network's buffers. */
-    private static final int BEHIND_BYTES = 4 << 20;
 
     private final TransportFactory source;
     private final long clusterId;
+    private final int backlogBytes;
+    private final NanoClock clock;
     private final ReentrantLock lock = new ReentrantLock();
     private final Long2ObjectHashMap<Group> groupById = new Long2ObjectHashMap<>();
     private final List<Group> groups = new ArrayList<>();        // open, the newest members last
     private final Transport.FrameHandler onMember = (frame, offset, length) -> {
         final Group group = groupOf(frame, offset, length);
-        if (group.isOpen) {
-            group.frames.add(0, frame, offset, length);
+        if (group.isOpen && !group.frames.add(0, frame, offset, length)) {
+            group.dropped.incrementAndGet();
         }
     };
     private final ClientHandler onClient = (client, frame, offset, length) -> {
         final Group group = groupOf(frame, offset, length);
-        if (group.isOpen) {
-            group.requests.add(client, frame, offset, length);
+        if (group.isOpen && !group.requests.add(client, frame, offset, length)) {
+            group.dropped.incrementAndGet();
         }
     };
     private volatile Transport transport;                // null while no group is open
-    private volatile RuntimeException failure;
+    private volatile Throwable failure;
 
-    /** Opens transports of that factory, as the cluster of that id. */
-    SharedTransport(final TransportFactory source, final long clusterId) {
+    /**
+     * Opens transports of that factory, as the cluster of that id.
+     *
+     * @param backlogBytes how much may wait for one group, of members and of clients each
+     */
+    SharedTransport(final TransportFactory source, final long clusterId, final int backlogBytes,
+            final NanoClock clock) {
+        this.backlogBytes = backlogBytes;
+        this.clock = clock;
         this.source = source;
         this.clusterId = clusterId;
     }
@@ -91,6 +105,16 @@ final class SharedTransport implements TransportFactory, Wakeable {
         }
     }
 
+    /** Tells how many frames for an open group were dropped as it was behind. Any thread. */
+    LongSupplier droppedOf(final long groupId) {
+        lock.lock();
+        try {
+            return groupById.get(groupId).dropped::get;
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /**
      * Reads what has arrived, for all groups. Does nothing while another loop does so.
      *
@@ -101,10 +125,10 @@ final class SharedTransport implements TransportFactory, Wakeable {
             return 0;
         }
         try {
-            return transport == null || failure != null || isBehind() ? 0
+            return transport == null || failure != null || isPaused() ? 0
                     : transport.poll(onMember, MEMBER_FRAMES)
                             + transport.pollClients(onClient, CLIENT_FRAMES);
-        } catch (final RuntimeException e) {
+        } catch (final RuntimeException | Error e) {
             failure = e;                                 // each group learns of it and stops
             return 1;
         } finally {
@@ -119,16 +143,17 @@ final class SharedTransport implements TransportFactory, Wakeable {
             if (transport != null && failure == null) {
                 transport.flush();
             }
+        } catch (final RuntimeException | Error e) {
+            failure = e;
         } finally {
             lock.unlock();
         }
     }
 
-    private boolean isBehind() {
+    private boolean isPaused() {
         for (int i = 0; i < groups.size(); i++) {
             final Group group = groups.get(i);
-            if (group.frames.addedBytes() > BEHIND_BYTES
-                    || group.requests.addedBytes() > BEHIND_BYTES) {
+            if (group.frames.pausesReading() || group.requests.pausesReading()) {
                 return true;
             }
         }
@@ -146,7 +171,12 @@ final class SharedTransport implements TransportFactory, Wakeable {
     @Override
     public boolean await(final long timeoutNs) {
         final Transport open = transport;
-        return open != null && failure == null && open.await(timeoutNs);
+        try {
+            return open != null && failure == null && open.await(timeoutNs);
+        } catch (final RuntimeException | Error e) {
+            failure = e;
+            return true;
+        }
     }
 
     @Override
@@ -179,8 +209,9 @@ final class SharedTransport implements TransportFactory, Wakeable {
     /** What one group has of the transport. */
     private final class Group implements Transport {
         private final Transport shared;
-        private final FrameQueue frames = new FrameQueue();
-        private final FrameQueue requests = new FrameQueue();
+        private final Backlog frames = new Backlog(lock, backlogBytes, clock);
+        private final Backlog requests = new Backlog(lock, backlogBytes, clock);
+        private final AtomicLong dropped = new AtomicLong();
         private List<Peer> peers = List.of();
         private boolean isOpen = true;
         private boolean isRefused;                       // a message, since the last poll
@@ -205,27 +236,15 @@ final class SharedTransport implements TransportFactory, Wakeable {
         public int poll(final FrameHandler frameHandler, final int limit) {
             isRefused = false;
             if (failure != null) {
-                throw failure;
+                LangUtil.rethrowUnchecked(failure);
             }
             handler = frameHandler;
-            return drain(frames, toHandler, limit);
+            return frames.drain(toHandler, limit);
         }
 
         @Override
         public int pollClients(final ClientHandler clientHandler, final int limit) {
-            return drain(requests, clientHandler, limit);
-        }
-
-        private int drain(final FrameQueue queue, final ClientHandler to, final int limit) {
-            if (queue.isExchangeDue()) {
-                lock.lock();
-                try {
-                    queue.exchange();
-                } finally {
-                    lock.unlock();
-                }
-            }
-            return queue.drain(to, limit);
+            return requests.drain(clientHandler, limit);
         }
 
         @Override

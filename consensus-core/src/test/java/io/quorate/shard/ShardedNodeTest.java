@@ -14,14 +14,19 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeConfigBuilder;
 import io.quorate.node.RaftNode;
 import io.quorate.node.ReadLevel;
+import io.quorate.raft.MemberRole;
+import io.quorate.raft.Role;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -79,6 +84,46 @@ class ShardedNodeTest {
             assertEquals("" + i, KeyValue.text(client.read(ReadLevel.LINEARIZABLE,
                     ("key-" + i).getBytes(UTF_8), KeyValue.get("key-" + i)).join().bytes()));
         }
+    }
+
+    @Test
+    @Tag("long")
+    void leadersAreSpreadOverTheVotersThatAreLeftAndThenOverAllAgain() {
+        final List<ShardedNode> nodes = launchThree();
+
+        changeAll(nodes, MemberRole.OBSERVER);
+        Await.until("each of two voters leads 6 shards",
+                () -> nodes.get(0).led() == SHARDS / 2 && nodes.get(1).led() == SHARDS / 2);
+        changeAll(nodes, MemberRole.VOTER);
+
+        Await.until("each member leads 4 shards",
+                () -> nodes.stream().allMatch(node -> node.led() == SHARDS / 3));
+    }
+
+    /** Gives member 3 that role in all shards. */
+    private static void changeAll(final List<ShardedNode> nodes, final MemberRole role) {
+        IntStream.range(0, SHARDS).forEach(shard -> Await.until("a change of shard " + shard,
+                () -> nodes.stream().map(node -> node.shards().get(shard))
+                        .anyMatch(group -> group.role() == Role.LEADER && group
+                                .change(group.membership().change().role(3, role)).join()
+                                .isDone())));
+    }
+
+    @Test
+    void aHandlerMayInterruptAndCloseItsClient() {
+        launchThree();
+        final ShardedClient client = connect();
+        final byte[] key = "key".getBytes(UTF_8);
+        final AtomicBoolean isClosed = new AtomicBoolean();
+
+        client.submit(key, KeyValue.put("key", "1"), reply -> Thread.currentThread().interrupt());
+        client.submit(key, KeyValue.put("key", "2")).join();
+        client.submit(key, KeyValue.put("key", "3"), reply -> {
+            client.close();
+            isClosed.set(true);
+        });
+
+        Await.until("close() to return", isClosed::get);
     }
 
     @Test

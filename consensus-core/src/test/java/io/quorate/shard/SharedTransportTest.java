@@ -19,15 +19,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.CachedNanoClock;
 import org.junit.jupiter.api.Test;
 
 /** How the groups of a node share one transport. */
 class SharedTransportTest {
     private static final long FIRST = 100;
     private static final long SECOND = 200;
+    private static final int BACKLOG_BYTES = 4096;
 
     private final Network network = new Network();
-    private final SharedTransport shared = new SharedTransport(network, 7);
+    private final CachedNanoClock clock = new CachedNanoClock();
+    private final SharedTransport shared = new SharedTransport(network, 7, BACKLOG_BYTES, clock);
     private final Transport first = open(FIRST);
     private final Transport second = open(SECOND);
 
@@ -83,6 +86,67 @@ class SharedTransportTest {
                 assertThrows(TransportException.class, () -> groupsOf(first)));
         assertSame(network.failure,
                 assertThrows(TransportException.class, () -> groupsOf(second)));
+    }
+
+    @Test
+    void everyGroupLearnsOfAnErrorWhileSending() {
+        network.failure = new TransportException("the media driver has died");
+        shared.flush();
+        assertEveryGroupFails();
+    }
+
+    @Test
+    void everyGroupLearnsOfAnErrorWhileWaiting() {
+        network.failure = new TransportException("the media driver has died");
+        shared.await(1);
+        assertEveryGroupFails();
+    }
+
+    private void assertEveryGroupFails() {
+        assertTrue(shared.inputOf(FIRST).getAsBoolean());
+        assertSame(network.failure, assertThrows(TransportException.class, () -> groupsOf(first)));
+        assertSame(network.failure, assertThrows(TransportException.class, () -> groupsOf(second)));
+    }
+
+    @Test
+    void aBurstForOneGroupWaitsInTheNetworkAndNothingIsLost() {
+        final int burst = fillBacklogOfFirst();
+        network.arrive(FIRST);
+        clock.advance(Backlog.PAUSE_NS - 1);
+        assertEquals(0, shared.receive());
+
+        assertEquals(burst, drainFirst());
+        shared.receive();
+        assertEquals(1, drainFirst());
+        assertEquals(0, shared.droppedOf(FIRST).getAsLong());
+    }
+
+    @Test
+    void aGroupThatStaysBehindLosesFramesAndTheOthersGoOn() {
+        final int kept = fillBacklogOfFirst();
+        network.arrive(FIRST, SECOND, FIRST);
+        clock.advance(Backlog.PAUSE_NS);
+        shared.receive();
+
+        assertEquals(List.of(SECOND), groupsOf(second));
+        assertEquals(2, shared.droppedOf(FIRST).getAsLong());
+        assertEquals(kept, drainFirst());
+        network.arrive(FIRST);
+        shared.receive();
+        assertEquals(1, drainFirst(), "frames once it has caught up");
+    }
+
+    private int fillBacklogOfFirst() {
+        final int frames = BACKLOG_BYTES / Message.HEADER_LENGTH + 1;
+        for (int i = 0; i < frames; i++) {
+            network.arrive(FIRST);
+        }
+        shared.receive();
+        return frames;
+    }
+
+    private int drainFirst() {
+        return first.poll((frame, offset, length) -> {}, Integer.MAX_VALUE);
     }
 
     @Test
@@ -157,9 +221,7 @@ class SharedTransportTest {
 
         @Override
         public int poll(final FrameHandler handler, final int limit) {
-            if (failure != null) {
-                throw failure;
-            }
+            failIfBroken();
             final int count = arrived.size();
             while (!arrived.isEmpty()) {
                 final Message message = arrived.remove();
@@ -170,7 +232,20 @@ class SharedTransportTest {
 
         @Override
         public void flush() {
+            failIfBroken();
             flushes++;
+        }
+
+        @Override
+        public boolean await(final long timeoutNs) {
+            failIfBroken();
+            return false;
+        }
+
+        private void failIfBroken() {
+            if (failure != null) {
+                throw failure;
+            }
         }
 
         @Override
