@@ -45,7 +45,7 @@ public final class ClientCommand extends Verb {
     private Path file;
 
     @Option(names = "--timeout", paramLabel = "TIME", scope = ScopeType.INHERIT,
-            description = "How long to try: status 2s, members 1m, all else 10s unless given.")
+            description = "How long to try: status 1s, members 1m, all else 10s unless given.")
     private String timeout;
 
     @Override
@@ -124,10 +124,7 @@ public final class ClientCommand extends Verb {
             mixinStandardHelpOptions = true)
     int transfer(@Parameters(paramLabel = "ID", arity = "0..1", defaultValue = "0",
             description = "Who is to lead; the best there is unless given.") final int id) {
-        cluster(TIMEOUT).eachShard(out(), shard -> {
-            shard.transfer(id);
-            return "handed over" + (id == 0 ? "" : " to member " + id);
-        });
+        new LeadershipTransfers(cluster(TIMEOUT), id).run(out());
         return ExitCode.OK;
     }
 

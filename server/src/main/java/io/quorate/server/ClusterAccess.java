@@ -4,7 +4,6 @@ import io.quorate.client.ClientException;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.MemberStatus;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.raft.Role;
 import io.quorate.shard.ShardMap;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -116,24 +115,14 @@ final class ClusterAccess {
         }
     }
 
-    /**
-     * Transfers leadership to that member, or to the most suitable one if {@code id} is 0. If a
-     * third member is elected meanwhile, that one is asked to transfer it.
-     *
-     * @throws IllegalStateException if the member did not become leader; the message says why
-     */
-    void transfer(final int id) {
-        if (id == 0) {
-            ask(client -> client.transfer(id));
-        } else {
-            new TransferAttempts(timeout, () -> ask(client -> client.transfer(id)),
-                    () -> isLeader(id)).run();
-        }
+    /** How long a call is tried. */
+    Duration timeout() {
+        return timeout;
     }
 
-    private boolean isLeader(final int id) {
-        return cluster.members().stream().anyMatch(member -> member.id() == id
-                && askMember(member, QuorateClient::status).role() == Role.LEADER);
+    /** Asks all members that the file names for the status of all shards, and waits that long. */
+    List<MemberAnswer> answers(final Duration silence) {
+        return MemberAnswer.ofAll(cluster, silence);
     }
 
     /** A client of those members. */

@@ -8,7 +8,9 @@ import io.quorate.node.NodeConfig;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.shard.ShardConfig;
+import io.quorate.shard.ShardedClient;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -75,6 +77,20 @@ public final class RemoteCluster {
     ClientBuilder client(final int shard) {
         return ShardConfig.client(config, shard)
                 .link(shards() == 1 ? config.wire().link() : NodeConfig.Wire.NO_LINK);
+    }
+
+    /**
+     * Connects a client of all shards that asks only this member.
+     *
+     * @throws TransportException if the member's address cannot be used
+     */
+    ShardedClient connectTo(final Peer member, final Duration timeout) {
+        try {
+            return ShardedClient.connect(config, List.of(member),
+                    client -> client.callTimeout(timeout));
+        } catch (final ConfigException e) {
+            throw new BadInputException(e.getMessage(), e);
+        }
     }
 
     /**

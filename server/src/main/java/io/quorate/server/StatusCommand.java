@@ -1,15 +1,13 @@
 package io.quorate.server;
 
-import io.quorate.client.QuorateClient;
 import io.quorate.node.MemberStatus;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.Role;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.CompletableFuture;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParentCommand;
 
@@ -25,7 +23,8 @@ import picocli.CommandLine.ParentCommand;
         voters have what was committed; YELLOW, a copy is missing or behind; RED, nobody leads.
         """)
 final class StatusCommand extends Verb {
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    /** With the start of a JVM and of a media driver, the command ends within two seconds. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     @ParentCommand
     private ClientCommand client;
@@ -33,30 +32,21 @@ final class StatusCommand extends Verb {
     @Override
     public Integer call() {
         final ClusterAccess cluster = client.cluster(TIMEOUT);
-        if (cluster.shards() > 1) {
-            return new ShardTable(cluster).print(out());
-        }
-        final List<Peer> members = cluster.members(0);
-        final List<QuorateClient> clients = new ArrayList<>();
-        try {
-            final List<CompletableFuture<MemberStatus>> asked = new ArrayList<>();
-            for (final Peer member : members) {
-                clients.add(cluster.connect(List.of(member)));
-                asked.add(clients.get(clients.size() - 1).status());
-            }
-            return show(members, asked);
-        } finally {
-            clients.forEach(QuorateClient::close);
-        }
+        final List<MemberAnswer> answers = cluster.answers(cluster.timeout());
+        final int code = cluster.shards() == 1 ? show(answers)
+                : new ShardTable(cluster.shards(), answers).print(out());
+        answers.stream().map(MemberAnswer::problem).filter(Objects::nonNull)
+                .forEach(problem -> spec.commandLine().getErr().println("quorate: " + problem));
+        return code;
     }
 
-    private int show(final List<Peer> members, final List<CompletableFuture<MemberStatus>> asked) {
+    private int show(final List<MemberAnswer> answers) {
         final Columns table = new Columns("member", "address", "role", "term", "leader", "first",
                 "last", "durable", "commit", "applied", "snapshot", "health", "cluster");
         int code = ExitCode.OK;
-        for (int i = 0; i < members.size(); i++) {
-            final Peer member = members.get(i);
-            final MemberStatus status = asked.get(i).exceptionally(failure -> null).join();
+        for (final MemberAnswer answer : answers) {
+            final Peer member = answer.member();
+            final MemberStatus status = answer.of(0);
             if (status == null) {
                 table.row(member.id(), member.address(), "unreachable");
                 code = ExitCode.FAILED;

@@ -1,17 +1,23 @@
 package io.quorate.server;
 
 import io.quorate.node.Outcome;
+import io.quorate.raft.Refusal;
 import io.quorate.raft.TransferOutcome;
 import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Asks for a transfer of leadership again when an election got in its way: a leader that loses its
- * leadership to a third member can do no more, but that member can. A transfer that the leader
- * aborted is not repeated, as each attempt keeps commands waiting.
+ * Asks for a transfer of leadership again when something passing got in its way: an election,
+ * another transfer, or a change of members. A transfer that the leader aborted is not repeated, as
+ * each attempt keeps commands waiting.
  */
 final class TransferAttempts {
+    /** How the refusal of a transfer begins that its leader aborted. */
+    static final String ABORTED = Outcome.REFUSED + ": " + TransferOutcome.ABORTED;
+
     private static final String LOST = Outcome.REFUSED + ": " + TransferOutcome.LOST;
+    private static final long PAUSE_NS = 20_000_000;
 
     private final long endsNs;
     private final Runnable attempt;
@@ -29,22 +35,33 @@ final class TransferAttempts {
         this.isLeader = isLeader;
     }
 
-    /** Returns when the member leads; else throws what the last attempt has thrown. */
-    void run() {
-        boolean isOver = false;
-        while (!isOver) {
+    /**
+     * Returns when the member leads; else throws what the last attempt has thrown.
+     *
+     * @return false if it did so before
+     */
+    boolean run() {
+        while (true) {
             try {
                 attempt.run();
-                isOver = true;
+                return true;
             } catch (final IllegalStateException e) {
-                if (!e.getMessage().startsWith(LOST)) {
+                final boolean isLost = e.getMessage().startsWith(LOST);
+                if ((isLost || is(e, Refusal.NO_SUCCESSOR)) && isLeader.getAsBoolean()) {
+                    return isLost;                   // a leader is not its own successor
+                }
+                final boolean isPassing = isLost || is(e, Refusal.TRANSFER_IN_FLIGHT)
+                        || is(e, Refusal.CHANGE_IN_FLIGHT);
+                if (!isPassing || System.nanoTime() - endsNs >= 0) {
                     throw e;
                 }
-                isOver = isLeader.getAsBoolean();
-                if (!isOver && System.nanoTime() - endsNs >= 0) {
-                    throw e;
-                }
+                LockSupport.parkNanos(PAUSE_NS);
             }
         }
+    }
+
+    /** Whether a leader has refused with that {@link Refusal}. */
+    static boolean is(final IllegalStateException failure, final long refusal) {
+        return failure.getMessage().contains(Refusal.name(refusal));
     }
 }

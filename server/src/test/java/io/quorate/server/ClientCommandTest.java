@@ -100,7 +100,7 @@ class ClientCommandTest {
     void statusTellsOfEachMemberByItselfAndOfWhoDoesNotAnswer() throws IOException {
         launchOwn();
         client("put key value");
-        final String status = client("status");
+        final String status = client("status --timeout 1m");
         final List<String> lines = out.toString().lines().toList();
         assertEquals(MEMBERS + 1, lines.size(), status);
         assertTrue(lines.get(0).matches("member +address +role +term +leader +first .* cluster"),
@@ -121,6 +121,7 @@ class ClientCommandTest {
         final int heir = cluster.node(1).leaderId() % MEMBERS + 1;
         assertEquals("0 handed over to member " + heir,
                 client("transfer " + heir + " --timeout 1m"));
+        assertEquals("0 member " + heir + " leads already", client("transfer " + heir));
         assertTrue(client("transfer 77").startsWith("1 quorate: REFUSED: leadership was not"),
                 err.toString());
     }

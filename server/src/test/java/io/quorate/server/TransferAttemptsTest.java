@@ -1,7 +1,9 @@
 package io.quorate.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -14,6 +16,7 @@ class TransferAttemptsTest {
     private static final Duration LONG = Duration.ofMinutes(1);
     private static final String LOST = "REFUSED: LOST: member 3 leads in term 3 (0 is none)";
     private static final String ABORTED = "REFUSED: ABORTED";
+    private static final String REFUSED = "REFUSED: leadership was not transferred: ";
     private static final String DONE = "";
 
     private final Deque<String> answers = new ArrayDeque<>();
@@ -45,6 +48,25 @@ class TransferAttemptsTest {
         final var attempts = new TransferAttempts(LONG, this::ask, () -> false);
         assertEquals(ABORTED,
                 assertThrows(IllegalStateException.class, attempts::run).getMessage());
+    }
+
+    @Test
+    void aMemberThatLeadsAlreadyIsNoRefusal() {
+        answers.add(REFUSED + "NO_SUCCESSOR");
+        assertFalse(new TransferAttempts(LONG, this::ask, () -> true).run());
+    }
+
+    @Test
+    void aMemberThatIsNoVoterIsRefusedAtOnce() {
+        answers.addAll(List.of(REFUSED + "NO_SUCCESSOR", DONE));
+        final var attempts = new TransferAttempts(LONG, this::ask, () -> false);
+        assertThrows(IllegalStateException.class, attempts::run);
+    }
+
+    @Test
+    void anotherTransferAndAChangeOfMembersAreWaitedFor() {
+        answers.addAll(List.of(REFUSED + "TRANSFER_IN_FLIGHT", REFUSED + "CHANGE_IN_FLIGHT", DONE));
+        assertTrue(new TransferAttempts(LONG, this::ask, () -> false).run());
     }
 
     @Test

@@ -1,0 +1,110 @@
+package io.quorate.server;
+
+import io.quorate.node.MemberStatus;
+import io.quorate.port.TransportException;
+import io.quorate.port.TransportFactory.Peer;
+import io.quorate.shard.ShardedClient;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/**
+ * What one member says of its copy of each shard. All members and all shards are asked at once, so
+ * the answers take one timeout at most, however many members are down.
+ *
+ * @param shards  by shard, null where no answer came; empty if the member could not be asked
+ * @param problem why it could not be asked; null if it was
+ */
+record MemberAnswer(Peer member, List<MemberStatus> shards, String problem) {
+    /** A name server may block its caller for many seconds, so each task has a thread. */
+    private static final Executor THREADS = task -> {
+        final Thread thread = new Thread(task, "quorate-status");
+        thread.setDaemon(true);
+        thread.start();
+    };
+
+    /** Finds the addresses of a host. */
+    @FunctionalInterface
+    interface NameService {
+        void lookUp(String host) throws UnknownHostException;
+    }
+
+    /**
+     * Asks each member that the cluster's file names.
+     *
+     * @throws BadInputException if none can be asked; the message says why
+     */
+    static List<MemberAnswer> ofAll(final RemoteCluster cluster, final Duration timeout) {
+        return ofAll(cluster, timeout, InetAddress::getAllByName);
+    }
+
+    static List<MemberAnswer> ofAll(final RemoteCluster cluster, final Duration timeout,
+            final NameService names) {
+        final List<CompletableFuture<MemberAnswer>> asked = cluster.members().stream()
+                .map(member -> CompletableFuture
+                        .supplyAsync(() -> ask(cluster, member, timeout, names), THREADS))
+                .toList();
+        final List<MemberAnswer> answers = asked.stream().map(MemberAnswer::await).toList();
+        if (answers.stream().allMatch(answer -> answer.problem != null)) {
+            throw new BadInputException(answers.get(0).problem);
+        }
+        return answers;
+    }
+
+    private static MemberAnswer await(final CompletableFuture<MemberAnswer> asked) {
+        try {
+            return asked.join();
+        } catch (final CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
+    private static MemberAnswer ask(final RemoteCluster cluster, final Peer member,
+            final Duration timeout, final NameService names) {
+        if (!isResolved(member, timeout, names)) {
+            return new MemberAnswer(member, List.of(), "member." + member.id() + " = "
+                    + member.address() + " names a host that cannot be resolved; correct it, or"
+                    + " see to the name service");
+        }
+        try (ShardedClient client = cluster.connectTo(member, timeout)) {
+            final List<CompletableFuture<MemberStatus>> asked = IntStream.range(0, cluster.shards())
+                    .mapToObj(shard -> client.shard(shard).status().exceptionally(silence -> null))
+                    .toList();
+            return new MemberAnswer(member, asked.stream().map(CompletableFuture::join).toList(),
+                    null);
+        } catch (final TransportException e) {
+            return new MemberAnswer(member, List.of(), e.getMessage());
+        }
+    }
+
+    /** Looks the host up within the timeout. The JVM keeps the answer for the transport. */
+    private static boolean isResolved(final Peer member, final Duration timeout,
+            final NameService names) {
+        final int colon = member.address().lastIndexOf(':');
+        return colon <= 0 || CompletableFuture.supplyAsync(() -> {
+            try {
+                names.lookUp(member.address().substring(0, colon));
+                return true;
+            } catch (final UnknownHostException e) {
+                return false;
+            }
+        }, THREADS).completeOnTimeout(false, timeout.toNanos(), TimeUnit.NANOSECONDS).join();
+    }
+
+    /** The status of the member's copy of a shard; null if it did not answer. */
+    MemberStatus of(final int shard) {
+        return shards.isEmpty() ? null : shards.get(shard);
+    }
+
+    /** Whether the member answered for no shard. */
+    boolean isSilent() {
+        return shards.stream().allMatch(Objects::isNull);
+    }
+}

@@ -1,0 +1,142 @@
+package io.quorate.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.kv.KeyValueMachine;
+import io.quorate.node.FreePorts;
+import io.quorate.node.NodeConfig;
+import io.quorate.shard.ShardedNode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code status} and {@code transfer} with shards, over UDP, also while members are down. */
+@Timeout(180)
+class ShardedCommandsTest {
+    private static final int MEMBERS = 3;
+
+    private final long cluster = ThreadLocalRandom.current().nextLong(1, 1L << 42);
+    private final List<Integer> ports = FreePorts.find(MEMBERS);
+    private final List<ShardedNode> nodes = new ArrayList<>();
+
+    @TempDir
+    private Path directory;
+
+    @AfterEach
+    void close() {
+        CloseHelper.closeAll(nodes);
+    }
+
+    /** Asking the shards in turn would take 48 s. */
+    @Test
+    void statusWaitsOnceForMembersThatAreDownHoweverManyShardsThereAre() throws IOException {
+        final long beganNs = System.nanoTime();
+        final String status = client(file(48), "status");
+
+        assertTrue(System.nanoTime() - beganNs < Duration.ofSeconds(24).toNanos(), status);
+        assertTrue(status.startsWith("1 ") && status.contains("48 shards: 48 RED"), status);
+    }
+
+    @Test
+    void aHostThatIsUnknownOrNeverLookedUpDoesNotKeepTheOthersFromBeingAsked() throws IOException {
+        final Path file = Files.writeString(directory.resolve("names"), "cluster.id = " + cluster
+                + "\nmember.1 = 127.0.0.1:" + ports.get(0) + "\nmember.2 = unknown:1\n"
+                + "member.3 = mute:1\n");
+        final CompletableFuture<Void> nameServer = new CompletableFuture<>();
+
+        final List<MemberAnswer> answers = MemberAnswer.ofAll(RemoteCluster.of(file),
+                Duration.ofSeconds(1), host -> {
+                    if (host.equals("mute")) {
+                        nameServer.join();
+                    } else if (host.equals("unknown")) {
+                        throw new UnknownHostException(host);
+                    }
+                });
+        nameServer.complete(null);
+
+        assertEquals(1, answers.get(0).shards().size(), answers.get(0).problem());
+        assertTrue(answers.get(1).problem().startsWith("member.2 = unknown:1 names a host"));
+        assertTrue(answers.get(2).problem().startsWith("member.3 = mute:1 names a host"));
+    }
+
+    @Test
+    @Tag("long")
+    void oneMemberTakesAllShardsWhicheverItLeadsAndRefusalsAreSaidOnce() throws IOException {
+        final int shards = 6;
+        final Path file = file(shards);
+        for (int id = 1; id <= MEMBERS; id++) {
+            nodes.add(launch(file, id));
+        }
+        while (!client(file, "status").contains(shards + " shards: " + shards + " GREEN")) {
+            assertFalse(Thread.interrupted(), "all shards become green in time");
+        }
+
+        final String moved = client(file, "transfer", "1");
+        assertTrue(moved.startsWith("0 "), moved);
+        assertEquals(shards, nodes.get(0).led(), moved);
+        final String again = client(file, "transfer", "1");
+        assertTrue(again.startsWith("0 ") && !again.contains("handed over"), again);
+
+        final String stranger = client(file, "transfer", "77");
+        assertEquals(List.of(1L, 1L), List.of(linesWith(stranger, "NO_SUCCESSOR"),
+                linesWith(stranger, "all shards: ")), stranger);
+
+        nodes.get(2).close();
+        final String down = client(file, "transfer", "3");
+        assertEquals(1, linesWith(down, "member 3 did not take over"), down);
+        assertFalse(down.contains("shard 1:"), down);
+        assertEquals(shards,
+                linesWith(client(file, "status", "--timeout", "5s"), "member 3 is missing"));
+    }
+
+    private static long linesWith(final String text, final String words) {
+        return text.lines().filter(line -> line.contains(words)).count();
+    }
+
+    private Path file(final int shards) throws IOException {
+        final StringBuilder text =
+                new StringBuilder("cluster.id = " + cluster + "\nshards = " + shards + "\n");
+        for (int id = 1; id <= MEMBERS; id++) {
+            text.append("member." + id + " = 127.0.0.1:" + ports.get(id - 1) + "\n");
+        }
+        return Files.writeString(directory.resolve("cluster.properties"), text);
+    }
+
+    /** Leaders stay where they were put, as the hold time is long. */
+    private ShardedNode launch(final Path ofCluster, final int id) throws IOException {
+        final Path file = Files.writeString(directory.resolve(id + ".properties"),
+                Files.readString(ofCluster) + "member.id = " + id + "\n" + """
+                        bootstrap = true
+                        storage = memory
+                        durability = memory
+                        election-timeout = 3s..4s
+                        priority.hold = 10min
+                        """);
+        return ShardedNode.launch(NodeConfig.load(file), shard -> new KeyValueMachine());
+    }
+
+    /** The exit code, then all that was printed. */
+    private static String client(final Path file, final String... words) {
+        final StringWriter printed = new StringWriter();
+        final PrintWriter out = new PrintWriter(printed, true);
+        final List<String> all = new ArrayList<>(List.of("client", file.toString()));
+        all.addAll(List.of(words));
+        return Main.run(out, out, all.toArray(String[]::new)) + " " + printed;
+    }
+}
