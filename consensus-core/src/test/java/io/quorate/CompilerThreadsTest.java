@@ -3,7 +3,9 @@ package io.quorate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.linux.SystemCallFilter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,6 +25,7 @@ class CompilerThreadsTest {
     @Test
     @EnabledForJreRange(min = JRE.JAVA_22)
     void theyYieldAndOtherThreadsDoNot() throws IOException {
+        assumeTrue(SystemCallFilter.allows("setpriority"), "a seccomp filter is set");
         assertTrue(CompilerThreads.yieldToOthers() > 0);
 
         final Path self = Path.of("/proc/thread-self/stat");

@@ -111,6 +111,9 @@ final class NetworkChannel implements Channel {
         }
         replies.wrap(buffer, offset, length);
         if (replies.isSound() && isOwn()) {
+            if (links.onHeard(replies.from())) {
+                lost.remove(replies.from());
+            }
             for (int at = replies.first(); replies.has(at); at = replies.next(at)) {
                 for (int nth = 0; nth < replies.count(at); nth++) {
                     replies.read(at, nth, reply);

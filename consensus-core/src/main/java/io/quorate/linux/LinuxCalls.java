@@ -12,6 +12,8 @@ import java.util.Optional;
  * JDK 17.
  *
  * <p>A pointer or an {@code int} is passed as a {@code long}, which is the same on 64-bit hosts.
+ * System calls that the JVM itself never makes are left out where a {@link SystemCallFilter} might
+ * kill the process for them; their methods then return -1, as after any other failure.
  */
 public final class LinuxCalls {
     private static final int JDK_MIN = 22;
@@ -19,6 +21,7 @@ public final class LinuxCalls {
     private static final long CLOSE_RANGE_UNSHARE = 2;
     private static final long MSG_DONTWAIT = 0x40;
     private static final long MSG_NOSIGNAL = 0x4000;
+    private static final int ARGUMENTS = 5;              // a function ignores those beyond its own
     private static final int REHEARSALS = 200;           // a JVM generates code for the 127th call
 
     private final MethodHandle accept;
@@ -28,7 +31,10 @@ public final class LinuxCalls {
     private final MethodHandle recv;
     private final MethodHandle send;
     private final MethodHandle setpriority;
+    private final MethodHandle setsockopt;
     private final MethodHandle syscall;
+    private final boolean mayCloseRange = SystemCallFilter.allows("close_range");
+    private final boolean maySetPriority = SystemCallFilter.allows("setpriority");
 
     /**
      * Finds the functions.
@@ -50,6 +56,7 @@ public final class LinuxCalls {
         recv = finder.find("recv");
         send = finder.find("send");
         setpriority = finder.find("setpriority");
+        setsockopt = finder.find("setsockopt");
         syscall = finder.find("syscall");
     }
 
@@ -108,18 +115,23 @@ public final class LinuxCalls {
         return call(send, socket, address, length, MSG_DONTWAIT | MSG_NOSIGNAL);
     }
 
+    public int setSocketOption(final int socket, final int level, final int option,
+            final long address, final int length) {
+        return call(setsockopt, socket, level, option, address, length);
+    }
+
     /**
      * Gives a thread that nice value: the higher, the later it runs if others want to.
      *
      * @param thread its id; 0 for the calling thread
      */
     public int setNice(final int thread, final int nice) {
-        return call(setpriority, 0, thread, nice, 0);
+        return maySetPriority ? call(setpriority, 0, thread, nice, 0) : -1;
     }
 
     /** Closes the calling thread's descriptors from the first to the last, those included. */
     public int closeRange(final int first, final int last) {
-        return call(syscall, CLOSE_RANGE, first, last, 0);
+        return mayCloseRange ? call(syscall, CLOSE_RANGE, first, last, 0) : -1;
     }
 
     /**
@@ -127,19 +139,24 @@ public final class LinuxCalls {
      * the first on. Other threads keep theirs. If it fails, nothing is closed.
      */
     public int unshareBelow(final int first) {
-        return call(syscall, CLOSE_RANGE, first, -1, CLOSE_RANGE_UNSHARE);
+        return mayCloseRange ? call(syscall, CLOSE_RANGE, first, -1, CLOSE_RANGE_UNSHARE) : -1;
     }
 
     private static int call(final MethodHandle function, final long a, final long b, final long c,
             final long d) {
+        return call(function, a, b, c, d, 0);
+    }
+
+    private static int call(final MethodHandle function, final long a, final long b, final long c,
+            final long d, final long last) {
         try {
-            return (int) function.invokeExact(a, b, c, d);
+            return (int) function.invokeExact(a, b, c, d, last);
         } catch (final Throwable e) {
             throw new IllegalStateException("a call of the C library failed", e);
         }
     }
 
-    /** Makes method handles of functions that take four numbers and return an {@code int}. */
+    /** Makes method handles of functions that take five numbers and return an {@code int}. */
     private static final class Finder {
         private final Class<?> linkerType = type("Linker");
         private final Object linker = linkerType.getMethod("nativeLinker").invoke(null);
@@ -150,8 +167,8 @@ public final class LinuxCalls {
         Finder() throws ReflectiveOperationException {
             final Class<?> layout = type("MemoryLayout");
             final Object number = type("ValueLayout").getField("JAVA_LONG").get(null);
-            final Object arguments = Array.newInstance(layout, 4);
-            for (int i = 0; i < 4; i++) {
+            final Object arguments = Array.newInstance(layout, ARGUMENTS);
+            for (int i = 0; i < ARGUMENTS; i++) {
                 Array.set(arguments, i, number);
             }
             signature = type("FunctionDescriptor").getMethod("of", layout, arguments.getClass())

@@ -28,7 +28,7 @@ public final class LinkRehearsal {
     private final Selector selector;
     private SocketChannel accepted;
     /** As {@link TcpLiveness} passes them on. */
-    private final OneToOneConcurrentArrayQueue<Integer> lost =
+    private final OneToOneConcurrentArrayQueue<Outage> lost =
             new OneToOneConcurrentArrayQueue<>(2);
     private int noticed;
 
@@ -60,16 +60,21 @@ public final class LinkRehearsal {
             listener.bind(new InetSocketAddress(host, 0)).configureBlocking(false);
             link = new PeerLink(
                     new Peer(PEER, host.getHostAddress() + ":" + listener.socket().getLocalPort()),
-                    self, selector, new PeerLink.Callbacks(lost::offer, nowNs -> {}),
+                    self, selector,
+                    new PeerLink.Callbacks(lost::offer, nowNs -> {}, PeerAddress::resolve),
                     System.nanoTime());
             await(link, () -> accepted != null || accept(listener));
             await(link, link::isUp);
+            if (link.isUp()) {
+                accepted.read(Handshake.buffer());       // unread bytes would cause a reset
+            }
         } finally {
             CloseHelper.quietClose(accepted);            // the link's stream ends
             accepted = null;
         }
         await(link, () -> !lost.isEmpty());
-        noticed += lost.poll() == null ? 0 : 1;
+        final Outage outage = lost.poll();
+        noticed += outage != null && outage.report(0) ? 1 : 0;
         link.close();
     }
 

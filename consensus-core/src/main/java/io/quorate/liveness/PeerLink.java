@@ -4,14 +4,14 @@ import io.quorate.port.TransportFactory.Peer;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
-import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
-import java.nio.channels.UnresolvedAddressException;
+import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 
 /**
@@ -22,8 +22,8 @@ import java.util.function.LongConsumer;
  *     └─────────────────────────────────┴── connects again, after a delay that doubles
  * </pre>
  * An end of stream alone proves nothing, as connections break for many reasons. A peer counts as
- * lost if its host refuses the next connection, or if the next handshake has another incarnation.
- * A peer that was never connected is never reported as lost.
+ * lost if the next connection is refused and the {@link Outage} takes that as proof, or if the next
+ * handshake has another incarnation. A peer that was never connected is never reported as lost.
  */
 final class PeerLink {
     private static final long DELAY_NS_MIN = TimeUnit.MICROSECONDS.toNanos(500);
@@ -35,10 +35,12 @@ final class PeerLink {
     /**
      * Callbacks.
      *
-     * @param onLost  receives a peer whose process is gone
-     * @param onEnded receives the time at which an open connection ended
+     * @param onLost   receives the outage of a peer whose process is gone
+     * @param onEnded  receives the time at which an open connection ended
+     * @param resolver looks up host:port, and may block
      */
-    record Callbacks(IntConsumer onLost, LongConsumer onEnded) {
+    record Callbacks(Consumer<Outage> onLost, LongConsumer onEnded,
+            Function<String, InetSocketAddress> resolver) {
     }
 
     private enum State {
@@ -52,10 +54,11 @@ final class PeerLink {
     private final Handshake self;
     private final Selector selector;
     private final Callbacks callbacks;
+    private final PeerAddress address;
     private final ByteBuffer received = Handshake.buffer();
     private volatile State state = State.DOWN;      // only the liveness thread writes it
     private SocketChannel channel;
-    private InetSocketAddress address;   // null if the next connection must look it up
+    private volatile Outage outage;                  // null while it is up, and before that
     private Handshake known;                         // null until the first connection
     private long dueNs;
     private long delayNs = DELAY_NS_MIN;
@@ -66,6 +69,8 @@ final class PeerLink {
         this.self = self;
         this.selector = selector;
         this.callbacks = callbacks;
+        address = new PeerAddress(peer.address(), callbacks.resolver);
+        address.refresh(nowNs);
         dueNs = nowNs;
     }
 
@@ -76,6 +81,12 @@ final class PeerLink {
     /** Whether the connection is open, so that its end will be noticed. Any thread may call it. */
     boolean isUp() {
         return state == State.UP;
+    }
+
+    /** A message of the peer has arrived; see {@link Outage#onHeard}. Any thread may call it. */
+    boolean onHeard() {
+        final Outage current = outage;
+        return current != null && current.onHeard();
     }
 
     /** Connects or gives up if it is time; returns the nanoseconds until the next call. */
@@ -91,27 +102,23 @@ final class PeerLink {
     }
 
     private void connect(final long nowNs) {
+        final InetSocketAddress target = address.get();
+        if (target == null) {
+            disconnect(nowNs);                   // its name is still being looked up
+            return;
+        }
         try {
-            channel = SocketChannel.open();
-            channel.configureBlocking(false);
-            channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
-            channel.register(selector, SelectionKey.OP_CONNECT, this);
             state = State.CONNECTING;
             dueNs = nowNs + TIMEOUT_NS;
-            address = address == null ? addressOf(peer.address()) : address;
-            if (channel.connect(address)) {
+            channel = SocketChannel.open();
+            channel.configureBlocking(false);
+            channel.register(selector, SelectionKey.OP_CONNECT, this);
+            if (channel.connect(target)) {
                 onReady(nowNs);
             }
-        } catch (final IOException | UnresolvedAddressException e) {
+        } catch (final IOException | UnsupportedAddressTypeException e) {
             failed(e, nowNs);
         }
-    }
-
-    /** Looks the host up, which may take seconds. */
-    static InetSocketAddress addressOf(final String address) {
-        final int colon = address.lastIndexOf(':');
-        return new InetSocketAddress(address.substring(0, colon).replaceAll("[\\[\\]]", ""),
-                Integer.parseInt(address.substring(colon + 1)));
     }
 
     /** Continues when the selector reports the channel as ready. */
@@ -119,6 +126,7 @@ final class PeerLink {
         try {
             if (state == State.CONNECTING) {
                 channel.finishConnect();
+                KeepAlive.enable(channel);
                 channel.write(self.encode());
                 channel.keyFor(selector).interestOps(SelectionKey.OP_READ);
                 received.clear();
@@ -134,7 +142,7 @@ final class PeerLink {
     private void read(final long nowNs) throws IOException {
         final int count = channel.read(received);
         if (count < 0) {
-            disconnect(nowNs);
+            disconnect(nowNs, true);
         } else if (!received.hasRemaining() && state == State.HANDSHAKE) {
             onHandshake(Handshake.decode(received), nowNs);
         } else if (state == State.UP && count > 0) {
@@ -149,33 +157,40 @@ final class PeerLink {
             return;
         }
         if (known != null && known.incarnation() != handshake.incarnation()) {
-            callbacks.onLost.accept(peer.id());  // it has restarted already
+            callbacks.onLost.accept(outage);     // it has restarted already
         }
+        outage = null;
         known = handshake;
         received.clear();
         state = State.UP;
         delayNs = DELAY_NS_MIN;
     }
 
+    /**
+     * The JDK has one exception for a refusal and for the kernel's timeout, and its text is in the
+     * user's language. The time tells them apart: the kernel waits longer than this class does.
+     */
     private void failed(final Exception reason, final long nowNs) {
-        final boolean isRefused = reason instanceof ConnectException
-                && String.valueOf(reason.getMessage()).contains("refused");
-        if (isRefused && known != null) {
-            callbacks.onLost.accept(peer.id());
+        final boolean isRefused = reason instanceof ConnectException && nowNs - dueNs < 0;
+        if (isRefused && outage != null && outage.onRefused(peer.address())) {
+            callbacks.onLost.accept(outage);
             delayNs = Math.max(delayNs, DELAY_NS_REFUSED);   // no need to hurry any more
         }
         disconnect(nowNs);
     }
 
-    /**
-     * Closes the connection and schedules the next: at once if it was open, and to the same
-     * address, as a lookup may take longer than an election; else after a delay.
-     */
     private void disconnect(final long nowNs) {
+        disconnect(nowNs, false);
+    }
+
+    /** Closes the connection and schedules the next: at once if it was open, else after a delay. */
+    private void disconnect(final long nowNs, final boolean isEndOfStream) {
         close();
-        address = state == State.UP ? address : null;
         if (state == State.UP) {
+            outage = new Outage(peer.id(), isEndOfStream);
             callbacks.onEnded.accept(nowNs);
+        } else {
+            address.refresh(nowNs);
         }
         dueNs = state == State.UP ? nowNs : nowNs + delayNs;
         delayNs = state == State.UP ? DELAY_NS_MIN : Math.min(2 * delayNs, DELAY_NS_MAX);

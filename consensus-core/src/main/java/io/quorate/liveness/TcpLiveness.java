@@ -6,13 +6,16 @@ import io.quorate.port.Liveness;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
 
@@ -24,19 +27,25 @@ import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
  */
 @Internal
 public final class TcpLiveness implements Liveness {
+    private static final System.Logger LOGGER = System.getLogger("io.quorate.node");
     private static final int QUEUE = 256;
+    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Handshake self;
     private final Selector selector;
     private final ServerSocketChannel listener;          // null for a client, which nobody watches
     private final boolean isUnshared;
-    private final OneToOneConcurrentArrayQueue<Integer> lost =
+    private final OneToOneConcurrentArrayQueue<Outage> lost =
             new OneToOneConcurrentArrayQueue<>(QUEUE);
-    private final Map<Integer, PeerLink> links = new ConcurrentHashMap<>();
+    private final PeerLink.Callbacks callbacks;
     private final WatcherConnection.Registry watchers;
     private final Thread thread;
     private List<Peer> followed = List.of();         // what the thread has followed so far
-    private WatcherServer server;                    // null if watchers accepts the connections
+    private WatcherServer server;                    // one of these two accepts a member's watchers
+    private WatcherListener acceptor;
+    private boolean hasWarned;
+    private long polls;                              // of the polling thread
+    private volatile PeerLink[] links = {};
     private volatile List<Peer> peers = List.of();
     private volatile long endedNs;                   // when an open connection ended last
     private volatile boolean isBreakRequested;
@@ -44,11 +53,13 @@ public final class TcpLiveness implements Liveness {
     private volatile boolean isClosed;
 
     private TcpLiveness(final Handshake self, final Selector selector,
-            final ServerSocketChannel listener, final boolean isUnshared) {
+            final ServerSocketChannel listener, final boolean isUnshared,
+            final Function<String, InetSocketAddress> resolver) {
         this.self = self;
         this.selector = selector;
         this.listener = listener;
         this.isUnshared = isUnshared;
+        callbacks = new PeerLink.Callbacks(this::onLost, nowNs -> endedNs = nowNs, resolver);
         watchers = new WatcherConnection.Registry(self, selector);
         thread = new Thread(this::run, self.member() == Handshake.CLIENT ? "quorate-liveness"
                 : "quorate-liveness-" + self.member());
@@ -75,7 +86,7 @@ public final class TcpLiveness implements Liveness {
             final Selector selector = Selector.open();
             final ServerSocketChannel listener = ServerSocketChannel.open();
             try {
-                listener.bind(PeerLink.addressOf(address));
+                listener.bind(PeerAddress.resolve(address));
                 listener.configureBlocking(false);
             } catch (final IOException | RuntimeException e) {
                 listener.close();
@@ -83,7 +94,7 @@ public final class TcpLiveness implements Liveness {
                 throw e;
             }
             return started(new Handshake(clusterId, member, incarnation), selector, listener,
-                    isUnshared);
+                    isUnshared, PeerAddress::resolve);
         } catch (final IOException | RuntimeException e) {
             throw new TransportException("member " + member + " cannot listen for liveness links at"
                     + " TCP " + address + ": " + e.getMessage()
@@ -97,9 +108,14 @@ public final class TcpLiveness implements Liveness {
      * @throws TransportException if the process may open nothing more
      */
     public static TcpLiveness watch(final long clusterId) {
+        return watch(clusterId, PeerAddress::resolve);
+    }
+
+    static TcpLiveness watch(final long clusterId,
+            final Function<String, InetSocketAddress> resolver) {
         try {
             return started(new Handshake(clusterId, Handshake.CLIENT, 0), Selector.open(), null,
-                    false);
+                    false, resolver);
         } catch (final IOException e) {
             throw new TransportException("a client cannot watch its members by TCP: "
                     + e.getMessage() + "; allow this process more files, or set its link to none",
@@ -108,8 +124,10 @@ public final class TcpLiveness implements Liveness {
     }
 
     private static TcpLiveness started(final Handshake self, final Selector selector,
-            final ServerSocketChannel listener, final boolean isUnshared) {
-        final TcpLiveness liveness = new TcpLiveness(self, selector, listener, isUnshared);
+            final ServerSocketChannel listener, final boolean isUnshared,
+            final Function<String, InetSocketAddress> resolver) {
+        final TcpLiveness liveness =
+                new TcpLiveness(self, selector, listener, isUnshared, resolver);
         liveness.thread.start();
         return liveness;
     }
@@ -117,11 +135,21 @@ public final class TcpLiveness implements Liveness {
     @Override
     public int poll(final LostHandler handler) {
         int count = 0;
-        for (Integer peer = lost.poll(); peer != null; peer = lost.poll()) {
-            handler.onLost(peer);
-            count++;
+        polls++;
+        for (Outage outage = lost.poll(); outage != null; outage = lost.poll()) {
+            if (outage.report(polls)) {
+                handler.onLost(outage.peer());
+                count++;
+            }
         }
         return count;
+    }
+
+    /** Any thread may call it. */
+    @Override
+    public boolean onHeard(final int peer) {
+        final PeerLink link = linkTo(peer);
+        return link != null && link.onHeard();
     }
 
     @Override
@@ -143,8 +171,17 @@ public final class TcpLiveness implements Liveness {
     /** Any thread may call it. */
     @Override
     public boolean isWatching(final int peer) {
-        final PeerLink link = links.get(peer);
+        final PeerLink link = linkTo(peer);
         return link != null && link.isUp();
+    }
+
+    private PeerLink linkTo(final int peer) {
+        for (final PeerLink link : links) {
+            if (link.peer().id() == peer) {
+                return link;
+            }
+        }
+        return null;
     }
 
     /** Breaks the connections of the processes that watch this one, as a network may. For tests. */
@@ -156,38 +193,59 @@ public final class TcpLiveness implements Liveness {
     // ---- the thread -----------------------------------------------------------------------------
 
     private void run() {
-        try {
+        while (!isClosed) {
+            try {
+                doWork();
+            } catch (final IOException | RuntimeException | Error e) {
+                pauseAfter(e);
+            }
+        }
+        for (final PeerLink link : links) {
+            link.close();
+        }
+        stopListening();
+        watchers.close();
+        if (server != null) {
+            server.close();
+        }
+        CloseHelper.quietClose(selector);
+    }
+
+    private void doWork() throws IOException {
+        if (listener != null && server == null && acceptor == null) {
             startServer();
-            while (!isClosed) {
-                selector.select(waitMs());
-                if (isBreakRequested) {
-                    isBreakRequested = false;
-                    closeWatchers();
-                }
-                final long nowNs = System.nanoTime();
-                for (final SelectionKey key : selector.selectedKeys()) {
-                    ready(key, nowNs);
-                }
-                selector.selectedKeys().clear();
+        }
+        selector.select(waitMs());
+        if (isBreakRequested) {
+            isBreakRequested = false;
+            closeWatchers();
+        }
+        final long nowNs = System.nanoTime();
+        for (final SelectionKey key : selector.selectedKeys()) {
+            ready(key, nowNs);
+        }
+        selector.selectedKeys().clear();
+    }
+
+    /** No failure ends the thread: a closed port would tell watchers that this process is gone. */
+    private void pauseAfter(final Throwable failure) {
+        LockSupport.parkNanos(RETRY_NS);
+        try {
+            if (!hasWarned) {
+                LOGGER.log(Level.WARNING, thread.getName() + " failed and tries again; until it"
+                        + " succeeds, only timeouts notice the end of a member", failure);
             }
-        } catch (final IOException e) {
-            isClosed = true;                     // the heartbeat timeouts remain
-        } finally {
-            links.values().forEach(PeerLink::close);
-            stopListening();
-            watchers.close();
-            if (server != null) {
-                server.close();
-            }
-            CloseHelper.quietClose(selector);
+            hasWarned = true;
+        } catch (final RuntimeException | Error e) {
+            hasWarned = false;                   // the log lacks memory or files, too
         }
     }
 
     /** Done on this thread, as the first call of the C library in a JVM takes 0.2 s. */
     private void startServer() throws IOException {
         server = isUnshared ? WatcherServer.start(self, listener) : null;
-        if (server == null && listener != null) {
-            listener.register(selector, SelectionKey.OP_ACCEPT);
+        if (server == null) {
+            acceptor = new WatcherListener(listener, selector, watchers);
         }
     }
 
@@ -208,7 +266,7 @@ public final class TcpLiveness implements Liveness {
         }
     }
 
-    private void ready(final SelectionKey key, final long nowNs) throws IOException {
+    private void ready(final SelectionKey key, final long nowNs) {
         if (!key.isValid()) {
             return;
         }
@@ -217,7 +275,7 @@ public final class TcpLiveness implements Liveness {
         } else if (key.attachment() instanceof WatcherConnection watcher) {
             watchers.onReady(watcher);
         } else {
-            watchers.accept(listener.accept());
+            acceptor.onReady(nowNs);
         }
     }
 
@@ -225,8 +283,8 @@ public final class TcpLiveness implements Liveness {
     private long waitMs() {
         follow();
         final long nowNs = System.nanoTime();
-        long waitNs = Long.MAX_VALUE;
-        for (final PeerLink link : links.values()) {
+        long waitNs = acceptor == null ? Long.MAX_VALUE : acceptor.resumeIfDue(nowNs);
+        for (final PeerLink link : links) {
             waitNs = Math.min(waitNs, link.connectIfDue(nowNs));
         }
         return waitNs == Long.MAX_VALUE ? 0
@@ -239,24 +297,25 @@ public final class TcpLiveness implements Liveness {
             return;
         }
         followed = next;
-        links.values().removeIf(link -> {
-            final boolean isGone = !next.contains(link.peer());
-            if (isGone) {
+        final List<PeerLink> kept = new ArrayList<>();
+        for (final PeerLink link : links) {
+            if (next.contains(link.peer())) {
+                kept.add(link);
+            } else {
                 link.close();
             }
-            return isGone;
-        });
+        }
+        links = kept.toArray(PeerLink[]::new);
         for (final Peer peer : next) {
-            if (!peer.address().isEmpty()) {
-                links.computeIfAbsent(peer.id(), id -> new PeerLink(peer, self, selector,
-                        new PeerLink.Callbacks(this::onLost, nowNs -> endedNs = nowNs),
-                        System.nanoTime()));
+            if (!peer.address().isEmpty() && linkTo(peer.id()) == null) {
+                kept.add(new PeerLink(peer, self, selector, callbacks, System.nanoTime()));
+                links = kept.toArray(PeerLink[]::new);
             }
         }
     }
 
-    private void onLost(final int peer) {
-        lost.offer(peer);
+    private void onLost(final Outage outage) {
+        lost.offer(outage);
         waker.run();
     }
 

@@ -49,6 +49,7 @@ final class WatcherConnection {
             watchers.add(watcher);
             try {
                 channel.configureBlocking(false);
+                KeepAlive.enable(channel);
                 channel.register(selector, SelectionKey.OP_READ, watcher);
             } catch (final IOException e) {
                 close(watcher);

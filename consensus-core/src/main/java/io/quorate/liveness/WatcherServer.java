@@ -2,6 +2,7 @@ package io.quorate.liveness;
 
 import io.quorate.Threads;
 import io.quorate.linux.LinuxCalls;
+import io.quorate.linux.SystemCallFilter;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
@@ -79,6 +80,7 @@ final class WatcherServer {
             final LinuxCalls linux = new LinuxCalls();
             linux.rehearse();
             final int descriptor = LinuxCalls.descriptorOf(listener);
+            new KeepAlive(linux).enable(descriptor);
             final Pipe pipe = Pipe.open();
             try {
                 final WatcherServer server = new WatcherServer(self, linux, descriptor, pipe);
@@ -88,8 +90,9 @@ final class WatcherServer {
                     server.startLastThreads();
                     return server;
                 }
-                throw new UnsupportedOperationException("close_range is refused; it needs Linux 5.9"
-                        + " or newer, and a container that allows it");
+                throw new UnsupportedOperationException("close_range needs Linux 5.9 or newer, and"
+                        + " under a seccomp filter -D" + SystemCallFilter.PROPERTY
+                        + "=close_range");
             } catch (final ReflectiveOperationException | RuntimeException | Error e) {
                 pipe.sink().close();
                 throw e;
@@ -169,8 +172,11 @@ final class WatcherServer {
             places.putShort(LISTENER * PLACE_LENGTH + EVENTS, isAccepting ? POLLIN : 0);
             final int ready = linux.poll(placesAddress, count, isAccepting ? -1 : RETRY_MS);
             isAccepting = true;
+            if (ready < 0) {
+                linux.poll(0, 0, 1);                     // a signal, or a lowered limit of files
+            }
             if (ready <= 0) {
-                continue;                                // a signal came, or the pause is over
+                continue;
             }
             if (isReady(CONTROL)) {
                 if (linux.read(descriptor(CONTROL), receivedAddress, 1) <= 0) {

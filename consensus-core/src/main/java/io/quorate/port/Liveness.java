@@ -51,6 +51,17 @@ public interface Liveness extends AutoCloseable {
     int poll(LostHandler handler);
 
     /**
+     * Tells that a message of a peer has arrived. A peer that is reported as lost again and again
+     * while it sends is alive, as behind a firewall, and is no longer reported. Never waits and
+     * allocates nothing.
+     *
+     * @return whether the reports of this peer's loss have turned out to be false
+     */
+    default boolean onHeard(final int peer) {
+        return false;
+    }
+
+    /**
      * Sets an action that wakes the polling thread. It runs on any thread as soon as the end of a
      * process is known.
      */

@@ -129,6 +129,12 @@ final class SharedLiveness implements LivenessFactory {
         }
 
         @Override
+        public boolean onHeard(final int peer) {
+            final Liveness open = links;
+            return open != null && open.onHeard(peer);
+        }
+
+        @Override
         public void wakeBy(final Runnable next) {
             waker = next;
         }

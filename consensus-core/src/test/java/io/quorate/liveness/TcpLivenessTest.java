@@ -3,14 +3,23 @@ package io.quorate.liveness;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.Await;
 import io.quorate.node.FreePorts;
 import io.quorate.port.Liveness;
 import io.quorate.port.LivenessContract;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 class TcpLivenessTest extends LivenessContract {
     private final List<Peer> members = FreePorts.members(3);
@@ -42,6 +51,39 @@ class TcpLivenessTest extends LivenessContract {
     @Override
     protected void breakConnections() {
         opened.forEach(TcpLiveness::breakConnections);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void bothEndsOfALinkProbeItWithinHalfAMinute() {
+        open(7, 2, 1);
+        final Liveness first = open(7, 1, 1);
+        first.peers(List.of(members.get(1)));
+        Await.until("a link", () -> first.isWatching(2));
+        final String port = String.format(Locale.ROOT, ":%04X",
+                PeerAddress.resolve(members.get(1).address()).getPort());
+
+        Await.until("two keepalive timers", () -> keepAliveSeconds(port).size() == 2);
+
+        assertTrue(Collections.max(keepAliveSeconds(port)) <= KeepAlive.IDLE_SECONDS);
+        opened.forEach(TcpLiveness::close);
+    }
+
+    /** The time left on the keepalive timer of each socket with that port at either end. */
+    private static List<Long> keepAliveSeconds(final String port) {
+        return Stream.of("/proc/net/tcp", "/proc/net/tcp6").flatMap(TcpLivenessTest::lines)
+                .map(line -> line.strip().split(" +", -1))
+                .filter(row -> (row[1].endsWith(port) || row[2].endsWith(port))
+                        && row[5].startsWith("02:"))
+                .map(row -> Long.parseLong(row[5].substring(3), 16) / 100).toList();
+    }
+
+    private static Stream<String> lines(final String file) {
+        try {
+            return Files.readAllLines(Path.of(file)).stream();
+        } catch (final IOException withoutIpv6) {
+            return Stream.empty();
+        }
     }
 
     @Test

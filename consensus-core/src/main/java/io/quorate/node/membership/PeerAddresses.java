@@ -48,6 +48,7 @@ public final class PeerAddresses {
     /** Sets what watches the processes of the members. */
     public void watchProcesses(final Liveness links) {
         liveness = links;
+        receiver.watchProcesses(links);
         version = -1;
         follow();
     }

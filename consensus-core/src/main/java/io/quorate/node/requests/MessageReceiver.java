@@ -2,6 +2,7 @@ package io.quorate.node.requests;
 
 import io.quorate.node.NodeCounter;
 import io.quorate.node.counters.CounterValues;
+import io.quorate.port.Liveness;
 import io.quorate.port.Transport.FrameHandler;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Raft;
@@ -36,6 +37,7 @@ public final class MessageReceiver implements FrameHandler {
     private final CounterValues counters;
     private final long clusterId;
     private int[] peers = {};
+    private Liveness links = Liveness.NONE;
     private final RequestVote requestVote = new RequestVote();
     private final VoteReply voteReply = new VoteReply();
     private final AppendEntries appendEntries = new AppendEntries();
@@ -60,6 +62,11 @@ public final class MessageReceiver implements FrameHandler {
         clusterId = config.clusterId();
     }
 
+    /** Sets the links that are told of each member that is heard. */
+    public void watchProcesses(final Liveness next) {
+        links = next;
+    }
+
     /** Sets the members whose messages are accepted. */
     public void peers(final List<Peer> next) {
         peers = next.stream().mapToInt(Peer::id).toArray();
@@ -79,6 +86,7 @@ public final class MessageReceiver implements FrameHandler {
         }
         message.wrap(buffer, offset, length);
         if (isKnown(message.from())) {
+            links.onHeard(message.from());
             receive(message);
         } else {
             counters.increment(NodeCounter.UNKNOWN_MEMBER);
