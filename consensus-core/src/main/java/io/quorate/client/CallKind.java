@@ -6,6 +6,7 @@ import io.quorate.wire.ClientRequest;
 enum CallKind {
     COMMAND(ClientRequest.COMMAND, "command"),
     READ(ClientRequest.READ, "read"),
+    CHECK(ClientRequest.READ, "check before a typed command"),
     STATUS(ClientRequest.STATUS, "request for the status"),
     MEMBERS(ClientRequest.MEMBERS, "request for the members"),
     SNAPSHOT(ClientRequest.SNAPSHOT, "request for a snapshot"),
@@ -29,7 +30,7 @@ enum CallKind {
             case COMMAND -> "read the state before you submit it again";
             case CHANGE -> "look at the members before you ask again";
             case TRANSFER, FOUND, SKIP -> "look at the members' status before you ask again";
-            case READ, STATUS, MEMBERS, SNAPSHOT -> null;
+            case READ, CHECK, STATUS, MEMBERS, SNAPSHOT -> null;
         };
     }
 

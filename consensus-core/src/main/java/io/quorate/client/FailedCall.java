@@ -18,7 +18,7 @@ record FailedCall(CallKind kind, Reply reply, AskedMembers asked, int target) {
             case INDETERMINATE -> new InDoubtException(kind, asked);
             case OVERLOADED -> new OverloadedException(reply.overload(), where());
             case ANSWER_TOO_LONG -> new ReplyTooLongException(reply.index(), where());
-            case REFUSED -> kind == CallKind.READ
+            case REFUSED -> kind == CallKind.READ || kind == CallKind.CHECK
                     ? new QueryFailedException(Outcome.REFUSED, reply.text() + where())
                     : new NotAllowedException(reply.text() + where());
             case UNSUPPORTED -> unsupported();
@@ -43,6 +43,8 @@ record FailedCall(CallKind kind, Reply reply, AskedMembers asked, int target) {
         return switch (kind) {
             case READ -> new QueryFailedException(Outcome.UNSUPPORTED, "the state machine answers"
                     + " no queries; implement StateMachine.query" + where());
+            case CHECK -> new ClientException(Outcome.UNSUPPORTED, "the state machine is no"
+                    + " TypedStateMachine; call it with bytes" + where());
             case COMMAND -> new ClientException(Outcome.UNSUPPORTED, "the cluster has agreed to"
                     + " skip this command, and has not executed it" + where());
             default -> new ClientException(Outcome.UNSUPPORTED,

@@ -279,7 +279,7 @@ public final class QuorateClient implements AutoCloseable {
         return future(CallKind.SKIP, 0, body);
     }
 
-    private CompletableFuture<Reply> future(final CallKind kind, final int level,
+    CompletableFuture<Reply> future(final CallKind kind, final int level,
             final byte[] body) {
         final ReplyFuture<Reply> future = new ReplyFuture<>(() -> thread);
         begin(kind.code, level, body, reply -> {

@@ -1,0 +1,169 @@
+package io.quorate.typed;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Writes and reads a tree as CBOR (RFC 8949), with definite lengths and without tags. A tree is
+ * null, a Boolean, Long, Double, String or byte[], or a List or Map of trees.
+ */
+final class Cbor {
+    /** How deep lists and maps may be nested: no input overflows the stack of a member. */
+    static final int DEPTH_MAX = 64;
+
+    private static final int UNSIGNED = 0;
+    private static final int NEGATIVE = 1;
+    private static final int BYTES = 2;
+    private static final int TEXT = 3;
+    private static final int LIST = 4;
+    private static final int MAP = 5;
+    private static final int ONE_BYTE = 24;              // 25 to 27: two, four and eight follow
+    private static final int FALSE = 0xf4;
+    private static final int TRUE = 0xf5;
+    private static final int NULL = 0xf6;
+    private static final int DOUBLE = 0xfb;
+
+    private Cbor() {
+    }
+
+    static byte[] write(final Object tree) {
+        final ByteArrayOutputStream out = new ByteArrayOutputStream();
+        write(tree, out);
+        return out.toByteArray();
+    }
+
+    private static void write(final Object tree, final ByteArrayOutputStream out) {
+        if (tree == null) {
+            out.write(NULL);
+        } else if (tree instanceof Boolean truth) {
+            out.write(truth ? TRUE : FALSE);
+        } else if (tree instanceof Long number) {
+            head(number < 0 ? NEGATIVE : UNSIGNED, number < 0 ? ~number : number, out);
+        } else if (tree instanceof Double number) {
+            out.write(DOUBLE);
+            bigEndian(Double.doubleToLongBits(number), Double.BYTES, out);
+        } else if (tree instanceof List<?> list) {
+            head(LIST, list.size(), out);
+            list.forEach(element -> write(element, out));
+        } else if (tree instanceof Map<?, ?> map) {
+            head(MAP, map.size(), out);
+            map.forEach((key, value) -> {
+                write(key, out);
+                write(value, out);
+            });
+        } else {
+            final byte[] bytes = tree instanceof String text ? text.getBytes(UTF_8) : (byte[]) tree;
+            head(tree instanceof String ? TEXT : BYTES, bytes.length, out);
+            out.writeBytes(bytes);
+        }
+    }
+
+    private static void head(final int major, final long number, final ByteArrayOutputStream out) {
+        if (number < ONE_BYTE) {
+            out.write(major << 5 | (int) number);
+            return;
+        }
+        final int power = number <= 0xff ? 0 : number <= 0xffff ? 1 : number <= 0xffffffffL ? 2 : 3;
+        out.write(major << 5 | ONE_BYTE + power);
+        bigEndian(number, 1 << power, out);
+    }
+
+    private static void bigEndian(final long number, final int bytes,
+            final ByteArrayOutputStream out) {
+        for (int i = bytes - 1; i >= 0; i--) {
+            out.write((int) (number >>> i * Byte.SIZE));
+        }
+    }
+
+    /** Reads a tree, or throws a {@link CodecException}. */
+    static Object read(final byte[] bytes) {
+        final ByteBuffer in = ByteBuffer.wrap(bytes);
+        try {
+            final Object tree = read(in, 0);
+            if (in.hasRemaining()) {
+                throw malformed(in);
+            }
+            return tree;
+        } catch (final BufferUnderflowException e) {
+            throw malformed(in);
+        }
+    }
+
+    private static Object read(final ByteBuffer in, final int depth) {
+        if (depth > DEPTH_MAX) {
+            throw malformed(in);
+        }
+        final int head = in.get() & 0xff;
+        return switch (head) {
+            case NULL -> null;
+            case FALSE, TRUE -> head == TRUE;
+            case DOUBLE -> in.getDouble();
+            default -> switch (head >> 5) {
+                case UNSIGNED -> number(head, in);
+                case NEGATIVE -> ~number(head, in);
+                case BYTES -> bytes(head, in);
+                case TEXT -> new String(bytes(head, in), UTF_8);
+                case LIST -> list(count(head, in), in, depth + 1);
+                case MAP -> map(count(head, in), in, depth + 1);
+                default -> throw malformed(in);
+            };
+        };
+    }
+
+    private static long number(final int head, final ByteBuffer in) {
+        final int small = head & 0x1f;
+        final long number = switch (small) {
+            case ONE_BYTE -> in.get() & 0xffL;
+            case ONE_BYTE + 1 -> in.getShort() & 0xffffL;
+            case ONE_BYTE + 2 -> in.getInt() & 0xffffffffL;
+            case ONE_BYTE + 3 -> in.getLong();
+            default -> small < ONE_BYTE ? small : -1;
+        };
+        if (number < 0) {
+            throw malformed(in);
+        }
+        return number;
+    }
+
+    private static int count(final int head, final ByteBuffer in) {
+        final long count = number(head, in);
+        if (count > in.remaining()) {
+            throw malformed(in);
+        }
+        return (int) count;
+    }
+
+    private static byte[] bytes(final int head, final ByteBuffer in) {
+        final byte[] bytes = new byte[count(head, in)];
+        in.get(bytes);
+        return bytes;
+    }
+
+    private static List<Object> list(final int count, final ByteBuffer in, final int depth) {
+        final List<Object> list = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            list.add(read(in, depth));
+        }
+        return list;
+    }
+
+    private static Map<Object, Object> map(final int count, final ByteBuffer in, final int depth) {
+        final Map<Object, Object> map = new LinkedHashMap<>();
+        for (int i = 0; i < count; i++) {
+            map.put(read(in, depth), read(in, depth));
+        }
+        return map;
+    }
+
+    private static CodecException malformed(final ByteBuffer in) {
+        return new CodecException("the bytes are not of Codec.records(), at byte " + in.position()
+                + " of " + in.limit() + "; give members and clients the same codec");
+    }
+}

@@ -1,0 +1,54 @@
+package io.quorate.typed;
+
+import java.lang.reflect.Type;
+
+/**
+ * Turns commands, queries, replies and snapshots into bytes and back. It must be safe for several
+ * threads, decode the same bytes alike on every member, and decode for ever what it once encoded.
+ * Any serializer fits; with Jackson:
+ * <pre>
+ *   new Codec() {
+ *       public byte[] encode(Object value, Type type) throws IOException {
+ *           return json.writeValueAsBytes(value);
+ *       }
+ *       public Object decode(byte[] bytes, Type type) throws IOException {
+ *           return json.readValue(bytes, json.constructType(type));
+ *       }
+ *   }
+ * </pre>
+ */
+public interface Codec {
+    /**
+     * The codec for records, which writes CBOR (RFC 8949). A value or field is a record, a sealed
+     * interface of records, an enum, a primitive or its wrapper, a {@code String}, {@code byte[]},
+     * {@code UUID}, {@code BigInteger}, {@code BigDecimal}, {@code Instant}, {@code Duration} or
+     * {@code LocalDate}, or a {@code List}, {@code Set}, {@code Map} or {@code Optional} of these.
+     *
+     * <p>Fields are stored by name, so they may be added and reordered. One that an older entry
+     * lacks is 0, false, empty or null; so is a collection or {@code Optional} that was null. A
+     * field or constant must not be removed, and is renamed by {@link StoredAs}. Decoded
+     * collections can be changed, and keep the order in which they were encoded.
+     */
+    static Codec records() {
+        return RecordCodec.INSTANCE;
+    }
+
+    /**
+     * Encodes a value.
+     *
+     * @param value null for a reply that is null
+     * @param type  its declared type, such as {@code List<Job>}
+     */
+    byte[] encode(Object value, Type type) throws Exception;
+
+    /**
+     * Decodes a value of that type. It should fail for a field that it does not know: a member that
+     * ignores part of a command gets another state than the members that do not.
+     */
+    Object decode(byte[] bytes, Type type) throws Exception;
+
+    /** Decodes a reply, of which an older client may ignore what it does not know. */
+    default Object decodeReply(final byte[] bytes, final Type type) throws Exception {
+        return decode(bytes, type);
+    }
+}

@@ -1,0 +1,86 @@
+package io.quorate.typed;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The fields and the constructor of a record class, looked up once. */
+final class RecordShape {
+    private static final ClassValue<RecordShape> SHAPES = new ClassValue<>() {
+        @Override
+        protected RecordShape computeValue(final Class<?> type) {
+            return new RecordShape(type);
+        }
+    };
+
+    /** A field under its name in the log. */
+    record Field(String name, Type type, Method accessor) {
+        Object of(final Object record) {
+            try {
+                return accessor.invoke(record);
+            } catch (final ReflectiveOperationException e) {
+                throw new CodecException(this + " cannot be read", causeOf(e));
+            }
+        }
+
+        @Override
+        public String toString() {
+            return accessor.getDeclaringClass().getSimpleName() + "." + accessor.getName();
+        }
+    }
+
+    private final Map<String, Field> fields = new LinkedHashMap<>();
+    private final Constructor<?> constructor;
+
+    private RecordShape(final Class<?> type) {
+        final RecordComponent[] components = type.getRecordComponents();
+        try {
+            constructor = type.getDeclaredConstructor(
+                    Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
+        } catch (final NoSuchMethodException e) {
+            throw new IllegalStateException(e);
+        }
+        constructor.setAccessible(true);
+        for (final RecordComponent component : components) {
+            final Field field = new Field(Names.of(component, component.getName()),
+                    component.getGenericType(), component.getAccessor());
+            field.accessor.setAccessible(true);
+            if (fields.put(field.name, field) != null) {
+                throw new CodecException(type.getName() + " stores two fields as " + field.name
+                        + "; change a @StoredAs");
+            }
+        }
+    }
+
+    static RecordShape of(final Class<?> type) {
+        return SHAPES.get(type);
+    }
+
+    /** In the order of the constructor's parameters. */
+    Collection<Field> fields() {
+        return fields.values();
+    }
+
+    boolean has(final Object name) {
+        return fields.containsKey(name);
+    }
+
+    Object create(final Object[] values) {
+        try {
+            return constructor.newInstance(values);
+        } catch (final ReflectiveOperationException e) {
+            throw new CodecException("the constructor of " + constructor.getName()
+                    + " refuses stored values; it must accept all that were ever sent", causeOf(e));
+        }
+    }
+
+    private static Throwable causeOf(final ReflectiveOperationException e) {
+        return e instanceof InvocationTargetException ? e.getCause() : e;
+    }
+}
