@@ -5,6 +5,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.node.MemberStatus;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.shard.ShardMap;
+import io.quorate.shard.ShardedClient;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -113,6 +114,11 @@ final class ClusterAccess {
             }
             throw e;
         }
+    }
+
+    /** A client of all shards, which share their connections. */
+    ShardedClient connectToAllShards() {
+        return cluster.connectToAll(timeout);
     }
 
     /** How long a call is tried. */

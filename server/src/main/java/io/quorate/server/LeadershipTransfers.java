@@ -1,14 +1,20 @@
 package io.quorate.server;
 
+import io.quorate.client.ClientException;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.Outcome;
 import io.quorate.raft.Refusal;
+import io.quorate.shard.ShardedClient;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.regex.Pattern;
 
 /** {@code quorate client FILE transfer}: has another member lead a cluster, or all its shards. */
 final class LeadershipTransfers {
     private static final Duration SILENCE = Duration.ofSeconds(2);
+    private static final Pattern ASKED = Pattern.compile(" \\([^()]*sent to [^()]*\\)$");
 
     private final ClusterAccess cluster;
     private final int id;
@@ -25,24 +31,21 @@ final class LeadershipTransfers {
      * @throws IllegalStateException if something was not; the message says why
      */
     void run(final PrintWriter out) {
-        if (cluster.shards() == 1) {
-            out.println(transfer(cluster));
-            return;
-        }
-        // The clients of all shards use one media driver, which ends with the last of them.
-        final QuorateClient keepsDriver = cluster.connect(cluster.members(0));
-        try {
-            new ShardTransfers(cluster.shards(), shard -> transfer(cluster.shard(shard)),
-                    this::isHopeless).run(out);
-        } finally {
-            keepsDriver.close();
+        try (ShardedClient client = cluster.connectToAllShards()) {
+            if (cluster.shards() == 1) {
+                out.println(transfer(client.shard(0)));
+            } else {
+                new ShardTransfers(cluster.shards(), shard -> transfer(client.shard(shard)),
+                        this::isHopeless).run(out);
+            }
         }
     }
 
-    private String transfer(final ClusterAccess group) {
+    private String transfer(final QuorateClient group) {
         try {
-            final boolean isMoved = new TransferAttempts(group.timeout(),
-                    () -> group.ask(client -> client.transfer(id)), () -> leads(group)).run();
+            final boolean isMoved =
+                    new TransferAttempts(cluster.timeout(), () -> await(group.transfer(id)),
+                            () -> id != 0 && await(group.status()).leaderId() == id).run();
             return isMoved ? "handed over" + (id == 0 ? "" : " to member " + id)
                     : "member " + id + " leads already";
         } catch (final IllegalStateException e) {
@@ -50,8 +53,18 @@ final class LeadershipTransfers {
         }
     }
 
-    private boolean leads(final ClusterAccess group) {
-        return id != 0 && group.ask(QuorateClient::status).leaderId() == id;
+    /** Leaves out which leader has refused, so that equal refusals of shards read alike. */
+    private static <T> T await(final CompletableFuture<T> call) {
+        try {
+            return call.join();
+        } catch (final CompletionException e) {
+            if (e.getCause() instanceof ClientException failure) {
+                throw new IllegalStateException(failure.outcome() == Outcome.REFUSED
+                        ? ASKED.matcher(failure.getMessage()).replaceFirst("")
+                        : failure.getMessage());
+            }
+            throw e;
+        }
     }
 
     private String remedy(final IllegalStateException refusal) {

@@ -94,6 +94,19 @@ public final class RemoteCluster {
     }
 
     /**
+     * Connects a client of all shards to all members.
+     *
+     * @throws BadInputException if that can't be; the message says why
+     */
+    ShardedClient connectToAll(final Duration timeout) {
+        try {
+            return ShardedClient.connect(config, client -> client.callTimeout(timeout));
+        } catch (final ConfigException | TransportException e) {
+            throw new BadInputException(e.getMessage(), e);
+        }
+    }
+
+    /**
      * Connects such a client to those members.
      *
      * @throws BadInputException if that can't be; the message says why

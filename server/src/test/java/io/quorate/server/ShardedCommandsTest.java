@@ -83,19 +83,20 @@ class ShardedCommandsTest {
         for (int id = 1; id <= MEMBERS; id++) {
             nodes.add(launch(file, id));
         }
-        while (!client(file, "status").contains(shards + " shards: " + shards + " GREEN")) {
+        while (!client(file, "status", "--timeout", "5s")
+                .contains(shards + " shards: " + shards + " GREEN")) {
             assertFalse(Thread.interrupted(), "all shards become green in time");
         }
+
+        final String stranger = client(file, "transfer", "77");
+        assertEquals(List.of(1L, 1L), List.of(linesWith(stranger, "NO_SUCCESSOR"),
+                linesWith(stranger, "all shards: ")), stranger);
 
         final String moved = client(file, "transfer", "1");
         assertTrue(moved.startsWith("0 "), moved);
         assertEquals(shards, nodes.get(0).led(), moved);
         final String again = client(file, "transfer", "1");
         assertTrue(again.startsWith("0 ") && !again.contains("handed over"), again);
-
-        final String stranger = client(file, "transfer", "77");
-        assertEquals(List.of(1L, 1L), List.of(linesWith(stranger, "NO_SUCCESSOR"),
-                linesWith(stranger, "all shards: ")), stranger);
 
         nodes.get(2).close();
         final String down = client(file, "transfer", "3");
