@@ -12,12 +12,16 @@ import org.agrona.DirectBuffer;
  * {@link #snapshot} and lacks {@link #beginRestore} or {@link #restore}.
  */
 public interface SnapshotPart {
-    /** The longest record, in bytes. */
+    /**
+     * The longest record in a cluster that is not upgraded, in bytes. In an upgraded one, which
+     * each new cluster is, a record may have any length.
+     */
     int MAX_RECORD_LENGTH = 16 << 20;
 
     /**
      * A view of the state as it is now. It must not change while later commands are applied, so
      * copy the state, or copy it on write. Null if there are no snapshots: the whole log is kept.
+     * If this or the view throws, the snapshot is given up with a warning, and tried again later.
      */
     default SnapshotView snapshot() {
         return null;

@@ -7,12 +7,12 @@ import org.agrona.DirectBuffer;
  * the state machine.
  */
 public interface SnapshotView extends AutoCloseable {
-    /** A state that is one record. The record must not change any more. */
+    /** A state that is one record, of any length. The record must not change any more. */
     static SnapshotView of(final DirectBuffer record) {
         return new SnapshotView() {
             @Override
             public boolean write(final SnapshotSink sink, final int maxBytes) {
-                sink.put(record, 0, record.capacity());
+                sink.putUnchanging(record, 0, record.capacity());
                 return true;
             }
 

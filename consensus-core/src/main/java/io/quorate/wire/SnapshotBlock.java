@@ -21,7 +21,7 @@ import org.agrona.MutableDirectBuffer;
  *  BEGIN           | format | cluster id | last index | last term | configuration index |   8 each
  *  CONFIGURATION   as the configuration encodes itself
  *  SESSIONS        | length | record | length | record ...                   lengths of 4 bytes
- *  MACHINE         the same
+ *  MACHINE         the same, or pieces of a record: | ~length of the piece | of the record | piece
  *  END             | bytes of all blocks, itself included | digest |                        8 each
  * </pre>
  * A snapshot without an END block is incomplete. All methods are static and thread safe.

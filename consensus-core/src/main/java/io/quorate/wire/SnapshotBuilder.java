@@ -47,9 +47,7 @@ public final class SnapshotBuilder {
     /** Adds the encoded configuration. */
     public void configuration(final DirectBuffer bytes, final int offset, final int byteCount) {
         open(SnapshotBlock.CONFIGURATION);
-        ensure(byteCount);
-        buffer.putBytes(length, bytes, offset, byteCount);
-        length += byteCount;
+        putBytes(bytes, offset, byteCount);
         seal();
     }
 
@@ -70,16 +68,42 @@ public final class SnapshotBuilder {
                     + SnapshotBlock.MAX_BODY_LENGTH / 2 + " bytes at most, not " + byteCount
                     + "; write it as several records");
         }
+        makeRoom(byteCount);
+        putInt(byteCount);
+        putBytes(record, offset, byteCount);
+    }
+
+    /**
+     * Adds the next piece of a record that fills its buffer. Builds from before the cluster's
+     * upgrade cannot read it.
+     */
+    public void putPiece(final DirectBuffer record, final int offset, final int byteCount) {
+        makeRoom(byteCount);
+        putInt(~byteCount);
+        putInt(record.capacity());
+        putBytes(record, offset, byteCount);
+    }
+
+    /** Opens a block, unless the open one has room for that many bytes. */
+    private void makeRoom(final int byteCount) {
         if (begun != NONE && byteCount > SnapshotBlock.MAX_BODY_LENGTH / 2 - (length - begun)) {
             seal();
         }
         if (begun == NONE) {
             open(section);
         }
-        ensure(Integer.BYTES + byteCount);
-        buffer.putInt(length, byteCount, LITTLE_ENDIAN);
-        buffer.putBytes(length + Integer.BYTES, record, offset, byteCount);
-        length += Integer.BYTES + byteCount;
+    }
+
+    private void putInt(final int value) {
+        ensure(Integer.BYTES);
+        buffer.putInt(length, value, LITTLE_ENDIAN);
+        length += Integer.BYTES;
+    }
+
+    private void putBytes(final DirectBuffer bytes, final int offset, final int byteCount) {
+        ensure(byteCount);
+        buffer.putBytes(length, bytes, offset, byteCount);
+        length += byteCount;
     }
 
     /** Adds the last block. */

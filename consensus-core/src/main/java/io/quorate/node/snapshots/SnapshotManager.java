@@ -175,7 +175,7 @@ public final class SnapshotManager {
         }
         beganNs = nowNs;
         bytesBefore = applier.appliedBytes();
-        takesNone = !taker.begin(applier.appliedIndex(), raft.compaction(), nowNs);
+        takesNone = !taker.begin(applier.appliedIndex(), raft, nowNs);
         return !takesNone;
     }
 

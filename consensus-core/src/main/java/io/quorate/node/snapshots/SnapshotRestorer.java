@@ -17,10 +17,12 @@ import org.agrona.concurrent.NanoClock;
 final class SnapshotRestorer {
     private static final long SLICE_NS = 1_000_000;
     private static final int SLICE_BYTES = 256 << 10;    // ends a slice in virtual time, too
+    private static final int PIECE_HEAD_LENGTH = 2 * Integer.BYTES;
 
     private final SnapshotContents contents;
     private final NanoClock clock;
     private final ProgressReport progress;
+    private final RecordAssembler pieces = new RecordAssembler();
     private Snapshot snapshot;                           // null unless one is being restored
     private SnapshotReader block;
     private int at;                                      // the next record of the block
@@ -84,9 +86,22 @@ final class SnapshotRestorer {
     private int restoreRecord() {
         final DirectBuffer buffer = block.buffer();
         final int length = buffer.getInt(at, LITTLE_ENDIAN);
+        if (length < 0) {
+            return restorePiece(buffer, ~length);
+        }
         contents.restore(block.section(), buffer, at + Integer.BYTES, length);
         at += Integer.BYTES + length;
         return Integer.BYTES + length;
+    }
+
+    private int restorePiece(final DirectBuffer buffer, final int length) {
+        final DirectBuffer record = pieces.add(buffer.getInt(at + Integer.BYTES, LITTLE_ENDIAN),
+                buffer, at + PIECE_HEAD_LENGTH, length);
+        if (record != null) {
+            contents.restore(block.section(), record, 0, record.capacity());
+        }
+        at += PIECE_HEAD_LENGTH + length;
+        return PIECE_HEAD_LENGTH + length;
     }
 
     /** Lets go of the snapshot, whether it was restored completely or not. */
@@ -95,6 +110,7 @@ final class SnapshotRestorer {
             snapshot.release();
             snapshot = null;
             block = null;
+            pieces.clear();
         }
     }
 }

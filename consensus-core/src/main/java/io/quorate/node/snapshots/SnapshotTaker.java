@@ -1,12 +1,12 @@
 package io.quorate.node.snapshots;
 
 import io.quorate.node.events.Notices;
-import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotStore;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.SnapshotWriter.State;
 import io.quorate.port.SnapshotWriter;
 import io.quorate.raft.Compaction;
+import io.quorate.raft.Raft;
 import io.quorate.wire.SnapshotBlock;
 import io.quorate.wire.SnapshotBuilder;
 import java.util.concurrent.TimeUnit;
@@ -29,8 +29,9 @@ public final class SnapshotTaker {
     private final SnapshotContents contents;
     private final Notices notices;
     private final SnapshotBuilder builder = new SnapshotBuilder();
-    private final SnapshotSink sink = builder::put;
+    private final RecordSlicer records = new RecordSlicer(builder);
     private SnapshotView view;              // null once all of it is written
+    private boolean isViewDone;             // it has put its last record
     private SnapshotWriter writer;          // null unless a snapshot is being taken
     private int offered;                    // bytes of the builder's slice that the store has taken
     private long pauseS;                    // after the last failure; 0 if there was none
@@ -58,7 +59,7 @@ public final class SnapshotTaker {
      * Begins a snapshot of the state as of an applied entry. Returns false if the state machine has
      * no snapshots.
      */
-    boolean begin(final long index, final Compaction compaction, final long nowNs) {
+    boolean begin(final long index, final Raft raft, final long nowNs) {
         try {
             view = contents.machine();
         } catch (final RuntimeException | OutOfMemoryError e) {
@@ -68,15 +69,18 @@ public final class SnapshotTaker {
         if (view == null) {
             return false;
         }
+        final Compaction compaction = raft.compaction();
         final long term = compaction.termAt(index);
         final var configuration = compaction.configurationAsOf(index);
         writer = store.begin(index, term);
         builder.begin(clusterId, index, term, compaction.configurationIndexAsOf(index));
         builder.configuration(configuration, 0, configuration.capacity());
         builder.section(SnapshotBlock.SESSIONS);
+        records.begin(raft.upgrade().isInEffectAt(index));
+        isViewDone = false;
         offered = 0;
         try {
-            contents.putSessions(sink);
+            contents.putSessions(builder::put);
             builder.section(SnapshotBlock.MACHINE);
         } catch (final RuntimeException | OutOfMemoryError e) {
             giveUp(index, e, nowNs);
@@ -119,7 +123,12 @@ public final class SnapshotTaker {
     }
 
     private void writeSlice() {
-        if (view.write(sink, SLICE_BYTES)) {
+        if (records.isEmpty()) {
+            isViewDone = view.write(records, SLICE_BYTES);
+        } else {
+            records.writeSlice();
+        }
+        if (isViewDone && records.isEmpty()) {
             closeView();
             builder.end();
         } else {
@@ -147,6 +156,9 @@ public final class SnapshotTaker {
     }
 
     private static String describe(final Throwable reason) {
+        if (reason instanceof RecordSlicer.TooLongException) {
+            return reason.getMessage();
+        }
         if (reason instanceof OutOfMemoryError) {
             return "there is no memory for a copy of the state (" + reason.getMessage()
                     + "); give the JVM more, or write the state in smaller records";
@@ -172,6 +184,7 @@ public final class SnapshotTaker {
 
     /** Ends the snapshot: it is durable, or given up, or a snapshot of the leader replaces it. */
     void end() {
+        records.clear();
         try {
             closeView();
         } catch (final RuntimeException e) {
