@@ -4,6 +4,7 @@ import io.quorate.Internal;
 import io.quorate.node.health.ExplainRequests;
 import io.quorate.node.health.ExplanationBuilder;
 import io.quorate.node.health.HealthPolicy;
+import io.quorate.node.membership.AddressWarnings;
 import io.quorate.node.membership.MembershipRequests;
 import io.quorate.node.membership.PeerAddresses;
 import io.quorate.node.membership.TransferRequests;
@@ -49,6 +50,7 @@ public final class NodeAgent implements Agent {
     private final MessageReceiver receiver;
     private final ClientHandler onClient;
     private final PeerAddresses peerAddresses;
+    private final AddressWarnings addressWarnings;
     private final MembershipRequests membershipRequests;
     private final ApplyPipeline state;
     private final TransferRequests transferRequests;
@@ -105,8 +107,11 @@ public final class NodeAgent implements Agent {
         receiver = new MessageReceiver(config, raft, pipeline.requests, pipeline.forwarded,
                 counters.values());
         onClient = receiver::onClient;
-        peerAddresses = new PeerAddresses(config, raft, transport, receiver);
+        peerAddresses = new PeerAddresses(config, raft, storage.votes().identity(), transport,
+                receiver, nowNs);
+        addressWarnings = new AddressWarnings(raft, peerAddresses);
         membershipRequests = new MembershipRequests(raft);
+        membershipRequests.followAddresses(peerAddresses);
         state = new ApplyPipeline(config, limits, policy, storage, stateMachine, clocks, pipeline,
                 raft);
         onLost = raft.condition()::onConnectionLost;
@@ -218,7 +223,8 @@ public final class NodeAgent implements Agent {
         work += pipeline.founding.settle();
         work += health.settle(nowNs,
                 state.applier.appliedIndex());    // is this member fit to lead?
-        peerAddresses.follow();
+        peerAddresses.settle(nowNs);                             // where are the members?
+        addressWarnings.settle(state.notices);
         work += raft.emit(transport);                            // messages to members
         transport.flush();                                       // peers need not wait for the rest
         work += state.doWork(nowNs);                             // snapshots, state machine
@@ -235,10 +241,10 @@ public final class NodeAgent implements Agent {
 
     /** Explains why the cluster makes no progress; other threads call {@link RaftNode#explain}. */
     public Explanation explain() {
-        return ExplanationBuilder.of(raft.condition().standing(),
+        return addressWarnings.addTo(ExplanationBuilder.of(raft.condition().standing(),
                 health.waiting(nowNs, state.applier.appliedIndex(), pipeline.reads.waiting(),
                         pipeline.admission.recent(nowNs)),
-                ClusterHealth.of(raft));
+                ClusterHealth.of(raft)));
     }
 
     /** Any other thread: asks the node's thread; null if the node has stopped. */
@@ -344,7 +350,8 @@ public final class NodeAgent implements Agent {
     public long nextDeadlineNs() {
         return state.isBusy() ? nowNs
                 : pipeline.timeEntries.nextDeadlineNs(state.applier.appliedIndex(),
-                        pipeline.forwarded.nextDeadlineNs(health.nextDeadlineNs(nowNs)));
+                        pipeline.forwarded.nextDeadlineNs(
+                                peerAddresses.nextDeadlineNs(health.nextDeadlineNs(nowNs))));
     }
 
     /** The Raft core, to be inspected. */

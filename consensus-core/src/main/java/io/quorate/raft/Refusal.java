@@ -16,6 +16,8 @@ public final class Refusal {
     public static final long NO_SUCCESSOR = -8;
     /** No remaining voter has a priority above 0: each would wait for another to lead. */
     public static final long NO_VOTER_WITH_PRIORITY = -9;
+    /** A member is to move, and a process with its storage still answers at the old address. */
+    public static final long STILL_AT_OLD_ADDRESS = -10;
 
     private Refusal() {
     }
@@ -32,6 +34,7 @@ public final class Refusal {
             case (int) TRANSFER_IN_FLIGHT -> "TRANSFER_IN_FLIGHT";
             case (int) NO_SUCCESSOR -> "NO_SUCCESSOR";
             case (int) NO_VOTER_WITH_PRIORITY -> "NO_VOTER_WITH_PRIORITY";
+            case (int) STILL_AT_OLD_ADDRESS -> "STILL_AT_OLD_ADDRESS";
             default -> "code " + code;
         };
     }

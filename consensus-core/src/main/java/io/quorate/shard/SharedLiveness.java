@@ -86,9 +86,10 @@ final class SharedLiveness implements LivenessFactory {
         }
     }
 
+    /** The first group decides on a member's address, as in {@link SharedTransport}. */
     private synchronized void watchAll() {
         final Map<Integer, Peer> all = new TreeMap<>();
-        groups.forEach(group -> group.peers.forEach(peer -> all.put(peer.id(), peer)));
+        groups.forEach(group -> group.peers.forEach(peer -> all.putIfAbsent(peer.id(), peer)));
         links.peers(List.copyOf(all.values()));
     }
 

@@ -41,7 +41,7 @@ final class SharedTransport implements TransportFactory, Wakeable {
     private final NanoClock clock;
     private final ReentrantLock lock = new ReentrantLock();
     private final Long2ObjectHashMap<Group> groupById = new Long2ObjectHashMap<>();
-    private final List<Group> groups = new ArrayList<>();        // open, the newest members last
+    private final List<Group> groups = new ArrayList<>();        // open, in the order of opening
     private final Transport.FrameHandler onMember = (frame, offset, length) -> {
         final Group group = groupOf(frame, offset, length);
         if (group.isOpen && !group.frames.add(0, frame, offset, length)) {
@@ -187,12 +187,16 @@ final class SharedTransport implements TransportFactory, Wakeable {
         }
     }
 
-    /** Connects to the members of all groups. The newest address of a member counts. */
+    /**
+     * Connects to the members of all groups. The first group that has an address for a member
+     * decides: groups that each tried addresses in turn would keep each other from finding it.
+     */
     private void connectAll() {
         final Map<Integer, Peer> all = new TreeMap<>();
         for (final Group group : groups) {
             for (final Peer peer : group.peers) {
-                all.merge(peer.id(), peer, (old, newer) -> newer.address().isEmpty() ? old : newer);
+                all.merge(peer.id(), peer,
+                        (first, later) -> first.address().isEmpty() ? later : first);
             }
         }
         transport.peers(List.copyOf(all.values()));
@@ -289,8 +293,6 @@ final class SharedTransport implements TransportFactory, Wakeable {
             lock.lock();
             try {
                 peers = List.copyOf(next);
-                groups.remove(this);
-                groups.add(this);
                 connectAll();
             } finally {
                 lock.unlock();

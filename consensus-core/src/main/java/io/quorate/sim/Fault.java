@@ -106,6 +106,12 @@ public enum Fault {
     MIXED_SETTINGS(0.3),
     /** A majority was lost for good, and an operator made the others a cluster. */
     RECOVERY(0.2),
+    /** A member, or all at once, started again at another address. */
+    MOVED_MEMBER(0.15),
+    /** A member's file had an old or wrong address for another member. */
+    DIFFERING_FILES(0.15),
+    /** A copy of a member ran beside it, at an address of its own. */
+    CLONE(0.15),
     /** The production client had commands executed over the simulated network. */
     CLIENT(0.3),
     /** A standalone member paused or stopped while empty members that list it ran beside it. */

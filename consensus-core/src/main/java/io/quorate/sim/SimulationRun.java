@@ -20,6 +20,7 @@ import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.cluster.Trace;
 import io.quorate.sim.disk.SimulatedDiskProbes;
+import io.quorate.sim.faults.AddressChanges;
 import io.quorate.sim.faults.DiskReplacements;
 import io.quorate.sim.faults.Foundings;
 import io.quorate.sim.faults.JointConfigTrigger;
@@ -61,6 +62,7 @@ final class SimulationRun {
     private final WallClockSteps clockSteps;
     private final DiskReplacements losses;
     private final RestoredDisks copies;
+    private final AddressChanges moves;
     private final SeededRandom healing;
     private final Workload workload;
     private long checkNs;
@@ -117,6 +119,7 @@ final class SimulationRun {
         }
         losses = new DiskReplacements(sim);
         copies = new RestoredDisks(sim, losses);
+        moves = new AddressChanges(sim);
     }
 
     private RunParameters parameters(final SeededRandom random) {
@@ -168,6 +171,7 @@ final class SimulationRun {
         new Foundings(sim).begin();
         losses.begin();
         copies.begin();
+        moves.begin();
         final long endNs = simulation.minutes * 60L * RunParameters.SECONDS;
         boolean goesOn = true;
         while (goesOn) {
@@ -183,7 +187,8 @@ final class SimulationRun {
         traffic.end();
         clockSteps.end();
         copies.end();
-        new LivenessChecker(sim, healing, load, answers, losses, sessions).run();
+        moves.end();
+        new LivenessChecker(sim, healing, load, answers, losses, sessions).run(moves);
         sessions.check();
         final long beganNs = System.nanoTime();
         workload.check(sim.checks, answers);

@@ -16,6 +16,7 @@ import io.quorate.Internal;
 public final class Check extends Message {
     static final int LENGTH_FIXED = 56;
     private static final int OF_FOLLOWER = 1;
+    private static final int PROBE = 2;
     private static final int NUMBER = 48;
 
     /** Creates a flyweight that wraps received frames. */
@@ -33,6 +34,17 @@ public final class Check extends Message {
     /** Whether a leader checks a follower; otherwise a follower checks its leader. */
     public boolean isOfFollower() {
         return flag(OF_FOLLOWER);
+    }
+
+    /** Whether it only asks who listens at an address; an {@link AddressReport} answers it. */
+    public boolean isProbe() {
+        return flag(PROBE);
+    }
+
+    /** Makes this a {@linkplain #isProbe probe}. */
+    public Check probe() {
+        putFlag(PROBE, true);
+        return this;
     }
 
     /** The number of this check, which the reply repeats. */

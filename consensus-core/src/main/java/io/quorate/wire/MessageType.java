@@ -36,6 +36,9 @@ public final class MessageType {
     /** {@link ClientReplies}, with a body. */
     public static final int CLIENT_REPLIES = 14;
 
+    /** {@link AddressReport}. */
+    public static final int ADDRESS_REPORT = 15;
+
     private MessageType() {
     }
 
@@ -56,6 +59,7 @@ public final class MessageType {
             case CHECK -> Check.LENGTH_FIXED;
             case CHECK_REPLY -> CheckReply.LENGTH_FIXED;
             case CLIENT_REPLIES -> ClientReplies.LENGTH_FIXED;
+            case ADDRESS_REPORT -> AddressReport.LENGTH_FIXED;
             default -> -1;
         };
     }

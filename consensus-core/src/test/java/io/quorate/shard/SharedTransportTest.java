@@ -150,10 +150,10 @@ class SharedTransportTest {
     }
 
     @Test
-    void membersOfAllGroupsAreConnectedAtTheNewestAddressThatAnyKnows() {
+    void membersOfAllGroupsAreConnectedAtTheAddressOfTheFirstGroupThatKnowsOne() {
         first.peers(List.of(peer(2, "b:1"), peer(3, "c:1")));
         second.peers(List.of(peer(2, "b:2"), peer(3, ""), peer(4, "d:1")));
-        assertEquals(List.of(peer(2, "b:2"), peer(3, "c:1"), peer(4, "d:1")), network.peers);
+        assertEquals(List.of(peer(2, "b:1"), peer(3, "c:1"), peer(4, "d:1")), network.peers);
     }
 
     /** A flush sends a datagram at once: what later groups send would need others. */

@@ -6,6 +6,7 @@ import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.Raft;
+import io.quorate.raft.Refusal;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -13,7 +14,8 @@ import org.agrona.concurrent.ManyToOneConcurrentLinkedQueue;
 
 /**
  * Changes of members that other threads have asked for. The node's thread carries them out one
- * after the other, and answers each when it has ended.
+ * after the other, and answers each when it has ended. Between them a leader records the addresses
+ * of {@link MovedMembers}.
  */
 public final class MembershipRequests {
     private record Request(MembershipChange change, Consumer<ChangeAnswer> onAnswer) {
@@ -22,12 +24,24 @@ public final class MembershipRequests {
     private final Raft raft;
     private final ManyToOneConcurrentLinkedQueue<Request> requests =
             new ManyToOneConcurrentLinkedQueue<>();
+    private PeerAddresses addresses;             // null until followAddresses
+    private MoveGuard moveGuard;
+    private MovedMembers movedMembers;
+    private Request next;                        // taken from the queue, and not begun yet
+    private long nextSinceTicks;
     private Request underWay;
     private long code;
     private volatile boolean isStopped;
 
     public MembershipRequests(final Raft raft) {
         this.raft = raft;
+    }
+
+    /** From now on moves are checked, and a leader records the addresses of members that moved. */
+    public void followAddresses(final PeerAddresses peers) {
+        addresses = peers;
+        moveGuard = new MoveGuard(raft, peers);
+        movedMembers = new MovedMembers(raft, peers);
     }
 
     /** Asks for a change. The future completes when it has ended or was refused. Any thread. */
@@ -50,12 +64,14 @@ public final class MembershipRequests {
 
     /** Begins the next change, or answers the one that has ended. */
     public int poll() {
+        if (next == null && underWay == null) {
+            takeNext();
+        }
+        if (next != null && begin()) {
+            return 1;
+        }
         if (underWay == null) {
-            underWay = requests.poll();          // a request that is just being added may be missed
-            if (underWay == null) {
-                return 0;
-            }
-            code = raft.change(underWay.change);
+            return 0;
         }
         final ChangeState state = code < 0 ? ChangeState.NONE : raft.changeState();
         if (!state.isUnderWay()) {
@@ -64,6 +80,36 @@ public final class MembershipRequests {
             return 1;
         }
         return 0;
+    }
+
+    private void takeNext() {
+        next = requests.poll();                  // a request that is just being added may be missed
+        if (addresses != null) {
+            nextSinceTicks = addresses.ticks();
+            final MembershipChange moves = next == null ? movedMembers.poll() : null;
+            if (moves != null) {
+                next = new Request(moves, answer -> {});     // asked for again if it is refused
+            }
+        }
+    }
+
+    /** Begins the next change, unless a move in it has to wait; returns whether it was refused. */
+    private boolean begin() {
+        final String objection = addresses == null ? ""
+                : moveGuard.objection(next.change, addresses.ticks() - nextSinceTicks);
+        if (objection.equals(MoveGuard.UNDECIDED)) {
+            return false;
+        }
+        final Request request = next;
+        next = null;
+        if (!objection.isEmpty()) {
+            request.onAnswer.accept(new ChangeAnswer(Refusal.STILL_AT_OLD_ADDRESS,
+                    ChangeState.NONE, raft.leaderId(), objection));
+            return true;
+        }
+        underWay = request;
+        code = raft.change(request.change);
+        return false;
     }
 
     private void answer(final Request to, final long result, final ChangeState state) {
@@ -99,8 +145,11 @@ public final class MembershipRequests {
             answer(underWay, code, ChangeState.LOST);
             underWay = null;
         }
-        for (Request next = requests.poll(); next != null; next = requests.poll()) {
-            answer(next, Raft.NOT_LEADER, ChangeState.NONE);
+        Request waiting = next != null ? next : requests.poll();
+        next = null;
+        while (waiting != null) {
+            answer(waiting, Raft.NOT_LEADER, ChangeState.NONE);
+            waiting = requests.poll();
         }
     }
 }

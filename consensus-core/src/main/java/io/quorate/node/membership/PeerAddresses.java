@@ -8,79 +8,194 @@ import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.Raft;
 import io.quorate.raft.RaftConfig;
+import io.quorate.raft.Role;
+import io.quorate.wire.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Tells the transport which members there are and where: those of the configuration, those that
- * have just left it, and those that this node was configured with, as the cluster may have changed
- * while it was down.
+ * have just left it, and those in this node's file, as the cluster may have changed while it was
+ * down. A {@link PeerRoute} chooses the address of each.
+ *
+ * <p>It works in ticks of a quarter of the longest election timeout. Ticks are counted, not timed,
+ * so a pause of this process makes no peer look silent. Without addresses it sends nothing.
  */
 public final class PeerAddresses {
+    /** A process that no leader sends to has sent something by then. */
+    static final int SETTLED_TICKS = 2 * PeerRoute.TICKS_PER_TRY;
+    /** A transport needs some time to connect, however short the election timeout is. */
+    private static final long TICK_NS_MIN = 50_000_000;
+
     private final RaftConfig config;
-    private final List<Peer> configured = new ArrayList<>();
+    private final Map<Integer, String> inFile = new TreeMap<>();
     private final Raft raft;
     private final Transport transport;
     private final MessageReceiver receiver;
+    private final AddressProbes probes;
+    private final long tickNs;
     private Liveness liveness = Liveness.NONE;
+    private PeerRoute[] routes = {};
+    private List<Peer> connected = List.of();    // as the transport was told, in the same order
+    private boolean hasAddresses;
     private long version;
+    private long routesMade;
+    private long ticks;
+    private long leaderTicks;
+    private long tickAtNs;
     private volatile MembershipView view;
 
-    public PeerAddresses(final RaftConfig config, final Raft raft, final Transport transport,
-            final MessageReceiver receiver) {
+    /**
+     * Connects the members of the configuration.
+     *
+     * @param identity the identity of this member's storage
+     */
+    public PeerAddresses(final RaftConfig config, final Raft raft, final long identity,
+            final Transport transport, final MessageReceiver receiver, final long nowNs) {
         this.config = config;
         this.raft = raft;
         this.transport = transport;
         this.receiver = receiver;
+        probes = new AddressProbes(config, raft, identity, transport);
+        tickNs = Math.max(TICK_NS_MIN, config.electionTimeoutNsMax() / PeerRoute.TICKS_PER_TRY);
+        tickAtNs = nowNs;
+        receiver.filter(this::accepts);
         acquaint(config.configuration().members().stream()
                 .map(member -> new Peer(member.id(), member.address())).toList());
     }
 
-    /** Adds members to connect to, whatever the log says. */
+    /** Adds members of this node's file, to connect to whatever the log says. */
     public void acquaint(final List<Peer> others) {
-        configured.addAll(others);
-        version = -1;
-        follow();
+        others.forEach(peer -> inFile.merge(peer.id(), peer.address(), PeerAddresses::known));
+        probes.ownAddress(ownAddress());
+        routes = new PeerRoute[0];               // so that each begins at the file's address
+        followConfiguration();
     }
 
     /** Sets what watches the processes of the members. */
     public void watchProcesses(final Liveness links) {
         liveness = links;
         receiver.watchProcesses(links);
-        version = -1;
-        follow();
+        links.peers(connected);
     }
 
-    /** Updates transport and receiver if the configuration has changed. */
-    public void follow() {
+    /** Follows the configuration, and looks for peers that do not answer. */
+    public void settle(final long nowNs) {
         if (version != raft.membership().version()) {
-            version = raft.membership().version();
-            final List<Peer> peers = peers();
-            transport.peers(peers);
-            receiver.peers(peers);
-            liveness.peers(peers);
-            view = new MembershipView(raft.configuration(), raft.configurationIndex());
+            followConfiguration();
         }
+        if (!hasAddresses) {
+            return;
+        }
+        final boolean isTick = nowNs - tickAtNs >= 0;
+        if (isTick) {
+            tickAtNs = nowNs + tickNs;
+            ticks++;
+            leaderTicks = raft.role() == Role.LEADER ? leaderTicks + 1 : 0;
+            for (final PeerRoute route : routes) {
+                route.onTick();
+            }
+        }
+        if ((probes.hasNews() || isTick) && hasMoved()) {
+            connect();
+        }
+        probes.emit(routes, isTick);
     }
 
-    private List<Peer> peers() {
-        final Map<Integer, String> addresses = new TreeMap<>();
+    /** When {@link #settle} has something to do, at the latest at {@code otherwiseNs}. */
+    public long nextDeadlineNs(final long otherwiseNs) {
+        return hasAddresses && tickAtNs - otherwiseNs < 0 ? tickAtNs : otherwiseNs;
+    }
+
+    private void followConfiguration() {
+        version = raft.membership().version();
+        final Map<Integer, String> inLog = new TreeMap<>();
         for (final Configuration.Member member : raft.membership().recent()) {
-            addresses.merge(member.id(), member.address(), PeerAddresses::known);
+            inLog.merge(member.id(), member.address(), PeerAddresses::known);
         }
-        for (final Peer peer : configured) {
-            addresses.merge(peer.id(), peer.address(), PeerAddresses::known);
+        final TreeSet<Integer> ids = new TreeSet<>(inLog.keySet());
+        ids.addAll(inFile.keySet());
+        ids.remove(config.self());
+        routes = ids.stream().map(this::routeOrNew).toArray(PeerRoute[]::new);
+        hasAddresses = !ownAddress().isEmpty();
+        for (final PeerRoute route : routes) {
+            route.update(inFile.getOrDefault(route.id, ""), inLog.getOrDefault(route.id, ""),
+                    raft.configuration().member(route.id), LogAge.of(raft),
+                    raft.role() == Role.LEADER);
         }
-        addresses.remove(config.self());
-        final List<Peer> peers = new ArrayList<>();
-        addresses.forEach((id, address) -> peers.add(new Peer(id, address)));
-        return peers;
+        connect();
+        view = new MembershipView(raft.configuration(), raft.configurationIndex());
     }
 
     private static String known(final String newest, final String before) {
         return newest.isEmpty() ? before : newest;
+    }
+
+    private PeerRoute routeOrNew(final int id) {
+        final PeerRoute known = route(id);
+        return known != null ? known
+                : new PeerRoute(id, config.self(), probes.firstNumber(routesMade++));
+    }
+
+    private boolean hasMoved() {
+        for (int i = 0; i < routes.length; i++) {
+            if (!routes[i].address().equals(connected.get(i).address())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void connect() {
+        final List<Peer> peers = new ArrayList<>();
+        for (final PeerRoute route : routes) {
+            peers.add(new Peer(route.id, route.address()));
+        }
+        connected = List.copyOf(peers);
+        transport.peers(connected);
+        receiver.peers(connected);
+        liveness.peers(connected);
+    }
+
+    private boolean accepts(final Message message) {
+        return probes.onMessage(route(message.from()), message);
+    }
+
+    /** The route to that member; null if it is no peer. */
+    PeerRoute route(final int id) {
+        for (final PeerRoute route : routes) {
+            if (route.id == id) {
+                return route;
+            }
+        }
+        return null;
+    }
+
+    /** The routes to all peers. The array must not be changed. */
+    PeerRoute[] routes() {
+        return routes;
+    }
+
+    /** Where this member listens, by its file; empty if the transport needs no address. */
+    String ownAddress() {
+        return inFile.getOrDefault(config.self(), "");
+    }
+
+    int self() {
+        return config.self();
+    }
+
+    /** Whether this member has led for so long that it has heard all who miss a leader. */
+    boolean hasLedForAWhile() {
+        return raft.role() == Role.LEADER && leaderTicks > SETTLED_TICKS;
+    }
+
+    /** How many ticks have passed. */
+    long ticks() {
+        return ticks;
     }
 
     /** The members as this node knows them. Any thread. */

@@ -7,6 +7,7 @@ import io.quorate.port.Transport.FrameHandler;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Raft;
 import io.quorate.raft.RaftConfig;
+import io.quorate.wire.AddressReport;
 import io.quorate.wire.AppendEntries;
 import io.quorate.wire.AppendReply;
 import io.quorate.wire.Check;
@@ -23,6 +24,7 @@ import io.quorate.wire.SnapshotReply;
 import io.quorate.wire.TimeoutNow;
 import io.quorate.wire.VoteReply;
 import java.util.List;
+import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
 
 /**
@@ -38,6 +40,7 @@ public final class MessageReceiver implements FrameHandler {
     private final long clusterId;
     private int[] peers = {};
     private Liveness links = Liveness.NONE;
+    private Predicate<Message> filter = message -> true;
     private final RequestVote requestVote = new RequestVote();
     private final VoteReply voteReply = new VoteReply();
     private final AppendEntries appendEntries = new AppendEntries();
@@ -49,6 +52,7 @@ public final class MessageReceiver implements FrameHandler {
     private final TimeoutNow timeoutNow = new TimeoutNow();
     private final Check check = new Check();
     private final CheckReply checkReply = new CheckReply();
+    private final AddressReport addressReport = new AddressReport();
     private final ClientRequest clientRequest = new ClientRequest();
     private final ClientReply clientReply = new ClientReply();
 
@@ -72,6 +76,11 @@ public final class MessageReceiver implements FrameHandler {
         peers = next.stream().mapToInt(Peer::id).toArray();
     }
 
+    /** Sets what sees each message of a member first, and returns whether to pass it on. */
+    public void filter(final Predicate<Message> next) {
+        filter = next;
+    }
+
     @Override
     public void onFrame(final DirectBuffer buffer, final int offset, final int length) {
         final Message.Verdict verdict = Message.check(buffer, offset, length, clusterId);
@@ -85,11 +94,11 @@ public final class MessageReceiver implements FrameHandler {
             return;
         }
         message.wrap(buffer, offset, length);
-        if (isKnown(message.from())) {
+        if (!isKnown(message.from())) {
+            counters.increment(NodeCounter.UNKNOWN_MEMBER);
+        } else if (filter.test(message) && message != addressReport) {
             links.onHeard(message.from());
             receive(message);
-        } else {
-            counters.increment(NodeCounter.UNKNOWN_MEMBER);
         }
     }
 
@@ -119,6 +128,7 @@ public final class MessageReceiver implements FrameHandler {
             case MessageType.TIMEOUT_NOW -> timeoutNow;
             case MessageType.CHECK -> check;
             case MessageType.CHECK_REPLY -> checkReply;
+            case MessageType.ADDRESS_REPORT -> addressReport;
             case MessageType.CLIENT_REQUEST -> clientRequest;
             case MessageType.CLIENT_REPLY -> clientReply;
             default -> null;

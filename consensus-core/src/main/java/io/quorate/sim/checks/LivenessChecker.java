@@ -9,6 +9,7 @@ import io.quorate.sim.clients.CommandClients;
 import io.quorate.sim.clients.SessionClients;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.sim.faults.AddressChanges;
 import io.quorate.sim.faults.DiskReplacements;
 import io.quorate.sim.faults.MajorityLoss;
 import io.quorate.sim.settings.RunParameters;
@@ -51,7 +52,7 @@ public final class LivenessChecker {
         timeoutNs = sim.conditions.cluster().electionNsMax();
     }
 
-    public void run() {
+    public void run(final AddressChanges moves) {
         sim.isHealed = true;
         final boolean isMajorityFirst = random.chance(0.5) || sim.faults.has(Fault.HALF_MENDED);
         if (isMajorityFirst && !sim.churn.isOn() && losses.isNobodyAway()) {
@@ -72,6 +73,9 @@ public final class LivenessChecker {
             awaitCatchUp("every node to be a voter", PATIENT_TIMEOUTS, sim.churn::hasEnded);
         }
         goesOn(sim.nodes);
+        if (sim.network.addresses.isOn()) {
+            awaitCatchUp("every member's address into the log", TIMEOUTS, moves::areRecorded);
+        }
         awaitCatchUp("an answer to every command", TIMEOUTS, () -> answers.open() == 0);
         if (sim.faults.has(Fault.WALL_CLOCK_STEP)) {
             sessions.comeAnew();

@@ -3,7 +3,6 @@ package io.quorate.sim.cluster;
 import io.quorate.node.NodeAgent;
 import io.quorate.node.NodeCounters;
 import io.quorate.port.Storage;
-import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.RaftConfig;
 import io.quorate.sim.clients.Workload;
 import io.quorate.sim.network.SimulatedTransport;
@@ -31,7 +30,7 @@ public final class AgentFactory {
         next.watchHealth(sim.health);
         next.watchDisk(sim.probes.of(node));
         next.watchProcesses(sim.links.of(node));
-        next.acquaint(sim.nodes.stream().map(any -> new Peer(any.id(), "")).toList());
+        next.acquaint(sim.network.addresses.file(node.id()));
         return next;
     }
 }

@@ -194,7 +194,7 @@ public final class DiskReplacements {
             return false;
         }
         if (member == null) {
-            ask(leader, change -> change.add(id, MemberRole.VOTER, ""));
+            ask(leader, change -> change.add(id, MemberRole.VOTER, sim.network.addresses.of(id)));
             speakLate(absence, leader);
         } else if (member.identity() != 0 && member.identity() != absence.node.disk().identity()) {
             ask(leader, change -> change.remove(id));    // somebody else has added the old one

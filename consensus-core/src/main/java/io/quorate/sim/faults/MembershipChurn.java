@@ -120,7 +120,8 @@ public final class MembershipChurn {
         for (final SimulatedNode node : sim.nodes) {
             final MemberRole role = isEnding || node.id() == certain ? MemberRole.VOTER : any();
             if (role != MemberRole.NONE) {
-                wanted.add(new MembershipChange.Wanted(node.id(), role, priority(), ""));
+                wanted.add(new MembershipChange.Wanted(node.id(), role, priority(),
+                        sim.network.addresses.of(node.id())));
             }
         }
         return wanted;

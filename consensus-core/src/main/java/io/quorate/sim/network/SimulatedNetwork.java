@@ -7,6 +7,7 @@ import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
+import io.quorate.wire.AddressReport;
 import io.quorate.wire.AppendEntries;
 import io.quorate.wire.AppendReply;
 import io.quorate.wire.Check;
@@ -22,6 +23,7 @@ import io.quorate.wire.TimeoutNow;
 import io.quorate.wire.VoteReply;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.IntHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -33,6 +35,9 @@ public final class SimulatedNetwork {
     private static final int KEPT = 16;
     private static final int BITS_FLIPPED_MAX = 3;       // as many as a CRC32C finds for certain
 
+    /** Where members listen, and what their files say. */
+    public final SimulatedAddresses addresses;
+    private final IntHashSet hostsOfClones = new IntHashSet();
     private final SimulationContext sim;
     private final SeededRandom random;
     private final RunParameters.Network bad;
@@ -55,6 +60,7 @@ public final class SimulatedNetwork {
         calm = bad.calm();
         now = bad;
         final int ids = sim.conditions.cluster().nodes() + 1;
+        addresses = new SimulatedAddresses(sim.faults, ids - 1);
         cuts = new int[ids][ids];
         refusesUntilNs = new long[ids][ids];
         losses = new double[ids][ids];
@@ -98,6 +104,11 @@ public final class SimulatedNetwork {
             Arrays.fill(refusesUntilNs[from], 0);
             Arrays.fill(losses[from], 0);
         }
+    }
+
+    /** A clone listens at that host, so no frame may be sent there. */
+    void forbid(final int host) {
+        hostsOfClones.add(host);
     }
 
     boolean isRefusing(final int from, final int to) {
@@ -211,6 +222,7 @@ public final class SimulatedNetwork {
             case MessageType.CHECK -> new Check();
             case MessageType.CHECK_REPLY -> new CheckReply();
             case MessageType.READ_REQUEST -> new ReadRequest();
+            case MessageType.ADDRESS_REPORT -> new AddressReport();
             default -> new ReadReply();
         };
         message.wrap(view, SimulatedTransport.FRAME_OFFSET, copy.length
@@ -241,7 +253,13 @@ public final class SimulatedNetwork {
     }
 
     private void arrive(final int from, final int to, final byte[] frame, final boolean isBulk) {
-        if (cuts[from][to] > 0) {
+        final int host = SimulatedTransport.hostOf(frame);
+        if (hostsOfClones.contains(host)) {
+            sim.checks.fail("addresses: node {} sends to a clone of node {}, at an address that"
+                    + " only the clone has named", from, to);
+        }
+        if (cuts[from][to] > 0
+                || host != SimulatedAddresses.ANY_HOST && host != addresses.hostOf(to)) {
             lose(sim.node(from), to);
         } else {
             sim.node(to).deliver(frame, isBulk);
@@ -276,7 +294,7 @@ public final class SimulatedNetwork {
             case MessageType.SNAPSHOT_REPLY -> Event.HEAR_SNAPSHOT_REPLY;
             case MessageType.TIMEOUT_NOW -> Event.HEAR_TIMEOUT_NOW;
             case MessageType.CHECK -> Event.HEAR_CHECK;
-            case MessageType.CHECK_REPLY -> Event.HEAR_CHECK_REPLY;
+            case MessageType.CHECK_REPLY, MessageType.ADDRESS_REPORT -> Event.HEAR_CHECK_REPLY;
             case MessageType.READ_REQUEST -> Event.HEAR_READ_REQUEST;
             default -> Event.HEAR_READ_REPLY;
         };

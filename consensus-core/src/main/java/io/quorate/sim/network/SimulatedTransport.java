@@ -7,6 +7,7 @@ import io.quorate.sim.Event;
 import io.quorate.sim.Fault;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.wire.AddressReport;
 import io.quorate.wire.AppendEntries;
 import io.quorate.wire.AppendReply;
 import io.quorate.wire.Check;
@@ -21,10 +22,11 @@ import io.quorate.wire.RequestVote;
 import io.quorate.wire.SnapshotReply;
 import io.quorate.wire.TimeoutNow;
 import io.quorate.wire.VoteReply;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -33,7 +35,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class SimulatedTransport implements Transport {
     /** Frames that may wait to be polled; more are lost, as by any socket. */
     private static final int INBOX_LIMIT = 1 << 12;
-    /** Frames do not begin where their buffer does, as in any log of a transport. */
+    /** Frames do not begin where their buffer does: the host that they are sent to is in front. */
     static final int FRAME_OFFSET = 16;
 
     private final SimulationContext sim;
@@ -42,7 +44,7 @@ public final class SimulatedTransport implements Transport {
     private final Deque<byte[]> bulk = new ArrayDeque<>();
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
     private final TransportCounters counters = new TransportCounters();
-    private Set<Integer> peers = Set.of();
+    private Map<Integer, Integer> hosts = Map.of();      // by peer
     private boolean wasRefused;
     private boolean isHeld;
     private long sent;
@@ -67,7 +69,7 @@ public final class SimulatedTransport implements Transport {
     private boolean offer(final int to, final Message message, final DirectBuffer body,
             final int offset, final int length) {
         node.crashPoints().onPortCall();
-        if (!peers.contains(to)) {
+        if (!hosts.containsKey(to)) {
             counters.onLost();
             return true;
         }
@@ -78,19 +80,32 @@ public final class SimulatedTransport implements Transport {
             wasRefused = true;
             return false;
         }
-        message.seal(length);
-        final int fixed = message.fixedLength();
-        final byte[] frame = new byte[FRAME_OFFSET + fixed + length];
-        message.buffer().getBytes(0, frame, FRAME_OFFSET, fixed);
-        if (body != null) {
-            body.getBytes(offset, frame, FRAME_OFFSET + fixed, length);
-        }
+        final byte[] frame = frame(hosts.get(to), message, body, offset, length);
         sent++;
         bodies += length > 0 ? 1 : 0;
         tell(to, message);
         sim.checks.onSent(node, to, message);
         sim.network.carry(node, to, message, frame, body != null);
         return true;
+    }
+
+    /** Seals a message and copies it, with its body if that is not null. */
+    static byte[] frame(final int host, final Message message, final DirectBuffer body,
+            final int offset, final int length) {
+        message.seal(length);
+        final int fixed = message.fixedLength();
+        final byte[] frame = new byte[FRAME_OFFSET + fixed + length];
+        ByteBuffer.wrap(frame).putInt(0, host);
+        message.buffer().getBytes(0, frame, FRAME_OFFSET, fixed);
+        if (body != null) {
+            body.getBytes(offset, frame, FRAME_OFFSET + fixed, length);
+        }
+        return frame;
+    }
+
+    /** The host that a frame was sent to. */
+    static int hostOf(final byte[] frame) {
+        return ByteBuffer.wrap(frame).getInt(0);
     }
 
     private void tell(final int to, final Message message) {
@@ -129,6 +144,12 @@ public final class SimulatedTransport implements Transport {
                     reply.outcome(), reply.index(), reply.correlation());
         } else if (message instanceof TimeoutNow) {
             sim.note(Event.SEND, node, "TimeoutNow term=%d", to, message.term(), 0, 0);
+        } else if (message instanceof AddressReport report) {
+            sim.note(Event.SEND, node, "AddressReport host=%d asked=%d recorded=%d", to,
+                    hosts.get(to), report.number() == AddressReport.UNASKED ? 0 : 1,
+                    report.isRecorded() ? 1 : 0);
+        } else if (message instanceof Check check && check.isProbe()) {
+            sim.note(Event.SEND, node, "Check (probe) host=%d", to, hosts.get(to), 0, 0);
         } else if (message instanceof Check check) {
             sim.note(Event.SEND, node, check.isOfFollower() ? "Check (follower) term=%d number=%d"
                     : "Check (leader) term=%d number=%d", to, message.term(), check.number(), 0);
@@ -144,7 +165,8 @@ public final class SimulatedTransport implements Transport {
 
     @Override
     public void peers(final List<Peer> next) {
-        peers = next.stream().map(Peer::id).collect(Collectors.toSet());
+        hosts = next.stream().collect(Collectors.toMap(Peer::id,
+                peer -> sim.network.addresses.hostAt(peer.address())));
     }
 
     /** Whether frames that have arrived wait for a while. */

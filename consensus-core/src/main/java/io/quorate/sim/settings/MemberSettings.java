@@ -47,7 +47,7 @@ public final class MemberSettings {
 
     /** What the core of a node is told, in the life that begins. */
     public RaftConfig raft(final int id, final long chanceSeed) {
-        final Configuration listed = listed(id);
+        final Configuration listed = sim.network.addresses.asInFile(id, listed(id));
         final RunParameters.Cluster cluster = sim.conditions.cluster();
         if (!isMixed) {
             final RaftConfig same = RaftConfig.of(SimulatedNetwork.CLUSTER_ID, id, listed,

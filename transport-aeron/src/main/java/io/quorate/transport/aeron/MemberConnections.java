@@ -9,6 +9,7 @@ import io.quorate.port.TransportFactory.Peer;
 import io.quorate.wire.Message;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import org.agrona.DirectBuffer;
 import org.agrona.LangUtil;
@@ -34,6 +35,7 @@ final class MemberConnections implements Connections {
     private final Int2ObjectHashMap<PeerConnection> linkByPeer = new Int2ObjectHashMap<>();
 
     private BiFunction<Peer, String, PeerConnection> newLink;
+    private BiConsumer<PeerConnection, String> publishAt;
     private PeerLookups lookups;
     private ClientEndpoint clients;
     private FrameHandler handler;
@@ -59,9 +61,11 @@ final class MemberConnections implements Connections {
         this.frameCapacity = mtu - DataHeaderFlyweight.HEADER_LENGTH;
     }
 
-    /** Sets which peers are connected at first, and how others are found and connected. */
+    /** Sets which peers are connected at first, and how new and moved ones are connected. */
     void links(final PeerConnection[] toPeers, final PeerLookups newPeers,
-            final BiFunction<Peer, String, PeerConnection> toNewPeer) {
+            final BiFunction<Peer, String, PeerConnection> toNewPeer,
+            final BiConsumer<PeerConnection, String> toMovedPeer) {
+        publishAt = toMovedPeer;
         lookups = newPeers;
         newLink = toNewPeer;
         links = toPeers;
@@ -73,7 +77,7 @@ final class MemberConnections implements Connections {
     /** Implements {@link io.quorate.port.Transport#peers}. */
     void peers(final List<Peer> peers) {
         for (final PeerConnection link : links) {
-            if (peers.stream().noneMatch(link::isTo)) {
+            if (peers.stream().noneMatch(peer -> peer.id() == link.peer())) {
                 link.close();
                 linkByPeer.remove(link.peer());
             }
@@ -81,7 +85,11 @@ final class MemberConnections implements Connections {
         lookups.keep(peers);
         final long nowNs = System.nanoTime();
         for (final Peer peer : peers) {
-            if (!linkByPeer.containsKey(peer.id())) {
+            final PeerConnection link = linkByPeer.get(peer.id());
+            if (link == null) {
+                lookups.expect(peer, nowNs);
+            } else if (!link.isTo(peer)) {
+                link.leaveFor(peer);
                 lookups.expect(peer, nowNs);
             }
         }
@@ -93,17 +101,15 @@ final class MemberConnections implements Connections {
     /** Connects a peer whose endpoint was looked up, unless it is connected there already. */
     private void link(final Peer peer, final String endpoint) {
         final PeerConnection known = linkByPeer.get(peer.id());
-        if (known != null) {
-            if (known.isAt(endpoint) || known.isConnected()) {
-                return;
-            }
-            known.close();                       // the name has another address now
-            linkByPeer.remove(peer.id());
+        if (known == null) {
+            linkByPeer.put(peer.id(), newLink.apply(peer, endpoint));
             onLinks();
+            isConnecting = true;
+        } else if (!known.isAt(endpoint) && !known.isConnected()) {
+            known.leaveFor(peer);                // it has moved, or its name has another address
+            publishAt.accept(known, endpoint);
+            isConnecting = true;
         }
-        linkByPeer.put(peer.id(), newLink.apply(peer, endpoint));
-        onLinks();
-        isConnecting = true;
     }
 
     private void onLinks() {

@@ -6,11 +6,11 @@ import org.agrona.DirectBuffer;
 
 /**
  * The connection to one peer: a publication and a subscription on each lane. When the peer has
- * restarted, it replaces the publications.
+ * restarted or moved, it replaces the publications.
  */
 final class PeerConnection {
-    private final Peer peer;
-    private final String endpoint;
+    private Peer peer;
+    private String endpoint;                     // null while a new address is looked up
     private PeerPublication controlPublication;
     private PeerPublication bulkPublication;
     private PeerSubscription control;
@@ -33,12 +33,25 @@ final class PeerConnection {
 
     /** Whether it is a connection to that address. */
     boolean isAt(final String other) {
-        return endpoint.equals(other);
+        return other.equals(endpoint);
     }
 
     /** Whether it is a connection to that member, at that address unless it is empty. */
     boolean isTo(final Peer wanted) {
         return PeerLookups.isSame(peer, wanted);
+    }
+
+    /** Stops sending, as the peer has another address. The subscriptions stay. */
+    void leaveFor(final Peer moved) {
+        peer = moved;
+        endpoint = null;
+        controlPublication.close();
+        bulkPublication.close();
+    }
+
+    /** Sets the endpoint after {@link #leaveFor}; {@link #publishAsync} must follow. */
+    void arriveAt(final String next) {
+        endpoint = next;
     }
 
     /** Sets the subscriptions. */
@@ -101,6 +114,11 @@ final class PeerConnection {
 
     /** Connects what is not connected; returns whether that is still going on. */
     boolean tend(final long nowNs) {
+        if (endpoint == null) {
+            isPeerNew = false;
+            answeredIncarnation = control.incarnation();
+            return false;
+        }
         if (isPeerNew) {
             isPeerNew = false;
             connectBack(nowNs);

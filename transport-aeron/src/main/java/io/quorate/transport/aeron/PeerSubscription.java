@@ -9,9 +9,12 @@ import io.aeron.logbuffer.Header;
 import org.agrona.DirectBuffer;
 
 /**
- * Receives one lane from one peer. It passes on whole frames, of the peer's newest Aeron session
+ * Receives one lane from one peer. It passes on whole frames, of a process's newest Aeron session
  * only: what is left of an older one is dropped, so that frames stay in order when the peer
- * reconnects.
+ * reconnects or restarts.
+ *
+ * <p>An older process that goes on sending beside a newer one is passed on, too. One of them is a
+ * clone, and only the node can tell which.
  */
 final class PeerSubscription {
     private final FragmentAssembler assembler;
@@ -20,6 +23,7 @@ final class PeerSubscription {
     private final Subscription subscription;
     private Image image;
     private int sessionId;
+    private boolean isDraining;                  // what an older process has left is dropped
 
     /**
      * Adds the subscription.
@@ -50,6 +54,8 @@ final class PeerSubscription {
 
     private void follow(final Image available) {
         assembler.freeSessionBuffer(sessionId);
+        isDraining |= image == null
+                || StreamIds.incarnation(available.sessionId()) != StreamIds.incarnation(sessionId);
         image = available;
         sessionId = available.sessionId();
         onNewest.run();
@@ -57,9 +63,22 @@ final class PeerSubscription {
 
     private void onFragment(final DirectBuffer buffer, final int offset, final int length,
             final Header header) {
-        if (header.sessionId() == sessionId) {
+        final int session = header.sessionId();
+        if (session == sessionId || !isDraining && isOfSecondProcess(session)) {
             assembler.onFragment(buffer, offset, length, header);
         }
+    }
+
+    /** Whether it is the newest session of another process than the newest. */
+    private boolean isOfSecondProcess(final int session) {
+        final int process = StreamIds.incarnation(session);
+        for (int i = 0; i < subscription.imageCount(); i++) {
+            final int other = subscription.imageAtIndex(i).sessionId();
+            if (StreamIds.incarnation(other) == process && StreamIds.isOlder(session, other)) {
+                return false;
+            }
+        }
+        return process != StreamIds.incarnation(sessionId);
     }
 
     /** Closes the subscription. */
@@ -69,7 +88,9 @@ final class PeerSubscription {
     }
 
     int poll(final int limit) {
-        return subscription.poll(newest, limit);
+        final int fragments = subscription.poll(newest, limit);
+        isDraining &= fragments > 0 || limit == 0;
+        return fragments;
     }
 
     /** Whether the peer's newest session is open. */

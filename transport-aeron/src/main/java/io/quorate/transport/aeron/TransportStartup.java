@@ -114,7 +114,7 @@ final class TransportStartup {
         links.forEach(this::publish);
         opened.clients(clientEndpoint());
         opened.links(links.toArray(PeerConnection[]::new), lookups,
-                (peer, endpoint) -> link(peer, endpoint, opened));
+                (peer, endpoint) -> link(peer, endpoint, opened), this::publishAt);
         return opened;
     }
 
@@ -122,11 +122,17 @@ final class TransportStartup {
     private PeerConnection link(final Peer peer, final String endpoint,
             final MemberConnections opened) {
         final PeerConnection link = new PeerConnection(peer, endpoint);
-        endpoints.put(peer, endpoint);
         listen(link, opened::onFrame);
+        publishAt(link, endpoint);
+        return link;
+    }
+
+    /** Adds the publications to a member's new endpoint, without waiting. */
+    private void publishAt(final PeerConnection link, final String endpoint) {
+        endpoints.put(link.toPeer(), endpoint);
+        link.arriveAt(endpoint);
         link.publishAsync(publication(link, StreamIds.CONTROL, controlTerm()),
                 publication(link, StreamIds.BULK, bulkTerm(settings)), System.nanoTime());
-        return link;
     }
 
     private ClientEndpoint clientEndpoint() {

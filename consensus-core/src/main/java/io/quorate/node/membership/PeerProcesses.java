@@ -1,0 +1,117 @@
+package io.quorate.node.membership;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The processes that have lately sent as one peer: one as a rule, two after a restart or beside a
+ * clone. Of two that run at once, the one that answers at the peer's address is the member.
+ */
+final class PeerProcesses {
+    private static final int COUNT_MAX = 4;
+    private static final int FORGOTTEN_TICKS = 8 * PeerRoute.TICKS_PER_TRY;
+
+    private final List<PeerProcess> all = new ArrayList<>();
+    private PeerProcess answering;       // the last that answered a probe; null if none did
+
+    /** The process of that incarnation; null if it is new. */
+    PeerProcess find(final int incarnation) {
+        if (answering != null && answering.incarnation == incarnation) {
+            return answering;
+        }
+        for (int i = 0; i < all.size(); i++) {
+            if (all.get(i).incarnation == incarnation) {
+                return all.get(i);
+            }
+        }
+        return null;
+    }
+
+    /** Adds a process, in place of the one that has been silent for longest if there are many. */
+    PeerProcess add(final int incarnation, final long newestProbe) {
+        if (all.size() == COUNT_MAX) {
+            PeerProcess quietest = null;
+            for (final PeerProcess process : all) {
+                if (process != answering
+                        && (quietest == null || process.silentTicks() > quietest.silentTicks())) {
+                    quietest = process;
+                }
+            }
+            all.remove(quietest);
+        }
+        all.add(new PeerProcess(incarnation, newestProbe));
+        return all.get(all.size() - 1);
+    }
+
+    /**
+     * A process with the member's storage has answered that probe. Those that were heard before the
+     * probe was sent have ended, or run elsewhere.
+     */
+    void onAnswer(final PeerProcess process, final long probe) {
+        answering = process;
+        for (int i = 0; i < all.size(); i++) {
+            if (all.get(i) != process && all.get(i).firstProbe < probe) {
+                all.get(i).ignore();
+            }
+        }
+    }
+
+    /** No process counts as the member until one answers again. */
+    void forgetAnswer() {
+        answering = null;
+    }
+
+    void onTick() {
+        for (int i = all.size() - 1; i >= 0; i--) {
+            all.get(i).onTick();
+            if (all.get(i) != answering && all.get(i).silentTicks() > FORGOTTEN_TICKS) {
+                all.remove(i);
+            }
+        }
+    }
+
+    /** The last process that answered at the peer's address; null if none did. */
+    PeerProcess answering() {
+        return answering;
+    }
+
+    /** Of the other processes that are alive, the one heard last; null if there is none. */
+    PeerProcess other() {
+        PeerProcess other = null;
+        for (int i = 0; i < all.size(); i++) {
+            final PeerProcess process = all.get(i);
+            if (process != answering && process.isAlive()
+                    && (other == null || process.silentTicks() <= other.silentTicks())) {
+                other = process;
+            }
+        }
+        return other;
+    }
+
+    /** A process that runs beside the one that answers; null if there is none. */
+    PeerProcess rival() {
+        for (int i = 0; i < all.size(); i++) {
+            if (all.get(i).isRival()) {
+                return all.get(i);
+            }
+        }
+        return null;
+    }
+
+    /** Whether another process than the one that answers runs at that address, or may do so. */
+    boolean mayHaveOtherAt(final String address) {
+        for (int i = 0; i < all.size(); i++) {
+            final PeerProcess process = all.get(i);
+            if (process != answering && (process.isAlive() || process.isRival())
+                    && (process.ownAddress().isEmpty() || process.ownAddress().equals(address))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether nothing has arrived from any process within the time that an address is tried. */
+    boolean areSilent() {
+        return (answering == null || !answering.isAlive()) && other() == null;
+    }
+}

@@ -1,0 +1,142 @@
+package io.quorate.sim.network;
+
+import io.quorate.node.Clocks;
+import io.quorate.node.NodeAgent;
+import io.quorate.node.NodeCounters;
+import io.quorate.port.StateMachine;
+import io.quorate.port.Storage;
+import io.quorate.port.Transport;
+import io.quorate.port.TransportCounters;
+import io.quorate.port.TransportFactory.Peer;
+import io.quorate.raft.Configuration;
+import io.quorate.raft.RaftConfig;
+import io.quorate.sim.cluster.SimulatedNode;
+import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.sim.disk.DiskCopy;
+import io.quorate.sim.settings.RunParameters;
+import io.quorate.wire.Message;
+import java.util.List;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+
+/**
+ * The production node on a copy of a member's disk, at an address that only its own file has. It
+ * sends as that member. Nothing arrives there, and it breaks a rule if anything is sent there.
+ */
+public final class ClonedProcess {
+    private final SimulationContext sim;
+    private final SimulatedNode original;
+    private final NodeAgent agent;
+    private boolean isEnded;
+
+    /** Copies the disk of a member that runs, and starts on the copy. */
+    public ClonedProcess(final SimulationContext sim, final SimulatedNode original,
+            final long seed) {
+        this.sim = sim;
+        this.original = original;
+        final SimulatedAddresses addresses = sim.network.addresses;
+        final int host = addresses.newHost();
+        sim.network.forbid(host);
+        final Storage copy = DiskCopy.of(original.disk());
+        agent = new NodeAgent(withoutMembers(sim.settings.raft(original.id(), seed)), sim.ingress,
+                copy, new Wire(), new Idle(),
+                new Clocks(sim.time::nowNs, () -> sim.time.nowNs() / RunParameters.MILLIS),
+                NodeCounters.inMemory());
+        agent.acquaint(addresses.file(original.id()).stream().map(peer -> peer.id() == original.id()
+                ? new Peer(peer.id(), addresses.ofHost(host)) : peer).toList());
+        run();
+    }
+
+    /** The copy's log names the members, so the settings need not. */
+    private static RaftConfig withoutMembers(final RaftConfig config) {
+        return RaftConfig.of(config.clusterId(), config.self(), Configuration.EMPTY,
+                config.heartbeatNs(), config.electionTimeoutNsMin(), config.electionTimeoutNsMax(),
+                config.seed()).with(config.detection());
+    }
+
+    private void run() {
+        if (!isEnded) {
+            agent.doWork();
+            sim.time.after(sim.conditions.cluster().heartbeatNs() / 2, this::run);
+        }
+    }
+
+    /** The node that runs on the copy, to be inspected. */
+    public NodeAgent agent() {
+        return agent;
+    }
+
+    /** Stops the process. */
+    public void end() {
+        isEnded = true;
+        agent.onClose();
+    }
+
+    /** Nobody asks a clone, so its state does not matter. */
+    private static final class Idle implements StateMachine {
+        @Override
+        public int apply(final long index, final DirectBuffer command, final int offset,
+                final int length, final MutableDirectBuffer reply) {
+            return 0;
+        }
+
+        @Override
+        public void beginRestore() {
+            // it has no state
+        }
+
+        @Override
+        public void restore(final DirectBuffer record, final int offset, final int length) {
+            // likewise
+        }
+    }
+
+    /** Sends over the links of the original, and receives nothing. */
+    private final class Wire implements Transport {
+        private final TransportCounters counters = new TransportCounters();
+        private List<Peer> peers = List.of();
+
+        @Override
+        public boolean send(final int to, final Message message) {
+            return send(to, message, null, 0, 0);
+        }
+
+        @Override
+        public boolean send(final int to, final Message message, final DirectBuffer body,
+                final int offset, final int length) {
+            for (final Peer peer : peers) {
+                if (peer.id() == to) {
+                    sim.network.carry(original, to, message, SimulatedTransport.frame(
+                            sim.network.addresses.hostAt(peer.address()), message, body, offset,
+                            length), body != null);
+                }
+            }
+            return true;
+        }
+
+        @Override
+        public int frameCapacity() {
+            return sim.conditions.network().frameCapacity();
+        }
+
+        @Override
+        public int poll(final FrameHandler handler, final int limit) {
+            return 0;
+        }
+
+        @Override
+        public void peers(final List<Peer> next) {
+            peers = next;
+        }
+
+        @Override
+        public TransportCounters counters() {
+            return counters;
+        }
+
+        @Override
+        public void close() {
+            // it holds nothing
+        }
+    }
+}
