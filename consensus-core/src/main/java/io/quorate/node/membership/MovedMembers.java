@@ -50,7 +50,7 @@ final class MovedMembers {
         final PeerProcess process = route.processes.answering();
         return process.ageTicks() >= PeerAddresses.SETTLED_TICKS
                 && process.ownAddress().equals(route.inFile())
-                ? route.inFile() : "";
+                        ? route.inFile() : "";
     }
 
     /** This member's address, if the files of a majority of the voters have it; or empty. */

@@ -190,7 +190,7 @@ final class AddressedCluster {
     /** Makes the process at that address the leader. */
     void elect(final String address) {
         while (awaitLeader() != at(address)) {
-            leader().node.transfer(at(address).id);
+            runUntil(leader().node.transfer(at(address).id)::isDone);
             run(TIMEOUT_MAX);
         }
     }
