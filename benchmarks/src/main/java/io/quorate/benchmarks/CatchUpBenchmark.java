@@ -100,6 +100,7 @@ public class CatchUpBenchmark extends ClusterParams {
     @Setup(Level.Iteration)
     public void prepare() {
         if (isCatchUp) {
+            rig.prepareRestarts(() -> {});
             leader = livePipe.leader();
             away = rig.members().stream().filter(member -> member != leader).findFirst()
                     .orElseThrow();

@@ -1,6 +1,7 @@
 package io.quorate.peers;
 
 import io.quorate.benchmarks.cli.Jmh;
+import io.quorate.benchmarks.rig.OrphanGuard;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -52,6 +53,7 @@ final class Forks {
     private static ForkResult watch(final Process process, final Runnable onStep)
             throws IOException {
         final ForkResult result = new ForkResult();
+        final OrphanGuard guard = OrphanGuard.killing(process);
         try (BufferedReader lines = new BufferedReader(new InputStreamReader(
                 process.getInputStream(), StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -66,6 +68,7 @@ final class Forks {
             throw new IllegalStateException("interrupted while a fork was measuring", e);
         } finally {
             process.destroy();
+            guard.close();
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.peers;
 
 import io.quorate.JvmFlags;
+import io.quorate.benchmarks.rig.OrphanGuard;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,8 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A node that is a JVM of its own. The process ends with this JVM at the latest, unless this one is
- * killed by signal 9.
+ * A node that is a JVM of its own. The process ends with this JVM at the latest.
  */
 public abstract class MemberProcess implements PeerNode {
     private static final long END_SECONDS = 30;
@@ -21,6 +21,7 @@ public abstract class MemberProcess implements PeerNode {
     private final Path log;
     private final Thread onExit = new Thread(this::kill, "end-member");
     private Process process;                             // null before the first start
+    private OrphanGuard guard = OrphanGuard.NONE;
     private boolean isWanted;
 
     /**
@@ -53,6 +54,7 @@ public abstract class MemberProcess implements PeerNode {
             clean();
             process = new ProcessBuilder(command).redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())).start();
+            guard = OrphanGuard.killing(process);
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot start a process that writes to " + log, e);
         }
@@ -73,6 +75,7 @@ public abstract class MemberProcess implements PeerNode {
             if (process != null && !process.waitFor(END_SECONDS, TimeUnit.SECONDS)) {
                 throw new IllegalStateException("process " + process.pid() + " does not end");
             }
+            guard.close();
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
         }

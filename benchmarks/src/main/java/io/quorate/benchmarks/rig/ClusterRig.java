@@ -263,6 +263,20 @@ public final class ClusterRig implements AutoCloseable {
         return leader != null && leader.isInConfiguration(member.id());
     }
 
+    /**
+     * Has each member cover with a snapshot what it has purged, without which it could not start
+     * again. Call it before each crash, outside of what is timed; it runs {@code load} meanwhile.
+     */
+    public void prepareRestarts(final Runnable load) {
+        for (final Member member : members) {
+            final long covered = member.prepareRestart();
+            await("a snapshot of member " + member.id(), () -> {
+                load.run();
+                return member.snapshotIndex() >= covered;
+            });
+        }
+    }
+
     /** Stops a member at once; it sends nothing more. Its storage stays as it is. */
     public void crash(final Member member) {
         member.crash();

@@ -10,18 +10,21 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A temporary directory that is removed when it is closed, or at the latest when the JVM ends
- * normally.
+ * A temporary directory that is removed when it is closed, or at the latest when the JVM ends, in
+ * whatever way.
  */
 public final class DataDirectory implements AutoCloseable {
     private final Path path;
     private final Thread remover;
+    private final OrphanGuard guard;
 
     private DataDirectory(final Path path, final Runnable endUsers) {
         this.path = path;
+        guard = OrphanGuard.removing(path);
         this.remover = new Thread(() -> {
             endUsers.run();
             remove(path);
+            guard.close();
         }, "remove " + path);
         Runtime.getRuntime().addShutdownHook(remover);
     }
@@ -64,6 +67,7 @@ public final class DataDirectory implements AutoCloseable {
     @Override
     public void close() {
         remove(path);
+        guard.close();
         try {
             Runtime.getRuntime().removeShutdownHook(remover);
         } catch (final IllegalStateException e) {

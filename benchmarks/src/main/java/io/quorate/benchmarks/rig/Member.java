@@ -8,6 +8,7 @@ import io.quorate.node.MembershipView;
 import io.quorate.node.NodeAgent;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
+import io.quorate.node.SnapshotPolicy;
 import io.quorate.node.Submitter;
 import io.quorate.port.LogStorage;
 import io.quorate.port.StateMachine;
@@ -30,6 +31,8 @@ import org.agrona.concurrent.AgentRunner;
  */
 public final class Member implements Agent {
     private static final long PURGE_STEP = 1 << 16;         // indexes between two purges
+    /** Keeps entries before a snapshot, so that no follower that lags a little is sent one. */
+    private static final SnapshotPolicy ON_REQUEST = new SnapshotPolicy(0, 0, 0, PURGE_STEP / 2);
     private static final ErrorHandler KEPT_BY_THE_NODE = error -> {};
 
     private final RaftConfig config;
@@ -47,6 +50,7 @@ public final class Member implements Agent {
     private AgentRunner runner;
     private volatile boolean isCrashed = true;
     private long purgedTo;
+    private volatile boolean isPurgedBySnapshots;
 
     /**
      * A member that was never started.
@@ -85,7 +89,8 @@ public final class Member implements Agent {
         purgedTo = 0;
         trace.forget();
         counters = NodeCounters.inMemory();
-        node = new NodeAgent(config, limits, storage, transport,
+        node = new NodeAgent(config, limits,
+                machine == history ? ON_REQUEST : SnapshotPolicy.OFF, storage, transport,
                 customizer.machine(config.self(), machine),
                 customizer.clocks(config.self()), counters);
         node.watchHealth(customizer.health());
@@ -121,7 +126,7 @@ public final class Member implements Agent {
         final int work = node.doWork();
         trace.look(node.raft());
         final long allowed = purgeable.get();
-        if (allowed - purgedTo >= PURGE_STEP && machine == history) {
+        if (allowed - purgedTo >= PURGE_STEP && machine == history && !isPurgedBySnapshots) {
             purge(allowed);
         }
         return work;
@@ -133,6 +138,22 @@ public final class Member implements Agent {
     private void purge(final long allowed) {
         purgedTo = allowed;
         log.purgeTo(Math.min(allowed, Math.min(log.durableIndex(), node.appliedIndex())));
+    }
+
+    /**
+     * Asks for a snapshot if many entries have come since the last one. From now on only snapshots
+     * purge its log, as a restart needs.
+     *
+     * @return the entry that the snapshot will cover at least; 0 if none is due
+     */
+    long prepareRestart() {
+        isPurgedBySnapshots = true;
+        final long applied = appliedIndex();
+        if (isCrashed || applied - snapshotIndex() < PURGE_STEP) {
+            return 0;
+        }
+        takeSnapshot();
+        return applied;
     }
 
     /** Whether it has a link that would tell it that the other process has ended. */

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.rig;
 
+import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -73,6 +74,23 @@ public final class RecordingStateMachine implements StateMachine {
 
     private boolean remembers(final long index) {
         return index > lastIndex - REMEMBERED && index >= knownFrom && index <= lastIndex;
+    }
+
+    @Override
+    public SnapshotView snapshot() {
+        return SnapshotView.of(encode());
+    }
+
+    @Override
+    public void beginRestore() {
+        // the record outlives a restart, so that what is applied again can be compared with it
+    }
+
+    @Override
+    public void restore(final DirectBuffer record, final int offset, final int length) {
+        if (record.getLong(offset) > lastIndex) {
+            restore(record, offset);
+        }
     }
 
     /** Encodes the state for a snapshot. */

@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.scenario;
 
 import io.quorate.JvmFlags;
+import io.quorate.benchmarks.rig.OrphanGuard;
 import io.quorate.node.NodeCounter;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Role;
@@ -32,6 +33,7 @@ public final class NodeProcess {
     private final List<String> flags = new ArrayList<>();
     private final FakedWallClock clock;                       // null where it is the host's
     private Process process;
+    private OrphanGuard guard = OrphanGuard.NONE;
     private ProcessThrottle pace;                            // null until this life needs one
     private final List<MemberCounters> counters;         // by shard
     private boolean isWanted;
@@ -179,6 +181,7 @@ public final class NodeProcess {
         }
         try {
             process = builder.start();
+            guard = OrphanGuard.killing(process);
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot start member " + id + " as a process", e);
         }
@@ -204,7 +207,9 @@ public final class NodeProcess {
             return;
         }
         try {
-            process.waitFor(GOODBYE_SECONDS, TimeUnit.SECONDS);
+            if (process.waitFor(GOODBYE_SECONDS, TimeUnit.SECONDS)) {
+                guard.close();
+            }
             if (clock != null) {
                 FakedWallClock.forget(process.pid());
             }

@@ -25,6 +25,7 @@ final class TrialStart {
 
     /** Waits for that moment, and runs {@code load} in every cycle; returns the leader. */
     Member await(final Runnable load) {
+        rig.prepareRestarts(load);
         Member leader = rig.awaitLeader();
         long term = leader.term();
         long goAtNs = goAtNs();

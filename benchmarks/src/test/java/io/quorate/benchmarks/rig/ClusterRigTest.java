@@ -37,6 +37,25 @@ class ClusterRigTest {
         }
     }
 
+    @Test
+    void aMemberComesBackAgainAndAgainThoughItsLogIsPurged() {
+        try (ClusterRig rig = Rigs.launch("payload", "512",
+                "electionTimeoutMinMs", "1000", "electionTimeoutMaxMs", "2000")) {
+            for (int trial = 0; trial < 2; trial++) {
+                commit(rig, 150_000);
+                rig.prepareRestarts(() -> {});
+                final Member leader = rig.awaitLeader();
+                final Member away = rig.members().get(leader.id() % 3);
+                rig.await("a purged log", () -> away.lowestIndex() > 1);
+
+                rig.crash(away);
+                rig.restart(away);
+
+                rig.verify();
+            }
+        }
+    }
+
     private void assertApplied(final long committed, final Member member) {
         final long applied = member.history().applied();
         assertTrue(applied >= committed && applied <= committed + inDoubt, "member " + member.id()

@@ -1,6 +1,7 @@
 package io.quorate.peers.etcd;
 
 import io.quorate.benchmarks.remote.InstalledProgram;
+import io.quorate.benchmarks.rig.OrphanGuard;
 import io.quorate.peers.PeerConfig;
 import io.quorate.peers.ProcessTimes;
 import io.quorate.port.Durability;
@@ -22,6 +23,7 @@ final class EtcdProcess {
     private final PeerConfig config;
     private final int node;
     private final List<Integer> ports;
+    private OrphanGuard guard = OrphanGuard.NONE;
     private Process process;
 
     EtcdProcess(final PeerConfig config, final int node, final List<Integer> ports) {
@@ -55,6 +57,7 @@ final class EtcdProcess {
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
         try {
             process = builder.start();
+            guard = OrphanGuard.killing(process);
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot start etcd", e);
         }
@@ -98,6 +101,7 @@ final class EtcdProcess {
             if (!process.waitFor(30, TimeUnit.SECONDS)) {
                 throw new IllegalStateException("etcd does not end, pid " + process.pid());
             }
+            guard.close();
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -1,0 +1,50 @@
+package io.quorate.benchmarks.rig;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/**
+ * Cleans up after this JVM if it is killed, when no shutdown hook runs. A shell waits at a pipe,
+ * which the kernel closes however this process ends. It takes no processor time until then. Where
+ * there is no shell, nothing is guarded.
+ */
+public final class OrphanGuard implements AutoCloseable {
+    /** Guards nothing. */
+    public static final OrphanGuard NONE = new OrphanGuard(null);
+
+    private final Process shell;
+
+    private OrphanGuard(final Process shell) {
+        this.shell = shell;
+    }
+
+    /** Kills that child once this JVM is gone. Close the guard when the child has ended. */
+    public static OrphanGuard killing(final Process child) {
+        return start("kill -9 \"$1\"", Long.toString(child.pid()));
+    }
+
+    /** Removes that directory once this JVM is gone, and the children that wrote to it. */
+    static OrphanGuard removing(final Path directory) {
+        return start("sleep 2; rm -rf -- \"$1\"", directory.toAbsolutePath().toString());
+    }
+
+    private static OrphanGuard start(final String action, final String argument) {
+        try {
+            return new OrphanGuard(new ProcessBuilder("sh", "-c", "read -r _; " + action,
+                    "quorate-orphan-guard", argument)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD).start());
+        } catch (final IOException noShell) {
+            return NONE;
+        }
+    }
+
+    /** Ends the guard without its action. Idempotent. */
+    @Override
+    public void close() {
+        if (shell != null) {
+            shell.toHandle().destroyForcibly();          // Process.destroy would close the pipe too
+            shell.onExit().join();
+        }
+    }
+}
