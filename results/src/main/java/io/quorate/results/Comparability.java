@@ -10,6 +10,9 @@ import java.util.Set;
  * storage. A log in memory is not a faster log on disk.
  */
 final class Comparability {
+    private static final List<String> OF_PROCESSORS = List.of("model", "logical_count",
+            "available_to_jvm", "cgroup_quota_cpus", "governor", "turbo", "smt");
+
     private final RecordedRun a;
     private final RecordedRun b;
 
@@ -40,7 +43,7 @@ final class Comparability {
         if (!sameName && !sameBoot) {
             obstacles.add("A ran on host " + a.info().host() + " and B on host " + b.info().host());
         }
-        for (final String name : new String[] {"model", "logical_count", "cgroup_quota_cpus"}) {
+        for (final String name : OF_PROCESSORS) {
             if (!fact(a, "cpu", name).equals(fact(b, "cpu", name))) {
                 obstacles.add("A had cpu " + name + " '" + fact(a, "cpu", name) + "' and B '"
                         + fact(b, "cpu", name) + "'");

@@ -43,7 +43,8 @@ public record Comparison(
      * @param seed           of the bootstrap; the same seed gives the same table.
      * @param headlines      which rows the comparison is about, by words of them such as
      *                       {@code failover p99}; if none is named, the medians of what the
-     *                       benchmarks are about.
+     *                       benchmarks are about, by the floor's where there is one, and never
+     *                       the floor itself.
      */
     public record Options(double effect, boolean allowDifferent, long seed,
             List<String> headlines) {
@@ -71,9 +72,10 @@ public record Comparison(
             return new Options(effect, true, seed, headlines);
         }
 
-        private boolean isAbout(final ComparisonRow row) {
+        private boolean isAbout(final ComparisonRow row, final List<ComparisonRow> all) {
             return headlines.isEmpty()
-                    ? row.isMainMedian() : headlines.stream().anyMatch(row::isCalled);
+                    ? row.isMainMedian() && !FloorControl.isOfMachine(row, all)
+                    : headlines.stream().anyMatch(row::isCalled);
         }
 
         /** The same about these rows. */
@@ -145,10 +147,11 @@ public record Comparison(
                                 .distinct().collect(Collectors.joining(", ")));
             }
         }
+        final List<ComparisonRow> all = rows.stream().map(ComparisonRow.Unjudged::row).toList();
         final ComparisonRow[] judged = new ComparisonRow[rows.size()];
         for (final boolean isAbout : new boolean[] {true, false}) {
             final int[] places = IntStream.range(0, judged.length)
-                    .filter(i -> options.isAbout(rows.get(i).row()) == isAbout).toArray();
+                    .filter(i -> options.isAbout(all.get(i), all) == isAbout).toArray();
             final int[] divisors = HolmCorrection.divisors(
                     Arrays.stream(places).mapToObj(i -> rows.get(i).chance()).toList());
             for (int i = 0; i < places.length; i++) {
@@ -162,12 +165,17 @@ public record Comparison(
 
     /** Whether the comparison is about this row; others are details. */
     public boolean isHeadline(final ComparisonRow row) {
-        return options.isAbout(row);
+        return options.isAbout(row, rows);
     }
 
     /** How many headlines have that verdict. */
     public long count(final Verdict verdict) {
         return rows.stream().filter(row -> isHeadline(row) && row.verdict() == verdict).count();
+    }
+
+    /** Whether there are headlines, and each is different or equivalent. */
+    public boolean isSettled() {
+        return rows.stream().anyMatch(this::isHeadline) && count(Verdict.INCONCLUSIVE) == 0;
     }
 
     /** How many headlines are different to B's disadvantage. */

@@ -1,8 +1,11 @@
 package io.quorate.results;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
@@ -45,6 +48,10 @@ public record ComparisonRow(
 
     /** Not worth running: the settings differ too little to be told apart on this host. */
     public static final int MANY = 100;
+    /** With fewer, JVMs that run at one of two speeds often all fall on the same side. */
+    static final int ENOUGH_FORKS = 5;
+    /** By forks and divisor: each takes a search for a root, and a row asks for up to a hundred. */
+    private static final Map<List<Integer>, Double> REACHES = new ConcurrentHashMap<>();
     private static final double TAIL = (1 - Replicates.CONFIDENCE) / 2;
 
     /**
@@ -139,8 +146,8 @@ public record ComparisonRow(
     }
 
     private static double reach(final int forks, final int divisor) {
-        return TDistribution.of(2.0 * forks - 2).inverseSurvivalProbability(TAIL / divisor)
-                / Math.sqrt(forks);
+        return REACHES.computeIfAbsent(List.of(forks, divisor), absent -> TDistribution
+                .of(2.0 * forks - 2).inverseSurvivalProbability(TAIL / divisor) / Math.sqrt(forks));
     }
 
     /**
@@ -161,13 +168,18 @@ public record ComparisonRow(
 
     /** Whether the median of what a benchmark is about, and not of a phase of it. */
     boolean isMainMedian() {
-        return q == 0.5 && (metric.isAverage() || metric.quantiles().size() > 1);
+        return q == 0.5 && (metric.isAverage() || metric.quantiles().size() > 1
+                || metric.unit() == Metric.Unit.TIMES_FLOOR);
     }
 
     /** Whether it is meant by words such as {@code failover p99}. */
     boolean isCalled(final String words) {
         return (benchmark + " " + Series.text(key) + " " + metric.name() + " " + statistic())
                 .toLowerCase(Locale.ROOT).contains(words.toLowerCase(Locale.ROOT).strip());
+    }
+
+    boolean hasFewForks() {
+        return Math.min(a.forks(), b.forks()) < ENOUGH_FORKS;
     }
 
     /** Whether B is the better of the two, judged by the figure alone. */

@@ -28,6 +28,20 @@ public final class ComparisonTable {
         return render(comparison, TextTable::toString);
     }
 
+    /** For a terminal: the runs, the headlines alone, and what makes the runs unequal. */
+    public static String headlines(final Comparison comparison) {
+        final StringBuilder out = new StringBuilder(sides(comparison) + "\n");
+        final List<ComparisonRow> rows =
+                comparison.rows().stream().filter(comparison::isHeadline).toList();
+        if (!rows.isEmpty()) {
+            out.append(table(comparison, rows)).append('\n');
+        }
+        comparison.notes().stream()
+                .filter(note -> note.startsWith("not alike") || note.contains("run in turns"))
+                .forEach(note -> out.append("note: ").append(note).append('\n'));
+        return out.toString();
+    }
+
     /** For a page of Markdown. */
     public static String markdown(final Comparison comparison) {
         return render(comparison, table -> table.markdown() + "\n");
@@ -78,15 +92,18 @@ public final class ComparisonTable {
     }
 
     private static TextTable table(final Comparison comparison) {
-        final boolean keyed = comparison.rows().stream().anyMatch(row -> !row.key().isEmpty());
+        return table(comparison, comparison.rows());
+    }
+
+    private static TextTable table(final Comparison comparison, final List<ComparisonRow> rows) {
+        final boolean keyed = rows.stream().anyMatch(row -> !row.key().isEmpty());
         final TextTable table = new TextTable().left("").left("benchmark");
         if (keyed) {
             table.left("parameters");
         }
         table.left("metric").left("unit").right("A").right("B").right("B/A")
                 .right("95 % interval").right("forks x trials").left("verdict");
-        comparison.rows().forEach(row ->
-                table.row(cells(row, keyed, comparison.isHeadline(row))));
+        rows.forEach(row -> table.row(cells(row, keyed, comparison.isHeadline(row))));
         return table;
     }
 

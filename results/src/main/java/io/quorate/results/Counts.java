@@ -5,6 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Observations kept as histograms, one per iteration: far too many to keep one by one.
@@ -53,6 +55,16 @@ public final class Counts implements Observations {
         final List<List<SortedMap<Double, Long>>> joined = new ArrayList<>(histograms);
         joined.addAll(more.histograms);
         return new Counts(joined);
+    }
+
+    /** Without the iterations that are left out, by fork and place; null if none remains. */
+    Counts without(final BiPredicate<Integer, Integer> leftOut) {
+        final List<List<SortedMap<Double, Long>>> kept = IntStream.range(0, histograms.size())
+                .mapToObj(fork -> IntStream.range(0, histograms.get(fork).size())
+                        .filter(place -> !leftOut.test(fork, place))
+                        .mapToObj(histograms.get(fork)::get).toList())
+                .filter(fork -> !fork.isEmpty()).toList();
+        return kept.isEmpty() ? null : new Counts(kept);
     }
 
     @Override

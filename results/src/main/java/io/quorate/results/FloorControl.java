@@ -33,6 +33,13 @@ final class FloorControl {
         return rows;
     }
 
+    /** Whether the row tells of the machine: it is the floor's, or is also given by the floor. */
+    static boolean isOfMachine(final ComparisonRow row, final List<ComparisonRow> all) {
+        return FLOORS.contains(row.benchmark()) || all.stream().anyMatch(other ->
+                other.benchmark().equals(row.benchmark()) && other.key().equals(row.key())
+                && other.metric().equals(row.metric().byFloor()));
+    }
+
     private static boolean isFloor(final SeriesMatcher.Pair pair) {
         return FLOORS.contains(pair.a().title());
     }

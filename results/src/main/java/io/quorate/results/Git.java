@@ -1,6 +1,8 @@
 package io.quorate.results;
 
 import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.FileSystemNotFoundException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +22,29 @@ public record Git(String sha, String branch, Boolean dirty) {
     public static final Git NONE = new Git(null, null, null);
 
     private static final int SHORT = 7;
+
+    /** The checkout that the running code was built in, wherever the command was typed. */
+    public static Git ofThisBuild() {
+        try {
+            return ofBuild(Path.of(
+                    Git.class.getProtectionDomain().getCodeSource().getLocation().toURI()));
+        } catch (final URISyntaxException | FileSystemNotFoundException e) {
+            return NONE;
+        }
+    }
+
+    /**
+     * The checkout of Quorate that a jar or a directory of classes lies in. A copy that lies in the
+     * repository of another project has no commit.
+     */
+    public static Git ofBuild(final Path built) {
+        for (Path at = built.toAbsolutePath(); at != null; at = at.getParent()) {
+            if (Files.isRegularFile(at.resolve("consensus-core").resolve("pom.xml"))) {
+                return Files.exists(at.resolve(".git")) ? ofWorkTree(at) : NONE;
+            }
+        }
+        return NONE;
+    }
 
     /** The repository that a directory belongs to. */
     public static Git at(final Path directory) {

@@ -30,7 +30,7 @@ public final class InterruptedRun {
      */
     public static Optional<InterruptedRun> newest(
             final Path results, final String name, final List<String> commandLine) {
-        return newest(results, name, commandLine, Git.at(Path.of("")));
+        return newest(results, name, commandLine, Git.ofThisBuild());
     }
 
     /** The same for a build of that commit. */

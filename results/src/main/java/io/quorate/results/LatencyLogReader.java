@@ -29,16 +29,25 @@ final class LatencyLogReader {
         if (!Files.isDirectory(hist)) {
             return List.of();
         }
+        final Map<String, Map<String, String>> typed = new HashMap<>();
+        IterationNoise.read(run.resolve(IterationNoise.FILE))
+                .forEach(row -> typed.put(row.log(), row.params()));
         try (Stream<Path> logs = Files.list(hist)) {
             return logs.filter(log -> log.toString().endsWith(SUFFIX)).sorted()
-                    .map(log -> series(log, quiet)).filter(series -> series != null).toList();
+                    .map(log -> series(log, typed, quiet)).filter(series -> series != null)
+                    .toList();
         } catch (final IOException e) {
             throw Json.unreadable(hist, e);
         }
     }
 
-    /** Null for a log in which nothing was recorded. */
-    private static Series series(final Path log, final DisturbedSamples quiet) {
+    /**
+     * Null for a log in which nothing was recorded.
+     *
+     * @param typed the parameters by the name of their log, which abbreviates paths
+     */
+    private static Series series(final Path log, final Map<String, Map<String, String>> typed,
+            final DisturbedSamples quiet) {
         final String name = log.getFileName().toString().replace(SUFFIX, "");
         final Map<Integer, Integer> places = new HashMap<>();
         final SortedMap<Integer, List<SortedMap<Double, Long>>> forks = new TreeMap<>();
@@ -53,7 +62,9 @@ final class LatencyLogReader {
             }
         }
         final String[] words = name.split("_(?=[A-Za-z]+=)", -1);
-        return forks.isEmpty() ? null : new Series(words[0], params(words), Metric.latency(),
+        final SortedMap<String, String> params = params(words);
+        params.replaceAll(typed.getOrDefault(name, Map.of())::getOrDefault);
+        return forks.isEmpty() ? null : new Series(words[0], params, Metric.latency(),
                 new Counts(List.copyOf(forks.values())));
     }
 

@@ -56,22 +56,45 @@ final class MergedJmhJson {
 
     private static ObjectNode merge(final ObjectNode all, final ObjectNode more) {
         all.put("forks", all.path("forks").asInt() + more.path("forks").asInt());
-        mergeMetric(all.path("primaryMetric"), more.path("primaryMetric"));
+        mergeMetric("", all.path("primaryMetric"), more.path("primaryMetric"));
         more.path("secondaryMetrics").properties().forEach(metric -> {
             final JsonNode of = all.path("secondaryMetrics").path(metric.getKey());
             if (of.isMissingNode() && all.path("secondaryMetrics") instanceof ObjectNode metrics) {
                 metrics.set(metric.getKey(), metric.getValue());
             } else {
-                mergeMetric(of, metric.getValue());
+                mergeMetric(metric.getKey(), of, metric.getValue());
             }
         });
+        if (all.path("primaryMetric").has(HISTOGRAM)) {
+            scoreQuantiles(all);
+        }
         return all;
     }
 
-    private static void mergeMetric(final JsonNode all, final JsonNode more) {
+    /** In mode sample the secondary metrics {@code p0.99} and the like are of all samples. */
+    private static void scoreQuantiles(final ObjectNode result) {
+        final SortedMap<Double, Long> samples = values(result.path("primaryMetric"));
+        final long n = samples.values().stream().mapToLong(Long::longValue).sum();
+        result.path("secondaryMetrics").properties().forEach(metric -> {
+            if (metric.getKey().matches("p[01]\\.\\d+") && n > 0
+                    && metric.getValue() instanceof ObjectNode quantile) {
+                scoreWithoutError(quantile, percentile(samples, n,
+                        100 * Double.parseDouble(metric.getKey().substring(1))));
+            }
+        });
+    }
+
+    private static void scoreWithoutError(final ObjectNode metric, final double score) {
+        metric.put("score", score);
+        put(metric, "scoreError", Double.NaN);
+        metric.putArray("scoreConfidence").add(score).add(score);
+    }
+
+    private static void mergeMetric(final String name, final JsonNode all, final JsonNode more) {
         if (!(all instanceof ObjectNode metric)) {
             return;
         }
+        final JmhAggregation aggregation = JmhAggregation.of(name, List.of(all, more));
         for (final String raw : List.of(RAW, HISTOGRAM)) {
             if (metric.path(raw) instanceof ArrayNode forks) {
                 more.path(raw).forEach(forks::add);
@@ -80,6 +103,9 @@ final class MergedJmhJson {
         final SortedMap<Double, Long> values = values(metric);
         if (!values.isEmpty()) {
             score(metric, values);
+            if (aggregation != JmhAggregation.MEAN) {
+                scoreWithoutError(metric, aggregation.scoreOf(metric));
+            }
         }
     }
 

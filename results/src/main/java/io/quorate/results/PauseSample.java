@@ -3,6 +3,8 @@ package io.quorate.results;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -89,6 +91,23 @@ public final class PauseSample {
     private void add(final Minute minute) {
         watchedMs += minute.endMs() - minute.startMs();
         minutes.add(minute);
+    }
+
+    /** The part of this sample that was taken since then. */
+    public PauseSample since(final Instant oldest) {
+        final PauseSample part = ofMinutes(minutes.stream()
+                .filter(minute -> minute.endMs() >= oldest.toEpochMilli()).toList());
+        part.id = part.minutes.size() == minutes.size() ? id : id + "-" + part.minutes.size();
+        return part;
+    }
+
+    /** The days on which it was taken, in UTC: {@code 2026-12-24 to 2026-12-25}. */
+    public String days() {
+        final List<String> days = minutes.stream().map(minute -> Instant
+                .ofEpochMilli(minute.endMs()).atOffset(ZoneOffset.UTC).toLocalDate().toString())
+                .distinct().sorted().toList();
+        return days.size() < 2 ? String.join("", days)
+                : days.get(0) + " to " + days.get(days.size() - 1);
     }
 
     /** Appends one interval, with its start and end set, in nanoseconds. */

@@ -127,10 +127,8 @@ final class RateCharts {
     }
 
     private static boolean isOf(final Series achieved, final Series latency) {
-        final SortedMap<String, String> params = new TreeMap<>(achieved.params());
-        params.remove("dir");      // where the logs lay is not in a histogram's name
         return latency.metric().name().equals("latency") && latency.benchmark().equals("open")
-                && latency.params().equals(params);
+                && achieved.params().entrySet().containsAll(latency.params().entrySet());
     }
 
     private static void addPoints(final String label, final Series achieved, final Series latency,

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -76,13 +77,17 @@ public record RecordedRun(Path path, RunInfo info, Environment environment, List
         }
     }
 
+    /** In the order in which they were written: {@code 100.json} comes after {@code 99.json}. */
     static List<Path> jmhFiles(final Path run) {
         final Path jmh = run.resolve("jmh");
         if (!Files.isDirectory(jmh)) {
             return List.of();
         }
         try (Stream<Path> files = Files.list(jmh)) {
-            return files.filter(file -> file.toString().endsWith(".json")).sorted().toList();
+            return files.filter(file -> file.toString().endsWith(".json"))
+                    .sorted(Comparator.comparingInt((Path file) -> file.toString().length())
+                            .thenComparing(Comparator.naturalOrder()))
+                    .toList();
         } catch (final IOException e) {
             throw Json.unreadable(jmh, e);
         }

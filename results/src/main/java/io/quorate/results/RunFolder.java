@@ -55,10 +55,10 @@ public final class RunFolder {
      */
     public static RunFolder create(
             final Path results, final RunPlan plan, final Environment environment) {
-        return create(results, plan, environment, Git.at(Path.of("")), Instant.now());
+        return create(results, plan, environment, Git.ofThisBuild(), Instant.now());
     }
 
-    /** The same for another build than that of the directory in which this process runs. */
+    /** The same for another build than the one that runs. */
     public static RunFolder create(final Path results, final RunPlan plan,
             final Environment environment, final Git git) {
         return create(results, plan, environment, git, Instant.now());

@@ -3,6 +3,7 @@ package io.quorate.results;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 
 /**
  * Collects the series of a run from its records: trials, JMH's own files, and histograms. A
@@ -21,6 +23,7 @@ final class SeriesReader {
 
     private final Map<Key, Series> byKey = new LinkedHashMap<>();
 
+    private final Map<String, Integer> forksRead = new HashMap<>();
     private final DisturbedSamples quiet;
 
     private SeriesReader(final DisturbedSamples quiet) {
@@ -42,32 +45,28 @@ final class SeriesReader {
         for (final Path jmh : RecordedRun.jmhFiles(run)) {
             for (final Series series : JmhJson.read(jmh)) {
                 if (!withTrials.contains(series.benchmark())) {
-                    reader.add(series);
+                    reader.addOfJmh(series);
                 }
             }
-        }
-        if (quiet != null) {
-            reader.leaveOut(withTrials);
         }
         LatencyLogReader.read(run, quiet).forEach(reader::add);
         return List.copyOf(reader.byKey.values());
     }
 
-    /** Iterations of JMH's own; of trials, those that were disturbed have not been added. */
-    private void leaveOut(final Set<String> withTrials) {
-        for (final Map.Entry<Key, Series> entry : List.copyOf(byKey.entrySet())) {
-            final Series series = entry.getValue();
-            if (!withTrials.contains(series.benchmark())
-                    && series.observations() instanceof Values values) {
-                final Values kept = values.without((fork, place) -> quiet.isDisturbed(
-                        series.benchmark(), series.params(), fork, place));
-                if (kept == null) {
-                    byKey.remove(entry.getKey());
-                } else {
-                    byKey.put(entry.getKey(), new Series(series.benchmark(), series.params(),
-                            series.metric(), kept));
-                }
-            }
+    /**
+     * Adds the next forks of a benchmark. The record of noise numbers them as they ran, in whatever
+     * mode of JMH.
+     */
+    private void addOfJmh(final Series series) {
+        final int forks = series.observations().forks();
+        final int first =
+                forksRead.merge(series.benchmark() + series.params(), forks, Integer::sum) - forks;
+        final BiPredicate<Integer, Integer> isLeftOut = (fork, place) -> quiet != null
+                && quiet.isDisturbed(series.benchmark(), series.params(), first + fork, place);
+        final Observations kept = series.observations() instanceof Values values
+                ? values.without(isLeftOut) : ((Counts) series.observations()).without(isLeftOut);
+        if (kept != null) {
+            add(new Series(series.benchmark(), series.params(), series.metric(), kept));
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The figures of elections and failovers: distribution, phases, one trial's course, order. */
 final class TrialCharts {
@@ -60,7 +61,24 @@ final class TrialCharts {
     }
 
     List<ReportChart> all() {
-        return cells.isEmpty() ? List.of() : List.of(distribution(), phases(), course(), order());
+        if (cells.isEmpty()) {
+            return List.of();
+        }
+        final List<ReportChart> figures = new ArrayList<>(List.of(distribution()));
+        if (withPhases().anyMatch(cell -> cell.speaksOf(0.5))) {
+            figures.add(phases());
+        }
+        if (withPhases().findAny().isPresent() || !lanes().isEmpty()) {
+            figures.add(course());
+        }
+        figures.add(order());
+        return figures;
+    }
+
+    /** Trials of other systems have a time alone. */
+    private Stream<Cell> withPhases() {
+        return cells.stream().filter(cell -> parts.stream()
+                .anyMatch(cell.at(0.5).measures()::containsKey));
     }
 
     private String command() {
@@ -111,7 +129,7 @@ final class TrialCharts {
 
     private ReportChart phases() {
         final List<Object> bars = new ArrayList<>();
-        for (final Cell cell : cells) {
+        for (final Cell cell : withPhases().toList()) {
             for (final double q : new double[] {0.5, 0.9, 0.99}) {
                 if (cell.speaksOf(q)) {
                     bars.add(bar(cell.label() + " " + Quantile.label(q), cell.at(q)));
@@ -173,7 +191,7 @@ final class TrialCharts {
 
     private ReportChart moments() {
         final List<Object> trials = new ArrayList<>();
-        for (final Cell cell : cells) {
+        for (final Cell cell : withPhases().toList()) {
             trials.add(course(cell, "median", cell.at(0.5)));
             if (cell.speaksOf(0.99)) {
                 trials.add(course(cell, "p99", cell.at(0.99)));

@@ -293,5 +293,8 @@
   draw();
   addEventListener('resize', () => charts.forEach((one) => one.drawn.resize()));
   document.getElementById('theme').onclick = () => { root.dataset.theme = isDark() ? 'light' : 'dark'; draw(); };
+  let onScreen;
+  addEventListener('beforeprint', () => { onScreen = root.dataset.theme; root.dataset.theme = 'light'; draw(); });
+  addEventListener('afterprint', () => { root.dataset.theme = onScreen; draw(); });
   root.dataset.ready = String(charts.length);
 })();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.commons.statistics.distribution.BinomialDistribution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -88,5 +89,42 @@ class ComparisonPowerTest {
         }
         assertTrue(different <= BinomialDistribution.of(TABLES, 0.05)
                 .inverseCumulativeProbability(0.999), different + " of " + TABLES);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        // difference, spread of forks, headlines, forks that find it nine times in ten
+        "0.05, 0.08, 1, 60", "0.05, 0.12, 1, 135", "0.10, 0.08, 1, 17", "0.10, 0.12, 1, 36",
+        "0.05, 0.08, 4, 85", "0.05, 0.12, 4, 185", "0.10, 0.08, 4, 23", "0.10, 0.12, 4, 49"})
+    void onANoisyHostSoManyForksFindTheOneHeadlineThatDiffers(final double difference,
+            final double spread, final int headlines, final int forks) {
+        int found = 0;
+        for (int i = 0; i < EXPERIMENTS; i++) {
+            final List<ComparisonRow.Unjudged> table = new ArrayList<>();
+            for (int row = 0; row < headlines; row++) {
+                table.add(compared(forks, spread, 0, row == 0 ? 1 + difference : 1));
+            }
+            found += Comparison.judge(table, Comparison.Options.DEFAULT).get(0)
+                    .verdict() == Verdict.DIFFERENT ? 1 : 0;
+        }
+        assertTrue(found >= 0.87 * EXPERIMENTS, found + " of " + EXPERIMENTS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 0.10, 0.15", "5, 0, 0.07"})
+    void fewForksOfJvmsThatRunAtTwoSpeedsCallEqualThingsDifferent(final int forks,
+            final double least, final double most) {
+        int different = 0;
+        for (int i = 0; i < TABLES; i++) {
+            different += isAnyDifferent(List.of(ComparisonRow.of(new TreeMap<>(), twoSpeeds(forks),
+                    twoSpeeds(forks), 0.5, Comparison.Options.DEFAULT, false))) ? 1 : 0;
+        }
+        assertTrue(different >= least * TABLES && different <= most * TABLES,
+                different + " of " + TABLES);
+    }
+
+    private Series twoSpeeds(final int forks) {
+        return series(Stream.generate(() -> fork(random.nextBoolean() ? 1 : 1.3, 0.01))
+                .limit(forks).toList());
     }
 }

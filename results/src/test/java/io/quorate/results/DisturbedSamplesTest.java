@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -113,5 +114,46 @@ class DisturbedSamplesTest {
                 all.toString());
         assertFalse(all.gcNs() < 0 || all.jitNs() < 0);
         assertEquals(-1, meter.since(meter.briefly()).switches());
+    }
+
+    /** A fork of one iteration, or in mode sample of one latency, with that score. */
+    private static void fork(final RunFolder run, final int number, final String mode,
+            final double score, final boolean isDisturbed) {
+        Json.write(run.nextJmhFile(), List.of(Map.of("benchmark", Runs.COMMIT, "mode", mode,
+                "primaryMetric", Map.of("scoreUnit", "ns/op", "rawData", new double[][] {{score}},
+                        "rawDataHistogram", new double[][][][] {{{{score, 1}}}}))));
+        try (RunPart part = RunPart.in(run.path(), number, 100)) {
+            part.record(IterationNoise.of(Runs.COMMIT, Map.of(), 0, false, "",
+                    disturbance(isDisturbed ? 3 : 0, 0, 0)));
+        }
+    }
+
+    private static List<String> withoutDisturbed(final RunFolder run) {
+        run.finish();
+        return RecordedRun.open(run.path()).withoutDisturbed().orElseThrow().series().stream()
+                .map(series -> series.metric().name() + ": " + series.observations().n()
+                        + " up to " + series.observations().max()).toList();
+    }
+
+    @Test
+    void theDisturbedForkIsLeftOutInEachModeOfARunOfSeveralModes() {
+        final RunFolder run = new Runs(results).start("all");
+        fork(run, 0, "avgt", 1, false);
+        fork(run, 1, "sample", 9, true);
+        fork(run, 2, "avgt", 9, true);
+        fork(run, 3, "sample", 2, false);
+
+        assertEquals(List.of("average time: 1 up to 1.0", "latency: 1 up to 2.0"),
+                withoutDisturbed(run));
+    }
+
+    @Test
+    void theDisturbedForkIsLeftOutOfMoreThanAHundred() {
+        final RunFolder run = new Runs(results).start("many");
+        for (int number = 0; number < 102; number++) {
+            fork(run, number, "avgt", number == 50 ? 9 : 1, number == 50);
+        }
+
+        assertEquals(List.of("average time: 101 up to 1.0"), withoutDisturbed(run));
     }
 }

@@ -80,4 +80,21 @@ class GitTest {
         assertEquals(SHA, git.sha());
         assertEquals(branch, git.branch());
     }
+
+    @Test
+    void aBuildNamesTheCommitOfQuoratesCheckoutAndNeverThatOfAProjectAroundIt(
+            @TempDir final Path project) throws IOException {
+        Files.writeString(Files.createDirectory(project.resolve(".git")).resolve("HEAD"),
+                "a".repeat(40));
+        final Path quorate = project.resolve("quorate");
+        Files.createFile(
+                Files.createDirectories(quorate.resolve("consensus-core")).resolve("pom.xml"));
+        final Path jar = quorate.resolve("benchmarks/target/benchmarks.jar");
+        assertEquals(Git.NONE, Git.ofBuild(jar));
+        assertEquals(Git.NONE, Git.ofBuild(project.resolve("lib/benchmarks.jar")));
+
+        Files.writeString(Files.createDirectory(quorate.resolve(".git")).resolve("HEAD"),
+                "b".repeat(40));
+        assertEquals("b".repeat(40), Git.ofBuild(jar).sha());
+    }
 }

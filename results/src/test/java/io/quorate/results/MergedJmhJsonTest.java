@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,8 +19,9 @@ class MergedJmhJsonTest {
         Json.write(run.nextJmhFile(), List.of(Map.of(
                 "benchmark", Runs.COMMIT, "mode", "thrpt", "threads", 1, "forks", 1,
                 "params", Map.of("window", window),
-                "primaryMetric", Map.of("score", scores[0], "scoreError", "NaN", "scoreUnit",
-                        "ops/s", "rawData", new double[][] {scores}),
+                "primaryMetric", Map.of("score", Arrays.stream(scores).average().orElseThrow(),
+                        "scoreError", "NaN", "scoreUnit", "ops/s",
+                        "rawData", new double[][] {scores}),
                 "secondaryMetrics", Map.of())));
     }
 
@@ -42,5 +45,32 @@ class MergedJmhJsonTest {
         assertEquals(8.343, metric.path("scoreError").asDouble(), 0.001);
         assertEquals(2, JmhJson.read(run.path().resolve("jmh.json")).get(0).observations()
                 .forks());
+    }
+
+    private static Map<String, Object> metric(final String unit, final double score,
+            final double... iterations) {
+        return Map.of("score", score, "scoreUnit", unit, "rawData", new double[][] {iterations});
+    }
+
+    @Test
+    void maximaStayMaximaAndSumsStaySumsAndQuantilesAreOfAllSamples() {
+        final RunFolder run = new Runs(results).start("run");
+        for (final double value : new double[] {10, 40}) {
+            Json.write(run.nextJmhFile(), List.of(Map.of("benchmark", Runs.COMMIT, "mode", "sample",
+                    "primaryMetric", Map.of("scoreUnit", "us/op", "rawDataHistogram",
+                            new double[][][][] {{{{value, 100}}}}),
+                    "secondaryMetrics", Map.of("latency.max", metric("us", value, value),
+                            "gc.count", metric("counts", value, value),
+                            "latency.p50", metric("us", value, value),
+                            "unknown.sum", metric("B", value + 1, value, 1),
+                            "p0.99", metric("us/op", value, value)))));
+        }
+        run.finish();
+
+        final JsonNode metrics =
+                Json.tree(run.path().resolve("jmh.json")).path(0).path("secondaryMetrics");
+        assertEquals(List.of(40.0, 50.0, 25.0, 52.0, 40.0),
+                Stream.of("latency.max", "gc.count", "latency.p50", "unknown.sum", "p0.99")
+                        .map(name -> metrics.path(name).path("score").asDouble()).toList());
     }
 }

@@ -53,4 +53,20 @@ class TrialChartsTest {
         final Map<?, ?> course = figure("course", Measure.LAST_HEARD_NS, -4 * MS);
         assertEquals(-4.0, first(course.get("trials")).get("last_heard"));
     }
+
+    @Test
+    void trialsThatHaveATimeAloneGetNoFigureOfPhasesOrOfTheirCourse() {
+        final RunFolder run = new Runs(results).start("peers");
+        try (RunPart part = RunPart.in(run.path(), 0, 100)) {
+            for (int i = 0; i < 20; i++) {
+                part.record(Trial.of(Runs.FAILOVER, Map.of(), i, 42)
+                        .with(Measure.FAILOVER_NS, 70 * MS));
+            }
+        }
+        run.finish();
+
+        assertEquals(List.of("distribution", "order"),
+                new TrialCharts(List.of(RecordedRun.open(run.path()))).all().stream()
+                        .map(ReportChart::id).toList());
+    }
 }

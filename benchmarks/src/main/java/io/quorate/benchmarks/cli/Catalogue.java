@@ -3,6 +3,7 @@ package io.quorate.benchmarks.cli;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.benchmarks.trial.FailoverTrial;
 import io.quorate.server.BadInputException;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -11,6 +12,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.runner.BenchmarkList;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.format.OutputFormatFactory;
@@ -19,6 +23,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** Finds the benchmarks in this jar, and checks their parameters. */
 public final class Catalogue {
+    private static final int LONGEST_FILE_NAME = 255;
     private static final List<String> ALL = List.of(".*");
 
     private Catalogue() {
@@ -93,8 +98,10 @@ public final class Catalogue {
             }
         }
         checkThreads(benchmarks, typed);
+        checkProfilers(benchmarks, typed);
         for (final BenchmarkListEntry benchmark : benchmarks) {
             final SortedMap<String, List<String>> params = params(benchmark, typed);
+            checkNumbers(benchmark, params);
             if (params.containsKey("storage")) {
                 combinations(params).forEach(Catalogue::checkCluster);
             }
@@ -116,6 +123,61 @@ public final class Catalogue {
                         + ": one thread owns its state. Leave -t out; ProducersBenchmark has"
                         + " clients on several threads, by -p producers=1,2,4");
             }
+        }
+    }
+
+    /**
+     * Refuses JMH's {@code -prof async} where it would fail after the measurement: it names a
+     * directory after the benchmark and all of its parameters.
+     */
+    static void checkProfilers(final Collection<BenchmarkListEntry> benchmarks,
+            final Options typed) {
+        if (typed.getProfilers().stream().noneMatch(each -> each.getKlass().equals("async"))) {
+            return;
+        }
+        for (final BenchmarkListEntry benchmark : benchmarks) {
+            for (final Map<String, String> params : combinations(params(benchmark, typed))) {
+                final String name = params.entrySet().stream()
+                        .map(param -> "-" + param.getKey() + "-" + param.getValue())
+                        .collect(Collectors.joining("",
+                                benchmark.getUsername() + "-" + benchmark.getMode(), ""));
+                if (name.length() > LONGEST_FILE_NAME) {
+                    throw new BadInputException("-prof async can't name a directory after all"
+                            + " parameters of " + benchmark.getUsername() + "; use \"quorate run"
+                            + " --flame\", which brings async-profiler along");
+                }
+            }
+        }
+    }
+
+    /** Refuses a value that the parameter's field can't take. */
+    private static void checkNumbers(final BenchmarkListEntry benchmark,
+            final Map<String, List<String>> params) {
+        stateFields(benchmark).filter(field -> params.containsKey(field.getName())
+                && (field.getType() == int.class || field.getType() == long.class))
+                .forEach(field -> params.get(field.getName()).forEach(value -> {
+                    try {
+                        final var unused = field.getType() == int.class
+                                ? Integer.parseInt(value) : Long.parseLong(value);
+                    } catch (final NumberFormatException e) {
+                        throw new BadInputException(field.getName() + "=" + value + " is no whole"
+                                + " number that fits; give digits alone, such as " + field.getName()
+                                + "=" + field.getAnnotation(Param.class).value()[0], e);
+                    }
+                }));
+    }
+
+    /** The parameters' fields, of the benchmark's class and of the states that its methods take. */
+    private static Stream<Field> stateFields(final BenchmarkListEntry benchmark) {
+        try {
+            final Class<?> type = Class.forName(benchmark.getUserClassQName(), false,
+                    Catalogue.class.getClassLoader());
+            return Stream.concat(Stream.of(type), Stream.of(type.getMethods())
+                    .flatMap(method -> Stream.of(method.getParameterTypes())))
+                    .flatMap(state -> Stream.of(state.getFields()))
+                    .filter(field -> field.isAnnotationPresent(Param.class));
+        } catch (final ClassNotFoundException nested) {
+            return Stream.empty();                       // JMH names nested classes with dots
         }
     }
 

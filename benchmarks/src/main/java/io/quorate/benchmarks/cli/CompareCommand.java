@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.results.Comparison;
+import io.quorate.results.ComparisonAnswer;
 import io.quorate.results.ComparisonCsv;
 import io.quorate.results.ComparisonTable;
 import io.quorate.results.InterruptedRun;
@@ -9,11 +10,16 @@ import io.quorate.server.BadInputException;
 import io.quorate.server.Durations;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -29,8 +35,8 @@ import picocli.CommandLine.Parameters;
         the configuration --config: checkouts, commits of this repository, or jars of benchmarks.
         Folders of recorded runs are only read. Everything is compared with the first.
 
-        Prints medians and tails, their ratio with its interval, and whether the two are
-        different, equivalent, or too few to tell, with the further forks that would.
+        It ends with a sentence for each headline: the ratio with its interval, and whether B is
+        faster, slower, the same, or how many more forks would tell.
         """,
         footer = """
 
@@ -41,6 +47,7 @@ import picocli.CommandLine.Parameters;
           quorate compare raft-default raft-fast
           quorate compare heartbeatMs=10 heartbeatMs=25 --ab-forks 4 --md
           quorate compare raft-default raft-fast --resume
+          quorate compare main HEAD --benchmark ReadBenchmark
           quorate compare main HEAD --headline 'failover p50,throughput'
           quorate compare results/runs/A results/runs/latest --fail-on slower""")
 final class CompareCommand extends Verb {
@@ -65,9 +72,21 @@ final class CompareCommand extends Verb {
             + " 'failover p99'; the medians unless told. The fewer, the sooner they are settled.")
     private List<String> headlines = List.of();
 
-    @Option(names = "--config", paramLabel = "PRESET", defaultValue = "raft-default",
-            description = "The configuration of all builds; ${DEFAULT-VALUE} unless told.")
+    @Option(names = "--config", paramLabel = "PRESET",
+            description = "The configuration of all builds; raft-default unless told, and with"
+            + " --benchmark each benchmark's own.")
     private String config;
+
+    @Option(names = "--benchmark", paramLabel = "REGEX",
+            description = "Runs these benchmarks instead of failover and commits, each with its own"
+            + " iterations; \"quorate list\" names them.")
+    private String benchmark;
+
+    @Option(names = "--all", description = "Also prints tails, phases, noise and notes.")
+    private boolean isAll;
+
+    @Option(names = "--json", description = "Prints all rows as a line of JSON, times in ns.")
+    private boolean isJson;
 
     @Option(names = "--allow-different",
             description = "Compares even across durability and machines, and says so.")
@@ -127,13 +146,24 @@ final class CompareCommand extends Verb {
         boolean fails = false;
         for (final Path other : runs.subList(1, runs.size())) {
             final Comparison comparison = Comparison.of(runs.get(0), other, options());
-            out().print(isCsv ? ComparisonCsv.render(comparison)
-                    : isMarkdown ? ComparisonTable.markdown(comparison)
-                    : ComparisonTable.render(comparison));
+            out().print(text(comparison));
             fails |= fails(comparison);
         }
         out().flush();
         return fails ? ExitCode.FAILED : ExitCode.OK;
+    }
+
+    private String text(final Comparison comparison) {
+        if (isJson) {
+            return ComparisonAnswer.json(comparison);
+        }
+        if (isCsv) {
+            return ComparisonCsv.render(comparison);
+        }
+        return (isMarkdown ? ComparisonTable.markdown(comparison)
+                : isAll ? ComparisonTable.render(comparison)
+                : ComparisonTable.headlines(comparison) + "--all prints the details.\n")
+                + "\n" + ComparisonAnswer.sentences(comparison);
     }
 
     /** One for each side, if they are builds. */
@@ -158,25 +188,28 @@ final class CompareCommand extends Verb {
                     + " JVM says nothing of the next");
         }
         final InterleavedRun.Plan plan = new InterleavedRun.Plan(forks, trials, seed,
-                Durations.parse(budget));
+                Durations.parse(budget), benchmark);
         final InterleavedRun interleaved =
                 new InterleavedRun(named(), builds, plan, typedAtFirst());
         interleaved.check();
+        final PrintStream said = isJson ? System.err : System.out;   // JSON stands alone
+        final PrintWriter words = isJson ? new PrintWriter(said, true, StandardCharsets.UTF_8)
+                : out();
         for (final ComparedBuild build : builds) {
-            out().println("building " + build.name());
-            out().flush();
+            words.println("building " + build.name());
+            words.flush();
             build.prepare();
         }
         final List<InterruptedRun> interrupted = isResumed ? interleaved.interrupted() : List.of();
         final Progress progress =
-                new Progress(System.out, QuickCommand.isTerminal(), interleaved.allStages());
-        out().println("Interleaved, " + forks + " forks each, about " + interleaved.seconds()
+                new Progress(said, !isJson && QuickCommand.isTerminal(), interleaved.allStages());
+        words.println("Interleaved, " + forks + " forks each, about " + interleaved.seconds()
                 + " s, at most about " + budget + ".");
-        out().flush();
+        words.flush();
         final List<Path> runs =
                 isResumed ? interleaved.resume(interrupted, progress) : interleaved.run(progress);
         if (!isCsv) {
-            runs.forEach(run -> out().println("recorded in " + run));
+            runs.forEach(run -> words.println("recorded in " + run));
         }
         return runs;
     }
@@ -191,7 +224,7 @@ final class CompareCommand extends Verb {
         final List<Preset> named = new ArrayList<>();
         for (int i = 0; i < sides.size(); i++) {
             final Preset preset = builds.isEmpty() ? Preset.of(sides.get(i))
-                    : new Preset(builds.get(i).name(), Preset.of(config).params());
+                    : new Preset(builds.get(i).name(), paramsOfBuilds());
             preset.single();
             final long before = named.stream()
                     .filter(other -> other.params().equals(preset.params())
@@ -200,6 +233,11 @@ final class CompareCommand extends Verb {
                     : new Preset(preset.name() + "." + (before + 1), preset.params()));
         }
         return named;
+    }
+
+    private SortedMap<String, List<String>> paramsOfBuilds() {
+        return config == null && benchmark != null ? new TreeMap<>()
+                : Preset.of(config == null ? "raft-default" : config).params();
     }
 
     private Comparison.Options options() {
@@ -212,7 +250,7 @@ final class CompareCommand extends Verb {
         return failOn != null && switch (failOn) {
             case slower -> comparison.slower() > 0;
             case different -> comparison.count(Verdict.DIFFERENT) > 0;
-            case inconclusive -> comparison.count(Verdict.INCONCLUSIVE) > 0;
+            case inconclusive -> !comparison.isSettled();
         };
     }
 }

@@ -29,14 +29,13 @@ record ComparedBuild(String name, Path home, Path jar, Git git) {
         final Path path = Path.of(word);
         if (word.endsWith(".jar") && Files.isRegularFile(path)) {
             return Optional.of(new ComparedBuild(named(path.getFileName().toString()
-                    .replace(".jar", "")), null, path.toAbsolutePath(), Git.at(path.getParent()
-                            == null ? Path.of("") : path.getParent())));
+                    .replace(".jar", "")), null, path.toAbsolutePath(), Git.ofBuild(path)));
         }
         if (Files.isRegularFile(path.resolve("quorate"))
                 && Files.isRegularFile(path.resolve("pom.xml"))) {
             final Path home = path.toAbsolutePath().normalize();
             return Optional.of(new ComparedBuild(named(home.getFileName().toString()), home,
-                    home.resolve(JAR), Git.at(home)));
+                    home.resolve(JAR), Git.ofBuild(home)));
         }
         return Files.exists(path) || !word.matches("[\\w./~^@-]+") ? Optional.empty()
                 : commit(word);

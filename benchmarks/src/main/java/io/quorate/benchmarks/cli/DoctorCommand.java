@@ -16,15 +16,13 @@ import picocli.CommandLine.Option;
 
 /** {@code quorate doctor}: examines this host. */
 @Command(name = "doctor",
-        header = "Examines this host, and names the smallest sane heartbeat and timeouts.",
+        header = "Examines this host for what disturbs members and measurements.",
         synopsisHeading = "%nUsage: ",
         description = """
-
         Measures for a minute how well threads keep time, alone and beside three nodes that commit
         all they can, and how long a sync takes; looks at cores, governor, steal, pressure,
-        /dev/shm, socket buffers and the JVM, and says what to do. Timeouts below ten times the
-        longest standstill under load depose leaders who live. A standstill may be rare: have it
-        measure for longer to be surer.
+        /dev/shm, socket buffers and the JVM, and says what to do. For heartbeat and election
+        timeout ask quorate tune.
         """)
 final class DoctorCommand extends Verb {
     @Option(names = "--dir", paramLabel = "DIR", defaultValue = ".",
@@ -69,6 +67,6 @@ final class DoctorCommand extends Verb {
                 table.row(finding.what(), finding.value(), finding.advice()));
         out().println();
         out().println(table);
-        out().println("The smallest sane settings here: " + report.prescription());
+        out().println("Heartbeat and election timeout for this host: ./quorate tune");
     }
 }

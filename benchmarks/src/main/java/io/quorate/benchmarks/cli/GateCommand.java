@@ -2,9 +2,9 @@ package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.virtual.VirtualCommits;
 import io.quorate.results.Comparison;
+import io.quorate.results.ComparisonAnswer;
 import io.quorate.results.ComparisonTable;
 import io.quorate.results.TextTable;
-import io.quorate.results.Verdict;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
@@ -33,8 +33,8 @@ import picocli.CommandLine.Parameters;
         time, how often their threads wait in the kernel, and with strace their system calls. Each
         count has an upper limit in a file.
 
-        Otherwise two recorded runs are compared, best of one interleaved "quorate compare":
-        regressed if any row is different and worse, inconclusive if any is not settled.
+        Two recorded runs are judged by "quorate compare A B --fail-on slower"; --baseline A B does
+        the same, and is inconclusive if a headline is not settled.
         """,
         footer = """
 
@@ -85,7 +85,8 @@ final class GateCommand extends Verb {
                 Comparison.Options.DEFAULT.withEffect(maxSlowdownPercent / 100));
         out().print(ComparisonTable.render(comparison));
         final int verdict = comparison.slower() > 0 ? REGRESSED
-                : comparison.count(Verdict.INCONCLUSIVE) > 0 ? INCONCLUSIVE : ExitCode.OK;
+                : comparison.isSettled() ? ExitCode.OK : INCONCLUSIVE;
+        out().print(ComparisonAnswer.sentences(comparison));
         out().println(verdict == REGRESSED ? "regressed"
                 : verdict == INCONCLUSIVE ? "inconclusive: run more forks" : "passed");
         out().flush();

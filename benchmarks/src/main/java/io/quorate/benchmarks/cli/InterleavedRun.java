@@ -16,7 +16,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
+import org.openjdk.jmh.runner.options.TimeValue;
 
 /**
  * Runs configurations against each other, interleaved: a fork of one, a fork of the next, and back
@@ -27,16 +31,18 @@ final class InterleavedRun {
     private static final double TRIAL_SECONDS = 0.5;    // of bringing a member back, and the like
     private static final int COMMIT_TIMEOUT_MS = 1000;
     private static final int ROUNDS_MIN = 2;
+    private static final String REMOTE = "\\.remote\\.";
 
     /**
      * How much to run.
      *
-     * @param forks  JVMs of each side
-     * @param trials failovers in each fork
-     * @param seed   decides the order
-     * @param budget after which no further round begins, once there were two
+     * @param forks     JVMs of each side
+     * @param trials    failovers in each fork
+     * @param seed      decides the order
+     * @param budget    after which no further round begins, once there were two
+     * @param benchmark a pattern of what is run; null for failover and commits
      */
-    record Plan(int forks, int trials, long seed, Duration budget) {
+    record Plan(int forks, int trials, long seed, Duration budget, String benchmark) {
     }
 
     private final List<Preset> sides;
@@ -61,7 +67,35 @@ final class InterleavedRun {
         this.plan = plan;
         this.commandLine = commandLine;
         ended = new int[sides.size()];
-        stages = sides.stream().map(this::stages).toList();
+        stages = sides.stream().map(plan.benchmark() == null ? this::stages : this::chosenStages)
+                .toList();
+    }
+
+    /** A stage for each chosen benchmark and combination of its parameters: one fork each. */
+    private List<JmhStage> chosenStages(final Preset side) {
+        final List<String> includes = List.of(plan.benchmark());
+        final List<JmhStage> chosen = new ArrayList<>();
+        for (final BenchmarkListEntry each : Catalogue.matching(includes, List.of(REMOTE))) {
+            final String only = "^" + Pattern.quote(each.getUsername()) + "$";
+            final Map<String, List<String>> params = Catalogue.defaults(each);
+            params.putAll(known(side.params(), only));
+            for (final Map<String, String> one : Catalogue.combinations(params)) {
+                final Map<String, List<String>> single = new TreeMap<>();
+                one.forEach((name, value) -> single.put(name, List.of(value)));
+                single.values().remove(List.of(""));     // JMH can't be given an empty value
+                chosen.add(new JmhStage(
+                        each.getUsername().replaceFirst(".*\\.(\\w+)Benchmark", "$1") + " with "
+                                + side.name(), only, single, 1,
+                        each.getWarmupIterations().orElse(0),
+                        each.getMeasurementIterations().orElse(plan.trials()),
+                        each.getMeasurementTime().orElse(TimeValue.seconds(1))
+                                .convertTo(TimeUnit.MILLISECONDS) / 1e3));
+            }
+        }
+        if (chosen.isEmpty()) {
+            throw Jmh.noBenchmark(includes, null);
+        }
+        return chosen;
     }
 
     private List<JmhStage> stages(final Preset side) {
@@ -146,7 +180,7 @@ final class InterleavedRun {
     List<InterruptedRun> interrupted() {
         final List<InterruptedRun> runs = IntStream.range(0, sides.size()).mapToObj(side ->
                 InterruptedRun.newest(Recording.results(), sides.get(side).name(), commandLine,
-                builds.isEmpty() ? Git.at(Path.of("")) : builds.get(side).git()))
+                builds.isEmpty() ? Git.ofThisBuild() : builds.get(side).git()))
                 .flatMap(Optional::stream).toList();
         if (runs.size() < sides.size()) {
             throw new BadInputException("no \"quorate " + String.join(" ", commandLine)

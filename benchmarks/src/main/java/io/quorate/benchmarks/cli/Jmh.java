@@ -6,6 +6,8 @@ import io.quorate.benchmarks.profile.JfrProfiler;
 import io.quorate.benchmarks.profile.PhasesProfiler;
 import io.quorate.server.BadInputException;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -49,6 +51,7 @@ public final class Jmh {
             throw noBenchmark(typed.getIncludes(), null);
         }
         Catalogue.checkThreads(chosen, typed);
+        Catalogue.checkProfilers(chosen, typed);
         ForkJvm.of(typed).check();
         try {
             new Runner(withFlags(typed, List.of()).build()).run();
@@ -61,10 +64,27 @@ public final class Jmh {
     /** An error for a failure of JMH, with a remedy if one is known. */
     static IllegalStateException failed(final RunnerException failure) {
         return new IllegalStateException(String.valueOf(failure.getMessage()).contains("JMH lock")
-                ? "another run of JMH is under way on this machine, and two at a time would measure"
-                        + " each other: nothing was run; wait until it has ended, and type the same"
-                        + " again (JAVA_TOOL_OPTIONS=-Djmh.ignoreLock=true runs all the same)"
+                ? whyLocked(Path.of(System.getProperty("java.io.tmpdir"), "jmh.lock"))
                 : failure.getMessage(), failure);
+    }
+
+    private static String whyLocked(final Path lock) {
+        return Files.exists(lock) && !Files.isWritable(lock) ? foreignLock(lock)
+                : "another run of JMH is under way on this machine, and two at a time would measure"
+                        + " each other: nothing was run; wait until it has ended, and type the same"
+                        + " again (JAVA_TOOL_OPTIONS=-Djmh.ignoreLock=true runs all the same)";
+    }
+
+    /** The error for a lock file that this user may not open. */
+    static String foreignLock(final Path lock) {
+        String owner;
+        try {
+            owner = Files.getOwner(lock).getName();
+        } catch (final IOException e) {
+            owner = "another user";
+        }
+        return "JMH's lock " + lock + " belongs to " + owner + " and may not be opened: nothing"
+                + " was run; have it deleted, or set JAVA_TOOL_OPTIONS=-Djmh.ignoreLock=true";
     }
 
     static CommandLineOptions parse(final String... arguments) {

@@ -30,7 +30,7 @@ final class QuickCommand extends Verb {
 
             Next:
               quorate run Failover -f 10 -i 40                 trials enough to speak of a p99
-              quorate run Failover -p heartbeatMs=10,50        does the heartbeat matter?
+              quorate run Election -p heartbeatMs=10,50        does the heartbeat matter?
               quorate run Commit -p storage=mapped,chronicle   does the storage?
               quorate compare A B                              two folders of results/runs
 
@@ -60,7 +60,7 @@ final class QuickCommand extends Verb {
                 : new BenchmarkRun(name, words, params(stages))) {
             run(stages, run);
             run.finish();
-            new RunSummary(run.path()).print(out);
+            new RunSummary(run.path()).printFigures(out);
         }
         out.println(AFTERWORD);
         out.flush();

@@ -9,9 +9,11 @@ import io.quorate.server.NodeCommand;
 import io.quorate.server.RecoverCommand;
 import io.quorate.server.Verb;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.openjdk.jmh.runner.RunnerException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine;
@@ -24,7 +26,7 @@ import picocli.CommandLine;
         header = "A fast Raft core for the JVM, and the benchmarks that tell the truth about it.",
         synopsisHeading = "%nUsage: ",
         customSynopsis = """
-        quorate VERB ...           one of the verbs below
+        quorate VERB ...           "quorate VERB --help" tells more of each
                quorate REGEX [options]    JMH itself, untouched (-h lists its options)""",
         commandListHeading = "%nVerbs:%n",
         exitCodeListHeading = "%nExit codes:%n",
@@ -33,30 +35,42 @@ import picocli.CommandLine;
         footer = """
 
             Examples:
-              quorate quick                                     the headlines, in three minutes
-              quorate run Failover -p heartbeatMs=10,50         one benchmark, recorded
-              quorate compare raft-default raft-fast            two configurations, interleaved
-              quorate tune                                      heartbeat and timeouts for this host
-              quorate peers                                     other systems, in the same run
-              quorate report                                    the latest run as a page of HTML
-              quorate node FILE                                 one member of a cluster
-              quorate client FILE status                        how its members are
-              quorate sim --seeds 500                           500 clusters in virtual time
-              quorate scenario leader-lost                      a leader dies: what clients see
-              quorate detectors                                 how soon right, how often wrong
-              quorate history --ops 50000 --out FILE            what clients see under faults
-              quorate endure --minutes 10                       processes killed, disks replaced
-              quorate Failover -p heartbeatMs=10,50             plain JMH, nothing recorded
+              quorate quick                                  the headlines, in three minutes
+              quorate tune                                   which heartbeat and timeout here?
+              quorate run Election -p heartbeatMs=10,50      one benchmark, recorded
+              quorate compare raft-default raft-fast         is A better than B?
+              quorate compare main HEAD                      is my patch slower?
+              quorate report                                 the latest run as a page of HTML
+              quorate node FILE                              one member of a cluster
+              quorate client FILE status                     how its members are
 
-            "quorate VERB --help" tells more of each.""")
+            More verbs:
+              list                    the benchmarks, their questions and parameters
+              peers                   other systems beside Quorate, in one run
+              scenario                faults played against a cluster: what clients see
+              sim, history, endure    safety under faults: in virtual time, one JVM, processes
+              doctor                  what on this host disturbs measurements
+              sweep                   a grid of heartbeats and timeouts; the same as tune KEY=V1,V2
+              gate                    counts that a change must not alter
+              publish                 puts recorded runs into the docs
+              paper, detectors        published experiments repeated; failure detectors compared
+              selftest                checks the instruments of the suite
+              recover                 goes on after a majority is lost
+              status, members         the same as client FILE status, client FILE members""")
 public final class Quorate {
-    private static final List<Class<? extends Verb>> VERBS = List.of(QuickCommand.class,
-            RunCommand.class, CompareCommand.class, ReportCommand.class,
-            SweepCommand.class, TuneCommand.class, GateCommand.class,
-            PublishCommand.class,
-            NodeCommand.class, ClientCommand.class, RecoverCommand.class, ListCommand.class,
-            SimCommand.class, DoctorCommand.class, HistoryCommand.class,
-            EndureCommand.class, ScenarioCommand.class);
+    /** The first page of the help, in the order in which people need them. */
+    private static final List<Class<? extends Verb>> FIRST_VERBS = List.of(QuickCommand.class,
+            TuneCommand.class, RunCommand.class, CompareCommand.class, ReportCommand.class,
+            NodeCommand.class, ClientCommand.class);
+    private static final List<Class<? extends Verb>> MORE_VERBS = List.of(SweepCommand.class,
+            GateCommand.class, PublishCommand.class, RecoverCommand.class, ListCommand.class,
+            SimCommand.class, DoctorCommand.class, HistoryCommand.class, EndureCommand.class,
+            ScenarioCommand.class);
+    private static final List<Class<? extends Verb>> VERBS =
+            Stream.concat(FIRST_VERBS.stream(), MORE_VERBS.stream()).toList();
+    /** Verbs that the launcher hands to other jars. */
+    private static final List<String> ELSEWHERE =
+            List.of("peers", "paper", "selftest", "detectors", "status", "members");
     private static final Set<String> QUESTIONS = Set.of("--help", "help", "--version");
 
     private final PrintWriter out;
@@ -71,10 +85,11 @@ public final class Quorate {
     }
 
     /** Runs the command and returns the exit code. */
-    public int run(final String... arguments) {
+    public int run(final String... typed) {
+        final String[] arguments = meant(typed);
         final String first = arguments.length == 0 ? "help" : arguments[0];
         if (QUESTIONS.contains(first)) {
-            commands(name -> true).usage(out);
+            commands(FIRST_VERBS.stream().map(Quorate::name).toList()::contains).usage(out);
             return ExitCode.OK;
         }
         final CommandRunner runner = new CommandRunner(out, err, Quorate::explain);
@@ -83,17 +98,43 @@ public final class Quorate {
             return runner.run(commands, arguments);
         }
         try {
+            refuseUnknown(first);
             return Jmh.run(arguments);
         } catch (final Exception e) {
             return runner.report(e);
         }
     }
 
+    /** {@code tune} with a grid is {@code sweep}; all else is meant as it was typed. */
+    static String[] meant(final String... typed) {
+        final String[] words = typed.clone();
+        if (Stream.of(words).anyMatch(SweepGrid::isAxis) && words[0].equals("tune")) {
+            words[0] = "sweep";
+        }
+        return words;
+    }
+
+    /** Refuses a plain word that is no verb and in no benchmark's name, and names the nearest. */
+    private static void refuseUnknown(final String word) {
+        if (word.matches("\\w[\\w-]*") && Catalogue.matching(List.of(word), List.of()).isEmpty()) {
+            final List<String> known = new ArrayList<>(ELSEWHERE);
+            VERBS.forEach(verb -> known.add(name(verb)));
+            Catalogue.matching(List.of(), List.of()).forEach(benchmark -> known.add(
+                    benchmark.getUserClassQName().replaceAll(".*\\.|Benchmark$", "")));
+            throw new BadInputException(word + " is no verb and no benchmark; did you mean "
+                    + Nearest.to(word, known) + "? \"quorate help\" and \"quorate list\" name all");
+        }
+    }
+
+    private static String name(final Class<? extends Verb> verb) {
+        return verb.getAnnotation(Command.class).name();
+    }
+
     /** The commands that may be meant: loading one takes time. */
     CommandLine commands(final Predicate<String> isAskedFor) {
         final CommandLine commands = new CommandLine(this);
         for (final Class<? extends Verb> verb : VERBS) {
-            if (isAskedFor.test(verb.getAnnotation(Command.class).name())) {
+            if (isAskedFor.test(name(verb))) {
                 commands.addSubcommand(new CommandLine(verb)     // run hands JMH's options on
                         .setUnmatchedOptionsArePositionalParams(verb == RunCommand.class));
             }

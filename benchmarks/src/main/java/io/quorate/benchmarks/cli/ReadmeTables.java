@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * The README's figures: Quorate beside other systems, as users deploy them and in one process. They
@@ -45,8 +44,7 @@ final class ReadmeTables {
             final List<Map<String, String>> printed = TextTable.read(run.peers());
             final Optional<TextTable> table = table(printed, peers);
             if (table.isPresent() && run.setting("durability").equals(DURABILITY)) {
-                return table.get().markdown() + "\n" + bars(printed) + "\n\n"
-                        + "[All tables of this run](docs/RESULTS.md#"
+                return table.get().markdown() + "\n[All tables of this run](docs/RESULTS.md#"
                         + run.name().toLowerCase(Locale.ROOT) + "): " + run.origin() + "\n";
             }
         }
@@ -74,23 +72,6 @@ final class ReadmeTables {
             }
         }
         return Optional.of(table);
-    }
-
-    /** How many bars the run meets, by how much it misses others, and which are open. */
-    static String bars(final List<Map<String, String>> printed) {
-        final List<Map<String, String>> bars =
-                printed.stream().filter(line -> line.containsKey("verdict")).toList();
-        return "Bars, the ratios that are wanted of such a run: "
-                + bars.stream().filter(bar -> bar.get("verdict").equals("met")).count() + " of "
-                + bars.size() + " met." + named(bars, "missed", " Missed: ")
-                + named(bars, "open", " Open, as the interval holds the bound: ");
-    }
-
-    private static String named(final List<Map<String, String>> bars, final String verdict,
-            final String heading) {
-        return bars.stream().filter(bar -> bar.get("verdict").equals(verdict))
-                .map(bar -> heading + bar.get("bar") + " (" + bar.get("measured") + ", wanted "
-                        + bar.get("needed") + ").").collect(Collectors.joining());
     }
 
     /** One row: which of the printed lines have its figures, and in which column. */

@@ -45,7 +45,7 @@ import picocli.CommandLine.Parameters;
           -prof gc        a profiler: gc, jfr, stack; phases of failovers, latency of all
 
         Examples:
-          quorate run Failover -p heartbeatMs=10,50 -f 8
+          quorate run Election -p heartbeatMs=10,50 -f 8
           quorate run Failover --config raft-fast
           quorate run Failover -prof phases
           quorate run CommitThroughput -p window=1024 --flame
@@ -56,6 +56,9 @@ import picocli.CommandLine.Parameters;
 final class RunCommand extends Verb {
     private static final Set<String> BARRED = Set.of(FloorBenchmark.class.getName(),
             CommitThroughputBenchmark.class.getName());
+    private static final String TIMEOUT_MIN = "electionTimeoutMinMs";
+    private static final String TIMEOUT_MAX = "electionTimeoutMaxMs";
+    private static final int HEARTBEATS_IN_A_TIMEOUT = 3;
     private static final String REMOTE = "io\\.quorate\\.benchmarks\\.remote\\.";
 
     @Option(names = "--name", paramLabel = "NAME", defaultValue = "run",
@@ -96,6 +99,13 @@ final class RunCommand extends Verb {
         }
         if (config != null) {
             all.addAll(configured(Preset.of(config)));
+        }
+        final List<String> timeouts = timeoutsThatFit(all);
+        if (!timeouts.isEmpty()) {
+            out().println("# The default timeouts are too short for these heartbeats; running with "
+                    + String.join(" ", timeouts));
+            out().flush();
+            all.addAll(timeouts);
         }
         final String[] forJmh = all.toArray(String[]::new);
         final CommandLineOptions typed = Jmh.parse(forJmh);
@@ -180,6 +190,28 @@ final class RunCommand extends Verb {
         return words;
     }
 
+    /**
+     * Election timeouts for heartbeats that are too slow for the default ones, unless a timeout was
+     * typed. All heartbeats get the same, so that they alone differ.
+     */
+    static List<String> timeoutsThatFit(final List<String> words) {
+        final CommandLineOptions typed = Jmh.parse(words.toArray(String[]::new));
+        final long heartbeatMs = typed.getParameter("heartbeatMs").orElse(List.of()).stream()
+                .filter(value -> value.matches("\\d{1,8}")).mapToLong(Long::parseLong).max()
+                .orElse(0);
+        final boolean isTooShort = Catalogue.matching(typed.getIncludes(), typed.getExcludes())
+                .stream().flatMap(each -> Catalogue.defaults(each)
+                        .getOrDefault(TIMEOUT_MIN, List.of()).stream())
+                .anyMatch(timeoutMs -> Long.parseLong(timeoutMs) <= heartbeatMs);
+        if (!isTooShort || typed.getParameter(TIMEOUT_MIN).hasValue()
+                || typed.getParameter(TIMEOUT_MAX).hasValue()) {
+            return List.of();
+        }
+        final long timeoutMs = HEARTBEATS_IN_A_TIMEOUT * heartbeatMs;
+        return List.of("-p", TIMEOUT_MIN + "=" + timeoutMs,
+                "-p", TIMEOUT_MAX + "=" + 2 * timeoutMs);
+    }
+
     private void check(final CommandLineOptions typed, final Set<BenchmarkListEntry> chosen) {
         if (!name.matches("[A-Za-z0-9.-]+")) {
             throw new BadInputException("--name " + name
@@ -188,6 +220,10 @@ final class RunCommand extends Verb {
         if (typed.getResult().hasValue() || typed.getResultFormat().hasValue()) {
             throw new BadInputException("-rf and -rff are taken: the run's folder keeps JMH's"
                     + " JSON; leave them out, or run \"quorate REGEX -rf ...\" without \"run\"");
+        }
+        if (typed.getForkCount().orElse(1) == 0) {
+            throw new BadInputException("-f 0 can't be recorded: latencies, trials and noise are"
+                    + " written by forks; give -f 1, or leave out the word \"run\"");
         }
         if (chosen.isEmpty()) {
             throw none(typed.getIncludes());

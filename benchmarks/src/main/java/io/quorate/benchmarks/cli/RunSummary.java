@@ -107,9 +107,30 @@ final class RunSummary {
 
     /** Prints what there is. */
     void print(final PrintWriter out) {
+        print(out, true);
+    }
+
+    /** Prints the figures, without the bars that the authors hold them against. */
+    void printFigures(final PrintWriter out) {
+        print(out, false);
+    }
+
+    private void print(final PrintWriter out, final boolean hasBars) {
         out.println();
         printTrials(out);
         printThroughputs(out);
+        if (hasBars) {
+            printBars(out);
+        }
+        final String noise = NoiseTable.render(run);
+        if (!noise.isEmpty()) {
+            out.println(noise);
+        }
+        out.println("recorded in " + run.path());
+        out.flush();
+    }
+
+    private void printBars(final PrintWriter out) {
         final TextTable bars = bars();
         if (!bars.isEmpty()) {
             out.println(bars);
@@ -118,12 +139,6 @@ final class RunSummary {
             out.println("No bar is of these parameters. Those of commits and the floor are of"
                     + " --config bars;\ndocs/PERFORMANCE.md tells what was reached.\n");
         }
-        final String noise = NoiseTable.render(run);
-        if (!noise.isEmpty()) {
-            out.println(noise);
-        }
-        out.println("recorded in " + run.path());
-        out.flush();
     }
 
     // ---- elections and failovers ---------------------------------------------------------------
@@ -271,20 +286,19 @@ final class RunSummary {
         final String prefix = HISTOGRAMS.get(series.title());
         return prefix == null ? Optional.empty() : run.series().stream()
                 .filter(other -> other.benchmark().equals(prefix) && other.metric().name()
-                        .equals("latency") && Params.name(prefix, other.params())
-                                .equals(Params.name(prefix, series.params()))).findFirst();
+                        .equals("latency") && Params.recordedNames(prefix, series.params())
+                                .contains(Params.name(prefix, other.params()))).findFirst();
     }
 
     private Optional<Histogram> latency(final Series series) {
         final String prefix = HISTOGRAMS.get(series.title());
-        final Path log = run.path().resolve("hist")
-                .resolve(Params.name(prefix, series.params()) + ".hlog");
-        if (prefix == null || !Files.exists(log)) {
-            return Optional.empty();
-        }
-        final Histogram sum = new Histogram(3);
-        Histograms.read(log).values().forEach(sum::add);
-        return Optional.of(sum);
+        return Params.recordedNames(prefix, series.params()).stream()
+                .map(name -> run.path().resolve("hist").resolve(name + ".hlog"))
+                .filter(log -> prefix != null && Files.exists(log)).findFirst().map(log -> {
+                    final Histogram sum = new Histogram(3);
+                    Histograms.read(log).values().forEach(sum::add);
+                    return sum;
+                });
     }
 
     /** Latencies span microseconds to seconds: each carries its own unit. */

@@ -83,6 +83,11 @@ final class SweepGrid {
         values.putIfAbsent("electionTimeoutMinMs", List.of("50"));
     }
 
+    /** Whether a word has the form of a key with its values, such as {@code heartbeat=5,10}. */
+    static boolean isAxis(final String word) {
+        return word.matches("[A-Za-z]+=.*");
+    }
+
     /** All combinations, those that can't be run too. */
     List<Point> points() {
         final List<Point> points = new ArrayList<>();

@@ -1,6 +1,5 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.benchmarks.doctor.PauseSampler;
 import io.quorate.results.Figures;
 import io.quorate.results.NeedlessElections;
 import io.quorate.results.PauseSample;
@@ -11,12 +10,10 @@ import io.quorate.server.Durations;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -30,9 +27,9 @@ import picocli.CommandLine.Option;
         Short timeouts replace a crashed leader soon, and depose a healthy one whenever its host
         stands still for longer. So this samples the host's pauses, and takes the shortest
         timeouts that are likely to cause no more needless elections a day than --needless says.
-        The sample is kept and grows; the same sample gives the same answer. Have a longer one
-        taken in the background, on each host that is to have a member:
-          nohup ./quorate tune --sample 72h > tune.txt &
+        The sample is kept and grows; its last 30 days count. Below an hour of samples the answer is
+        provisional, and its timeout begins between 150 ms and 1 s. Ask on each host of a member.
+        With KEY=V1,V2 it measures a grid instead, and takes the options of quorate sweep.
 
         "At most" is the 95 %% bound by the sample alone: where no pause was long enough it is 3 in
         the time sampled, and only a longer sample lowers it. Pauses come in bursts, so it counts
@@ -43,7 +40,9 @@ import picocli.CommandLine.Option;
 
         Examples:
           quorate tune
-          quorate tune --sample 10m --needless 1
+          quorate tune --sample 1h --background
+          quorate tune --needless 1
+          quorate tune heartbeat=5,10,25 timeout=50,100,300 --sim
           quorate tune --busy --measured 40""")
 final class TuneCommand extends Verb {
     /** The sample of the host as it is. */
@@ -51,6 +50,10 @@ final class TuneCommand extends Verb {
     private static final String BUSY = "pauses-busy.hlog";
     private static final int[] TIMEOUTS_MS = {10, 15, 20, 30, 40, 50, 60, 80, 100, 120, 150, 200,
         250, 300, 400, 500, 600, 800, 1000, 1500, 2000, 3000, 4000, 6000, 8000, 10_000};
+    /** A short sample may be of a calm or of a busy spell: the Raft paper's timeout, and etcd's. */
+    private static final int PROVISIONAL_MIN_MS = 150;
+    private static final int PROVISIONAL_MAX_MS = 1000;
+    private static final double SETTLED_HOURS = 0.999;     // an hour, but for rounded minutes
     private static final int HEARTBEATS = 10;          // within the shortest timeout
     private static final int AROUND = 3;               // choices shown on either side
     private static final int HOURS_PER_DAY = 24;
@@ -60,6 +63,10 @@ final class TuneCommand extends Verb {
             description = "How long the sample must be at least; what is missing is sampled first."
             + " ${DEFAULT-VALUE} unless told.")
     private String length;
+
+    @Option(names = "--background",
+            description = "Takes that sample in a process of its own, and returns at once.")
+    private boolean isBackground;
 
     @Option(names = "--pauses", paramLabel = "DIR",
             description = "Where the sample is kept; results/runs/pauses unless told.")
@@ -99,10 +106,17 @@ final class TuneCommand extends Verb {
             throw new BadInputException("--needless and --elections must be above 0, --measured"
                     + " not below it, and --nodes 3 to 15");
         }
-        final Path hlog = Files.createDirectories(folder).resolve(isBusy ? BUSY : QUIET);
-        sample(hlog, Durations.parse(length));
-        final PauseSample pauses = PauseSample.read(hlog);
-        final int chosen = choose(pauses);
+        final KeptPauses kept = new KeptPauses(
+                Files.createDirectories(folder).resolve(isBusy ? BUSY : QUIET), isBusy, out());
+        final Duration wanted = Durations.parse(length);
+        if (isBackground) {
+            kept.fillInBackground(length, List.of("--needless", "" + needlessPerDay, "--nodes",
+                    "" + nodes, "--elections", "" + elections));
+            return ExitCode.OK;
+        }
+        kept.fill(wanted);
+        final PauseSample pauses = kept.read();
+        final int chosen = withinProvisionalBounds(choose(pauses), pauses);
         final CellRunner virtual = new CellRunner(true, elections, 42, pauses, List.of("tune"));
         final SweepCell answer = printChoices(chosen, pauses, virtual);
         printAnswer(answer, pauses);
@@ -117,33 +131,10 @@ final class TuneCommand extends Verb {
         return ExitCode.OK;
     }
 
-    /** Samples what is missing, unless another process does. */
-    private void sample(final Path hlog, final Duration wanted) throws IOException {
-        try (FileChannel channel = FileChannel.open(hlog.resolveSibling(hlog.getFileName()
-                + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                FileLock lock = channel.tryLock()) {
-            final double hours = PauseSample.read(hlog).hours();
-            final Duration missing = wanted.minusMillis(Math.round(hours * 3_600_000));
-            if (lock == null && hours > 0) {
-                out().println("Another process is sampling: this is the answer so far.");
-            } else if (lock == null) {
-                throw new BadInputException("another process has just begun to sample into " + hlog
-                        + "; ask again in a minute");
-            } else if (!missing.isNegative() && !missing.isZero()) {
-                out().println("sampling this host's pauses for " + time(missing.toMillis() / 3.6e6)
-                        + " into " + hlog + "; interrupted, it goes on from there");
-                out().flush();
-                take(hlog, missing);
-            }
-        }
-    }
-
-    private void take(final Path hlog, final Duration missing) {
-        if (isBusy) {
-            PauseSampler.sampleUnderLoad(hlog, missing, folder);
-        } else {
-            PauseSampler.sample(hlog, missing);
-        }
+    private static int withinProvisionalBounds(final int choice, final PauseSample pauses) {
+        return pauses.hours() >= SETTLED_HOURS ? choice
+                : Arrays.binarySearch(TIMEOUTS_MS, Math.max(PROVISIONAL_MIN_MS,
+                        Math.min(PROVISIONAL_MAX_MS, TIMEOUTS_MS[choice])));
     }
 
     private SweepGrid.Point point(final int timeoutMs) {
@@ -192,14 +183,22 @@ final class TuneCommand extends Verb {
         out().println("Heartbeat " + answer.heartbeatMs() + " ms, timeout " + answer.timeoutMinMs()
                 + " to " + answer.timeoutMaxMs() + " ms: a crashed leader is replaced in "
                 + ms(answer.p50Ms()) + " ms at the median, " + ms(answer.p99Ms())
-                + " ms at p99; from " + time(pauses.hours()) + " of this host's pauses, at most "
-                + perDay(needless.atMost()) + " needless elections a day (95 % bound), and likely "
+                + " ms at p99; from " + time(pauses.hours()) + " of this host's pauses ("
+                + pauses.days() + "), at most " + perDay(needless.atMost())
+                + " needless elections a day (95 % bound), and likely "
                 + perDay(needless.likely()) + ".");
-        if (HOURS_PER_DAY * needless.atMost() > needlessPerDay) {
+        if (pauses.hours() < SETTLED_HOURS) {
+            final int aloneMs = TIMEOUTS_MS[choose(pauses)];
+            out().println("This is provisional: less than an hour was sampled"
+                    + (aloneMs == answer.timeoutMinMs() ? ""
+                            : ", which alone would say " + aloneMs + " ms")
+                    + ". Settle it with: ./quorate tune --sample 1h --background"
+                    + (isBusy ? " --busy" : ""));
+        } else if (HOURS_PER_DAY * needless.atMost() > needlessPerDay) {
             final int hours = (int) Math.ceil(HOURS_PER_DAY * NONE_SEEN / needlessPerDay);
             out().println("A sample of " + time(hours) + " with no pause that long would prove at"
                     + " most " + Figures.ratio(needlessPerDay) + " a day: ./quorate tune --sample "
-                    + hours + "h" + (isBusy ? " --busy" : ""));
+                    + hours + "h --background" + (isBusy ? " --busy" : ""));
         }
     }
 

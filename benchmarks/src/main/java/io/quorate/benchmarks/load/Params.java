@@ -1,5 +1,7 @@
 package io.quorate.benchmarks.load;
 
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -15,6 +17,8 @@ public final class Params {
             "client", "in-process", "legs", "2", "breakers", "off", "evidence", "timeout",
             "batch", "64", "driver", "auto");
 
+    private static final String DIR = "dir";
+
     private Params() {
     }
 
@@ -25,13 +29,26 @@ public final class Params {
         return map;
     }
 
-    /** A file name that contains all parameters, but for the directory of the logs. */
+    /** A file name that differs for any two sets of parameters. */
     public static String name(final String prefix, final Map<String, String> params) {
         return prefix + new TreeMap<>(params).entrySet().stream()
-                .filter(param -> !param.getKey().equals("dir")
-                        && !param.getValue().equals(ADDED_LATER.get(param.getKey())))
-                .map(param -> "_" + param.getKey() + "="
-                        + param.getValue().replace('/', '-'))
+                .filter(param -> !param.getValue().equals(
+                        param.getKey().equals(DIR) ? "" : ADDED_LATER.get(param.getKey())))
+                .map(param -> "_" + param.getKey() + "=" + inName(param.getKey(), param.getValue()))
                 .collect(Collectors.joining());
+    }
+
+    /** The names that a recorded run may have: earlier builds left the directory out. */
+    public static List<String> recordedNames(final String prefix,
+            final Map<String, String> params) {
+        final Map<String, String> earlier = new TreeMap<>(params);
+        earlier.remove(DIR);
+        return List.of(name(prefix, params), name(prefix, earlier));
+    }
+
+    /** A directory, and any value that is long or has other characters, goes by its hash. */
+    private static String inName(final String key, final String value) {
+        return !key.equals(DIR) && value.matches("[A-Za-z0-9._=/-]{0,100}")
+                ? value.replace('/', '-') : HexFormat.of().toHexDigits(value.hashCode(), 6);
     }
 }

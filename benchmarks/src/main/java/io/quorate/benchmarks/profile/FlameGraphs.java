@@ -18,6 +18,9 @@ import one.profiler.AsyncProfiler;
 public final class FlameGraphs {
     private static final List<String> EVENTS = List.of("cpu", "ctimer", "itimer");
 
+    /** Fails without perf events, where {@code cpu} would fall back to a timer without a word. */
+    private static final String PERF_ONLY = "cpu-clock";
+
     private final Path library;
     private final String event;
 
@@ -39,7 +42,7 @@ public final class FlameGraphs {
 
     private static boolean works(final AsyncProfiler profiler, final String event) {
         try {
-            profiler.execute("start,event=" + event);
+            profiler.execute("start,event=" + (event.equals("cpu") ? PERF_ONLY : event));
             profiler.stop();
             return true;
         } catch (final IOException | IllegalStateException | IllegalArgumentException e) {

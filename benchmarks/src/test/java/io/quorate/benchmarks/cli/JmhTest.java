@@ -6,9 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.JvmFlags;
 import io.quorate.server.BadInputException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.openjdk.jmh.runner.options.Options;
 
 class JmhTest {
@@ -61,5 +65,13 @@ class JmhTest {
     @Test
     void whatJmhCannotParseIsBadInput() {
         assertThrows(BadInputException.class, () -> Jmh.parse("-f", "many"));
+    }
+
+    @Test
+    void aLockOfAnotherUserIsNamedWithItsOwner(@TempDir final Path folder) throws IOException {
+        final Path lock = Files.createFile(folder.resolve("jmh.lock"));
+
+        assertTrue(Jmh.foreignLock(lock).startsWith("JMH's lock " + lock + " belongs to "
+                + Files.getOwner(lock).getName() + " and may not be opened"));
     }
 }

@@ -73,14 +73,9 @@ class PublishCommandTest {
     }
 
     @Test
-    void missedBarsAreNamedBesideTheNumberOfThoseMet() {
-        assertEquals("Bars, the ratios that are wanted of such a run: 1 of 2 met."
-                + " Missed: p50 (1.70, wanted <= 1.00).", ReadmeTables.bars(List.of(
-                        bar("p50", "<= 1.00", "1.70", "missed"),
-                        bar("p99", "<= 1.00", "0.70", "met"))));
-        assertEquals("Bars, the ratios that are wanted of such a run: 0 of 1 met."
-                + " Open, as the interval holds the bound: p50 (1.02, wanted <= 1.00).",
-                ReadmeTables.bars(List.of(bar("p50", "<= 1.00", "1.02", "open"))));
+    void theReadmeHasNoVerdictOnABar() throws IOException {
+        final String readme = Files.readString(HOME.resolve("README.md"));
+        assertFalse(readme.contains("wanted") || readme.contains("Bars"), readme);
     }
 
     private static Map<String, String> commits(final String peer, final String window) {
@@ -90,10 +85,5 @@ class PublishCommandTest {
 
     private static Map<String, String> failover(final String peer, final String setting) {
         return Map.of("failover", peer, "setting", setting, "p50 ms", "15.68");
-    }
-
-    private static Map<String, String> bar(final String name, final String needed,
-            final String measured, final String verdict) {
-        return Map.of("bar", name, "needed", needed, "measured", measured, "verdict", verdict);
     }
 }

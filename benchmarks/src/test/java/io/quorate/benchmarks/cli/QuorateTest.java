@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +26,19 @@ class QuorateTest {
             "Exit codes:", "bad input", "Examples:"}) {
             assertTrue(out.toString().contains(taught), taught + " in " + out);
         }
+    }
+
+    @Test
+    void helpBeginsWithThePathThroughTheSuiteAndNamesEveryOtherVerbBehindIt() {
+        assertEquals(0, run("help"));
+
+        final String[] pages = out.toString().split("More verbs:", -1);
+        final List<String> first = Pattern.compile("(?m)^  ([a-z]+) {2,}[A-Z]").matcher(pages[0])
+                .results().map(found -> found.group(1)).toList();
+        assertEquals(List.of("quick", "tune", "run", "compare", "report", "node", "client"), first);
+        new Quorate(new PrintWriter(out), new PrintWriter(err)).commands(any -> true)
+                .getSubcommands().keySet().stream().filter(verb -> !first.contains(verb))
+                .forEach(verb -> assertTrue(pages[1].contains(verb), verb + " in " + pages[1]));
     }
 
     @ParameterizedTest
@@ -79,7 +94,14 @@ class QuorateTest {
         "endure --minutes 0            | --minutes must be 1 or more, not 0",
         "endure --storage memory       | --storage must be chronicle or mapped, not 'memory'",
         "endure --directory .          | --directory . is not empty; name another, or a new one",
-        "NoSuchThing                   | no benchmark's name matches NoSuchThing; \"quorate list\"",
+        "No.*Thing                     | no benchmark's name matches No.*Thing; \"quorate list\"",
+        "comprae a b                   | comprae is no verb and no benchmark; did you mean compa",
+        "FailovrTime                   | FailovrTime is no verb and no benchmark; did you mean F",
+        "tune hearbeat=5               | there is no key hearbeat to sweep; did you mean heartb",
+        "run CommitLatency -p rate=ten | rate=ten is no whole number that fits; give digits alone,",
+        "run Floor -f 0                | -f 0 can't be recorded: latencies, trials and noise are",
+        "run FailoverTime -prof async  | -prof async can't name a directory after all parameters",
+        "compare wan wan --benchmark X | no benchmark's name matches X; \"quorate list\"",
     })
     void badInputIsOneSentenceAndExitCodeTwo(final String typed, final String sentence) {
         assertEquals(2, run(typed));

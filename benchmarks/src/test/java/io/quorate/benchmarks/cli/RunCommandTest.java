@@ -43,4 +43,15 @@ class RunCommandTest {
         assertEquals(6, held.size(), held.toString());
         assertTrue(held.get(0).startsWith("throughput by the floor's"), held.toString());
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "Failover -p heartbeatMs=10,50 | -p electionTimeoutMinMs=150 -p electionTimeoutMaxMs=300",
+        "FailoverTime -p heartbeatMs=10,25 | ''",
+        "Failover -p heartbeatMs=50 -p electionTimeoutMinMs=40 | ''"})
+    void heartbeatsThatAreTooSlowForTheDefaultTimeoutsGetLongerOnes(final String typed,
+            final String added) {
+        assertEquals(added,
+                String.join(" ", RunCommand.timeoutsThatFit(List.of(typed.split(" ")))));
+    }
 }

@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.virtual.VirtualElections;
@@ -8,18 +9,27 @@ import io.quorate.benchmarks.virtual.VirtualSettings;
 import io.quorate.results.ElectionModel;
 import io.quorate.results.PauseSample;
 import io.quorate.server.ExitCode;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TuneCommandTest {
+    private final LocalDate yesterday = LocalDate.now(ZoneOffset.UTC).minusDays(1);
+
     @TempDir
     Path folder;
 
@@ -27,17 +37,22 @@ class TuneCommandTest {
         final StringWriter text = new StringWriter();
         final PrintWriter out = new PrintWriter(text);
         final String[] all = Stream.concat(Stream.of("tune", "--pauses", folder.toString(),
-                "--elections", "300"), Stream.of(more)).toArray(String[]::new);
+                "--elections", "30"), Stream.of(more)).toArray(String[]::new);
         assertEquals(exitCode, new Quorate(out, out).run(all), text.toString());
         return text.toString();
     }
 
     private void sampled(final int minutes, final int pauseMs) {
+        sampled(minutes, pauseMs, yesterday);
+    }
+
+    private void sampled(final int minutes, final int pauseMs, final LocalDate day) {
+        final long startMs = day.atStartOfDay(ZoneOffset.UTC).toInstant().toEpochMilli();
         for (int i = 0; i < minutes; i++) {
             final Histogram minute = new Histogram(TimeUnit.HOURS.toNanos(1), 2);
             minute.recordValue(TimeUnit.MILLISECONDS.toNanos(pauseMs));
-            minute.setStartTimeStamp(60_000L * i);
-            minute.setEndTimeStamp(60_000L * (i + 1));
+            minute.setStartTimeStamp(startMs + 60_000L * i);
+            minute.setEndTimeStamp(startMs + 60_000L * (i + 1));
             PauseSample.append(folder.resolve(TuneCommand.QUIET), minute);
         }
     }
@@ -48,22 +63,52 @@ class TuneCommandTest {
 
     @Test
     void theSameSampleGivesTheSameAnswerInOneSentence() {
-        sampled(10, 4);
+        sampled(60, 4);
         final String answer = tune(ExitCode.OK);
         assertEquals(answer, tune(ExitCode.OK));
-        assertTrue(answer.contains("from 10 minutes of this host's pauses, at most 432 needless"
-                + " elections a day (95 % bound)"), answer);
+        assertTrue(answer.contains("from 60 minutes of this host's pauses (" + yesterday
+                + "), at most 72 needless elections a day (95 % bound)"), answer);
         assertTrue(answer.contains("A sample of 12 hours with no pause that long would prove at"
                 + " most 6.00 a day: ./quorate tune --sample 12h"),
                 answer);
+        assertFalse(answer.contains("provisional"), answer);
     }
 
     @Test
     void aHostWithLongerPausesIsGivenLongerTimeouts() {
-        sampled(10, 4);
+        sampled(60, 4);
         final int calm = timeoutOf(tune(ExitCode.OK));
         sampled(10, 400);
         assertTrue(timeoutOf(tune(ExitCode.OK)) > Math.max(400, calm));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 150", "900, 1000"})
+    void theAnswerOfOneMinuteIsProvisionalAndStaysWithinUsualTimeouts(final int pauseMs,
+            final int timeoutMs) {
+        sampled(1, pauseMs);
+        final String answer = tune(ExitCode.OK);
+        assertEquals(timeoutMs, timeoutOf(answer));
+        assertTrue(answer.contains("This is provisional"), answer);
+        assertTrue(answer.contains("which alone would say"), answer);
+    }
+
+    @Test
+    void aSampleOfLongAgoCountsNoMore() {
+        sampled(60, 900, LocalDate.of(2020, 1, 1));
+        final String answer = tune(ExitCode.OK, "--sample", "1s");
+        assertTrue(answer.contains("those there, of 2020-01-01, are too old"), answer);
+        assertTrue(answer.contains("This is provisional"), answer);
+    }
+
+    @Test
+    @Tag("long")
+    @Timeout(120)
+    void aSampleInTheBackgroundLeavesItsAnswerInAFile() throws IOException {
+        final String said = tune(ExitCode.OK, "--sample", "1s", "--background");
+        ProcessHandle.of(Long.parseLong(said.replaceFirst("(?s)Process (\\d+) .*", "$1")))
+                .ifPresent(sampler -> sampler.onExit().join());
+        assertTrue(Files.readString(folder.resolve("tune.txt")).contains("Heartbeat "));
     }
 
     @Test

@@ -77,7 +77,7 @@ class HostReportTest {
     @Test
     void theVerbPrintsATableOrJson(@TempDir final Path directory) {
         assertTrue(doctor("--dir", directory.toString(), "--seconds", "1")
-                .contains("The smallest sane settings here: heartbeat="));
+                .contains("Heartbeat and election timeout for this host: ./quorate tune"));
         final String json = doctor("--dir", directory.toString(), "--seconds", "1", "--json");
         assertTrue(json.startsWith("{") && json.contains("\"heartbeatMs\""), json);
     }

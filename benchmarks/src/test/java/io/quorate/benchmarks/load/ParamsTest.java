@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.load;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.CommitThroughputBenchmark;
@@ -9,6 +10,8 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.openjdk.jmh.annotations.Param;
 
 class ParamsTest {
@@ -17,7 +20,7 @@ class ParamsTest {
 
     @Test
     void aNameLeavesOutWhatSaysNoMoreThanItsAbsence() {
-        assertEquals("commit_nodes=3", Params.name("commit", Map.of("nodes", "3", "dir", "/tmp",
+        assertEquals("commit_nodes=3", Params.name("commit", Map.of("nodes", "3", "dir", "",
                 "client", "in-process", "roundTripMs", "0", "breakers", "off")));
         assertEquals("commit_cluster=far-away.properties",
                 Params.name("commit", Map.of("cluster", "far/away.properties")));
@@ -35,8 +38,17 @@ class ParamsTest {
         }
         params.putAll(Map.of("payload", "1048576", "window", "32768", "heartbeatMs", "1000",
                 "electionTimeoutMinMs", "10000", "electionTimeoutMaxMs", "20000",
-                "client", "network", "seed", "1234567890"));
+                "dir", "/mnt/a disk/with a long name", "client", "network", "seed", "1234567890"));
         final int length = Params.name("commit", params).length();
         assertTrue(length <= LONGEST, length + " characters");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dir", "cluster"})
+    void twoPathsWithBlanksGiveTwoNamesThatALogMayHave(final String key) {
+        final String one = Params.name("commit", Map.of(key, "/disk one/ü"));
+
+        assertNotEquals(one, Params.name("commit", Map.of(key, "/disk two/ü")));
+        assertTrue(one.matches("commit_" + key + "=[0-9a-f]{6}"), one);
     }
 }
