@@ -6,6 +6,7 @@ import io.quorate.Idle;
 import io.quorate.WaitingIdleStrategy;
 import io.quorate.node.ClusterConfig;
 import io.quorate.node.ConfigException;
+import io.quorate.node.Explanation;
 import io.quorate.node.LocalCluster;
 import io.quorate.node.MemberStatus;
 import io.quorate.node.MembershipView;
@@ -14,6 +15,7 @@ import io.quorate.node.Outcome;
 import io.quorate.node.RaftNode;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
+import io.quorate.node.health.ExplanationCodec;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MembershipChange;
 import io.quorate.wire.ClientRequest;
@@ -206,6 +208,15 @@ public final class QuorateClient implements AutoCloseable {
     public CompletableFuture<MemberStatus> status() {
         return future(CallKind.STATUS, 0, NOTHING)
                 .thenApply(reply -> MemberStatus.of(reply.bytes()));
+    }
+
+    /**
+     * What {@link RaftNode#explain} says at the member that this client asks. A member that is too
+     * old to tell gives its status and no findings.
+     */
+    public CompletableFuture<Explanation> explain() {
+        return future(CallKind.STATUS, ExplanationCodec.LEVEL, NOTHING)
+                .thenApply(reply -> ExplanationCodec.decode(reply.bytes()));
     }
 
     /** The configuration of the cluster, as the member knows it that this client asks. */

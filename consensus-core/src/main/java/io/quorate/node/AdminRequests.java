@@ -2,6 +2,7 @@ package io.quorate.node;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.quorate.node.health.ExplanationCodec;
 import io.quorate.node.membership.MembershipRequests;
 import io.quorate.node.membership.TransferRequests;
 import io.quorate.node.requests.RequestRecord;
@@ -14,6 +15,7 @@ import io.quorate.raft.Role;
 import io.quorate.raft.TransferOutcome;
 import io.quorate.wire.ClientRequest;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -31,6 +33,7 @@ final class AdminRequests {
     private final SnapshotManager snapshots;
     private final NodeCounters counters;
     private final int replyCapacity;
+    private Supplier<Explanation> explanation;
 
     AdminRequests(final int self, final Raft raft, final RequestPipeline pipeline,
             final MembershipRequests membershipRequests,
@@ -46,12 +49,24 @@ final class AdminRequests {
         replyCapacity = limits.replyCapacity();
     }
 
+    /** Sets what explains the node's state. Call it before the first request. */
+    AdminRequests explainingBy(final Supplier<Explanation> source) {
+        explanation = source;
+        return this;
+    }
+
     /** Handles a {@link RequestRecord} that is neither a read nor becomes an entry. */
     void take(final long token, final DirectBuffer record, final int at, final int length) {
         final int body = at + RequestRecord.HEAD_LENGTH;
         final int bodyLength = length - RequestRecord.HEAD_LENGTH;
         switch (RequestRecord.kind(record, at)) {
-            case ClientRequest.STATUS -> tellStatus(token);
+            case ClientRequest.STATUS -> {
+                if (RequestRecord.level(record, at) == ExplanationCodec.LEVEL) {
+                    tell(token, 0, new UnsafeBuffer(ExplanationCodec.encode(explanation.get())));
+                } else {
+                    tellStatus(token);
+                }
+            }
             case ClientRequest.MEMBERS -> tellMembers(token);
             case ClientRequest.CHANGE -> change(token, record, body, bodyLength);
             case ClientRequest.TRANSFER -> transfer(token, record, body, bodyLength);
@@ -72,16 +87,24 @@ final class AdminRequests {
         answer(token, Outcome.ANSWERED, counters.get(NodeCounter.APPLIED_INDEX), status);
     }
 
-    /**
-     * Sends the members. A submitter of this process may have too little room for them, and can ask
-     * the node directly.
-     */
+    /** Only a leader vouches for members that are in its file and not yet in its log. */
     private void tellMembers(final long token) {
-        final DirectBuffer all = raft.configuration().encode();
-        if (token > 0 && all.capacity() > replyCapacity) {
+        if (raft.configurationIndex() == 0 && raft.role() != Role.LEADER) {
+            answer(token, Outcome.NOT_LEADER, "");
+        } else {
+            tell(token, raft.configurationIndex(), raft.configuration().encode());
+        }
+    }
+
+    /**
+     * Sends a body that must not be cut. A submitter of this process may have too little room for
+     * it, and can ask the node directly.
+     */
+    private void tell(final long token, final long index, final DirectBuffer body) {
+        if (token > 0 && body.capacity() > replyCapacity) {
             answer(token, Outcome.UNSUPPORTED, "");
         } else {
-            answer(token, Outcome.ANSWERED, raft.configurationIndex(), all);
+            answer(token, Outcome.ANSWERED, index, body);
         }
     }
 

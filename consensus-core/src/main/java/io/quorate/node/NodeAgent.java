@@ -117,7 +117,8 @@ public final class NodeAgent implements Agent {
         onLost = raft.condition()::onConnectionLost;
         transferRequests = new TransferRequests(raft);
         pipeline.requests.adminHandler(new AdminRequests(config.self(), raft, pipeline,
-                membershipRequests, transferRequests, state.snapshots, counters, limits)::take);
+                membershipRequests, transferRequests, state.snapshots, counters, limits)
+                .explainingBy(onExplain)::take);
         health = new HealthPolicy(HealthLimits.off(), raft, config, nowNs);
         counterPublisher = new CounterPublisher(counters, raft, storage, transport, pipeline,
                 state.applier, state.snapshots);

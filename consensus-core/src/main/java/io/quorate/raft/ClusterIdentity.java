@@ -34,6 +34,7 @@ public final class ClusterIdentity {
     ClusterIdentity(final RaftState state) {
         this.state = state;
         membership = state.membership();
+        update(state.commitIndex());                     // before the first message arrives
     }
 
     /** Keeps a reused message up to date: from now on it always names this cluster. */
@@ -43,7 +44,7 @@ public final class ClusterIdentity {
         return message;
     }
 
-    /** Reads the identity from the log; called in each cycle before messages are sent. */
+    /** Reads the identity from the log: at the start, and in each cycle before messages leave. */
     void update(final long commitIndex) {
         if (isCommitted && version == membership.version()) {
             return;
@@ -69,6 +70,9 @@ public final class ClusterIdentity {
     /** Whether a message comes from this cluster, as far as both sides know their identities. */
     boolean isOwn(final Message message) {
         final long its = message.clusterIdentity();
+        if (its != identity) {
+            update(state.commitIndex());                 // a message of this cycle may have told it
+        }
         final boolean isOwn = its == identity || !isCommitted
                 || !isSentByLeaders(message.type()) && !message.isIdentityCommitted();
         if (!isOwn) {

@@ -45,7 +45,7 @@ final class Leader {
         this.readRequests = readRequests;
         this.transfer = transfer;
         this.snapshots = snapshots;
-        tracker = new ProgressTracker(state, config);
+        tracker = new ProgressTracker(state, config, message);
         entries = new EntrySender(state, config, message, lease, tracker, snapshots);
         preferredLeader = new PreferredLeader(state, config, transfer);
         reconfiguration = new Reconfiguration(state, config, tracker, lease, transfer);

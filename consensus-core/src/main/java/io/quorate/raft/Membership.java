@@ -26,6 +26,7 @@ public final class Membership {
     private final Deque<Entry> entries = new ArrayDeque<>();
     private final MemberSlots slots;
     private final IntPredicate isNamed = this::isNamed;
+    private final int[] displacedIds = new int[MemberSlots.CAPACITY];      // by slot; 0 for none
     private Quorum quorum;
     private long version;
     private long refused;
@@ -211,8 +212,17 @@ public final class Membership {
      */
     int senderSlot(final Message message, final long identity) {
         final int slot = senderSlot(message);
-        return slot >= 0 && !current().acceptsIdentity(message.from(), identity) ? countRefused()
-                : slot;
+        if (slot < 0) {
+            return slot;
+        }
+        final boolean isAccepted = current().acceptsIdentity(message.from(), identity);
+        displacedIds[slot] = isAccepted ? 0 : message.from();
+        return isAccepted ? slot : countRefused();
+    }
+
+    /** Whether that member's last reply came from another storage than the log names. */
+    boolean hasOtherStorage(final int slot, final int id) {
+        return displacedIds[slot] == id && current().member(id) != null;
     }
 
     int countRefused() {

@@ -88,6 +88,7 @@ final class MessageRouter {
     private void onAppendEntries(final AppendEntries message) {
         if (isFromLeader(message, message.promiseNs()) && state.upgrade().mayStore(message)) {
             condition.onLeaderDegraded(message.isDegraded());
+            parts.troubles.onAppendEntries(message);
             parts.follower.onAppendEntries(message);
         }
     }

@@ -1,5 +1,7 @@
 package io.quorate.raft;
 
+import io.quorate.wire.AppendEntries;
+import io.quorate.wire.Trouble;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,14 +17,19 @@ final class ProgressTracker {
     private final RaftState state;
     private final RaftConfig config;
     private final Progress[] bySlot = new Progress[MemberSlots.CAPACITY];
+    private final Trouble[] troubles = new Trouble[MemberSlots.CAPACITY];  // of the peers, by slot
+    private final AppendEntries message;
     private Progress[] peers = NOBODY;
+    private int named;                // the position of the peer that messages name as troubled
     private long removedSinceNs;
     private boolean isDegraded;
     private long sampledNs;
     private long sampledCommit;       // commit index at that time
     private long earlierCommit;       // and at the sample before
 
-    ProgressTracker(final RaftState state, final RaftConfig config) {
+    /** Takes the message that the leader sends to all peers, to name troubled ones in it. */
+    ProgressTracker(final RaftState state, final RaftConfig config, final AppendEntries message) {
+        this.message = message;
         this.state = state;
         this.config = config;
     }
@@ -32,6 +39,7 @@ final class ProgressTracker {
         peers = NOBODY;
         update(state.configuration(), 0, nowNs);
         isDegraded = false;
+        nameNextTroubled();
         sampledNs = nowNs;
         sampledCommit = 0;
         earlierCommit = 0;
@@ -65,6 +73,7 @@ final class ProgressTracker {
             if (bySlot[slot] == null || bySlot[slot].id != id) {
                 bySlot[slot] = new Progress(id, slot, config);
             }
+            troubles[slot] = Trouble.NONE;
             bySlot[slot].begin(state.lastIndex() + 1, nextRound, nowNs);
         }
         return bySlot[slot];
@@ -108,9 +117,44 @@ final class ProgressTracker {
         }
         isDegraded = false;
         for (final Progress peer : peers) {
-            isDegraded |= state.membership().quorum().includes(peer.slot)
-                    && (nowNs - peer.contactNs() > spanNs || peer.matchIndex() < earlierCommit);
+            final boolean isVoter = state.membership().quorum().includes(peer.slot);
+            troubles[peer.slot] = trouble(peer, isVoter, nowNs - peer.contactNs() > spanNs);
+            isDegraded |= isVoter && troubles[peer.slot] != Trouble.NONE;
         }
+        nameNextTroubled();
+    }
+
+    private Trouble trouble(final Progress peer, final boolean isVoter, final boolean isSilent) {
+        if (isSilent && state.membership().hasOtherStorage(peer.slot, peer.id)) {
+            return Trouble.DISPLACED;
+        }
+        if (isVoter && isSilent) {
+            return Trouble.SILENT;
+        }
+        return isVoter && peer.matchIndex() < earlierCommit ? Trouble.BEHIND : Trouble.NONE;
+    }
+
+    /** A message has room for one troubled member, so they take turns. */
+    private void nameNextTroubled() {
+        for (int step = 1; step <= peers.length; step++) {
+            final Progress peer = peers[(named + step) % peers.length];
+            if (troubles[peer.slot] != Trouble.NONE) {
+                named = (named + step) % peers.length;
+                message.trouble(peer.id, troubles[peer.slot]);
+                return;
+            }
+        }
+        message.trouble(0, Trouble.NONE);
+    }
+
+    /** What was wrong with that member at the last {@link #updateDegraded}. */
+    Trouble troubleOf(final int id) {
+        for (final Progress peer : peers) {
+            if (peer.id == id) {
+                return troubles[peer.slot];
+            }
+        }
+        return Trouble.NONE;
     }
 
     /** Whether a voter was silent or behind at the last {@link #updateDegraded}. */

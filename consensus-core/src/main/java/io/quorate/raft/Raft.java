@@ -130,6 +130,11 @@ public final class Raft {
         return parts.upgradeAttempt();
     }
 
+    /** The members that the leader cannot count on, and why. */
+    public Troubles troubles() {
+        return parts.troubles;
+    }
+
     /** The health of this member and what it knows of its cluster. */
     public Condition condition() {
         return condition;
@@ -248,6 +253,7 @@ public final class Raft {
      */
     public void alreadyCommitted(final long index) {
         state.commitTo(index);
+        parts.cluster.update(state.commitIndex());
     }
 
     /** The members, by the newest configuration in the log, committed or not. */

@@ -34,6 +34,7 @@ final class RaftParts {
     final VoteResponder votes;
     final Candidate candidate;
     final Founding founding;
+    final Troubles troubles;
     final StaleLeaderNotice staleLeaders;
     final FollowerHealthChecks followerChecks;
     final PeerHealthChecks checks;
@@ -65,6 +66,7 @@ final class RaftParts {
         candidate = new Candidate(state, config, electionTimer, roles, votes, bootstrap,
                 fromSelf(RequestVote.allocated()));
         founding = new Founding(state, bootstrap, candidate);
+        troubles = new Troubles(state, config, leader.tracker());
         staleLeaders = new StaleLeaderNotice(state, fromSelf(AppendReply.allocated()));
         followerChecks = new FollowerHealthChecks(state, leader.tracker(),
                 config.detection().detector());

@@ -17,8 +17,13 @@ import io.quorate.Internal;
  */
 @Internal
 public final class AppendEntries extends Message {
+    /** How many different values {@link #tagOf} has. */
+    public static final int TAGS = 256;
+
     static final int LENGTH_FIXED = 88;
     private static final int DEGRADED = 1;
+    private static final int TROUBLE_SHIFT = 6;          // two flags
+    private static final int TAG_SHIFT = 8;              // the flags' higher byte
     private static final int PREV_INDEX = 48;
     private static final int PREV_TERM = 56;
     private static final int COMMIT_INDEX = 64;
@@ -67,6 +72,28 @@ public final class AppendEntries extends Message {
     /** Whether the leader knows of a voter that is silent or behind. */
     public boolean isDegraded() {
         return flag(DEGRADED);
+    }
+
+    /** What is wrong with the member that has the {@link #troubledTag}. */
+    public Trouble trouble() {
+        return Trouble.of(flags() >>> TROUBLE_SHIFT & 3);
+    }
+
+    /** The {@linkplain #tagOf tag} of the member that {@link #trouble} is about. */
+    public int troubledTag() {
+        return flags() >>> TAG_SHIFT;
+    }
+
+    /** What a message has room for of a member's id: its lowest byte. */
+    public static int tagOf(final int memberId) {
+        return memberId & TAGS - 1;
+    }
+
+    /** Sets {@link #trouble} and {@link #troubledTag}. */
+    public AppendEntries trouble(final int memberId, final Trouble trouble) {
+        putFlags(flags() & (1 << TROUBLE_SHIFT) - 1 | trouble.code() << TROUBLE_SHIFT
+                | tagOf(memberId) << TAG_SHIFT);
+        return this;
     }
 
     /** Sets {@link #isDegraded}. */

@@ -32,7 +32,7 @@ public final class ClientRequest extends Message {
     public static final int KEEP_ALIVE = 4;
     /** Closes a session. */
     public static final int CLOSE_SESSION = 5;
-    /** Asks for the status of the member. */
+    /** Asks for the status of the member; with {@link #level} 1, for its explanation. */
     public static final int STATUS = 6;
     /** Changes the members of the cluster. */
     public static final int CHANGE = 7;

@@ -7,7 +7,11 @@ import static io.quorate.raft.TestMember.TIMEOUT_MIN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.wire.AppendEntries;
+import io.quorate.wire.EntryFrame;
+import io.quorate.wire.EntryType;
 import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** Members with empty logs can start a cluster, but never a second one beside the first. */
@@ -58,6 +62,24 @@ class ClusterBootstrapTest {
         assertEquals(log, cluster.member(1).log.terms());
         assertEquals(0, cluster.member(1).raft().leaderId());
         assertTrue(cluster.member(1).raft().cluster().foreignMember() > 1);
+    }
+
+    @Test
+    void aRestartedMemberRefusesAnotherClustersLeaderFromItsFirstMessageOn() {
+        final TestMember member = TestCluster.of(3).elect(1).run(5 * HEARTBEAT).member(1);
+        final long identity = member.raft().cluster().identity();
+        final List<Long> log = member.log.terms();
+        member.restart();
+        final UnsafeBuffer body = new UnsafeBuffer(new byte[EntryFrame.HEADER_LENGTH]);
+        EntryFrame.write(body, 0, 1, 9, EntryType.COMMAND, new UnsafeBuffer(0, 0), 0, 0);
+        final AppendEntries message = AppendEntries.allocated();
+        message.speaker(TestMember.CLUSTER, 2, 1);
+        message.cluster(identity + 1, true);
+        final Outbox wire = new Outbox();
+        wire.send(1, message.term(9).prev(0, 0), body, 0, body.capacity());
+        member.receive(wire.take().get(0));
+        assertEquals(log, member.cycle().log.terms());
+        assertEquals(2, member.raft().cluster().foreignMember());
     }
 
     @Test

@@ -32,6 +32,7 @@ public final class NodeEventLogger {
     private final LeadershipEvents leadership;
     private final CounterEvents counterEvents;
     private final MemberEvents members;
+    private final TroubleEvents troubles;
     private long nextNs;
     private int cycles;
     private boolean isReceiving;         // a snapshot, at any time since the last look
@@ -59,6 +60,7 @@ public final class NodeEventLogger {
                 log);
         counterEvents = new CounterEvents(counters, nowNs, explanation, log);
         members = new MemberEvents(membership.get(), log);
+        troubles = new TroubleEvents(config.self(), raft, log);
         nextNs = nowNs;
     }
 
@@ -94,6 +96,7 @@ public final class NodeEventLogger {
 
     private void report(final long nowNs) {
         leadership.report(nowNs);
+        troubles.report(nowNs);
         counterEvents.report(nowNs, raft.role() == Role.LEADER, isReceiving);
         isReceiving = raft.compaction().isReceiving();
         members.report(membership.get(), counters.applyAsLong(NodeCounter.COMMIT_INDEX));

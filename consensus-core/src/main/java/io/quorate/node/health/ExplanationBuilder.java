@@ -21,10 +21,12 @@ import io.quorate.raft.Configuration;
 import io.quorate.raft.Fitness;
 import io.quorate.raft.Role;
 import io.quorate.raft.Standing;
+import io.quorate.wire.Trouble;
 import io.quorate.wire.VoteRefusal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -48,11 +50,12 @@ public final class ExplanationBuilder {
      * @param reads        how many reads are not answered
      * @param overload     why a request was refused lately; null if none was
      * @param founding     what keeps this member from founding a cluster; null if nothing does
+     * @param troubles     the members that the leader cannot count on, by id
      * @param foreign      a member that belongs to another cluster; 0 if none is known
      */
     public record Waiting(long leaderlessNs, long commitIdleNs, Health health, long healthNs,
             long applied, long applyNs, long reads, Overload overload, FoundingReport founding,
-            int foreign) {
+            Map<Integer, Trouble> troubles, int foreign) {
     }
 
     private ExplanationBuilder(final Standing standing, final Waiting waiting) {
@@ -80,6 +83,7 @@ public final class ExplanationBuilder {
                 || standing.configuration().isJoint()) {
             explain.members();
         }
+        explain.findings.addAll(TroubleReport.of(waiting.troubles(), cluster, standing.leaderId()));
         if (waiting.foreign() != 0) {
             explain.find(MEMBERS, "member " + waiting.foreign() + " belongs to another cluster with"
                     + " the same cluster.id, and is ignored; look at its address and directory",

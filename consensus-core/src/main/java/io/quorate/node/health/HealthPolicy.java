@@ -119,6 +119,7 @@ public final class HealthPolicy {
         final FoundingReport founding = new FoundingReport(self, raft);
         return new ExplanationBuilder.Waiting(nowNs - leaderSeenNs, nowNs - committedNs,
                 monitor.health(), nowNs - monitor.sinceNs(), appliedIndex, monitor.applyNs(), reads,
-                overload, founding.isWaiting() ? founding : null, raft.cluster().foreignMember());
+                overload, founding.isWaiting() ? founding : null, raft.troubles().all(),
+                raft.cluster().foreignMember());
     }
 }

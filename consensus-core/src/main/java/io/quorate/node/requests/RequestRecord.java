@@ -99,8 +99,8 @@ public final class RequestRecord {
         return kind == ClientRequest.COMMAND || kind == ClientRequest.READ;
     }
 
-    /** The code of a {@link ReadLevel}. */
-    static int level(final MutableDirectBuffer buffer, final int at) {
+    /** The level of the request; of a read, the code of a {@link ReadLevel}. */
+    public static int level(final DirectBuffer buffer, final int at) {
         return buffer.getInt(at + LEVEL);
     }
 

@@ -18,6 +18,7 @@ import io.quorate.raft.Standing;
 import io.quorate.wire.VoteRefusal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -102,7 +103,7 @@ class ExplainWordsTest {
     private static Explanation.Finding finding(final Standing standing, final int nth) {
         return ExplanationBuilder.of(standing,
                 new ExplanationBuilder.Waiting(900 * MS, 0, Health.HEALTHY, 0, 7, 0, 2, null, null,
-                        0),
+                        Map.of(), 0),
                 ClusterHealth.RED).findings().get(nth);
     }
 
