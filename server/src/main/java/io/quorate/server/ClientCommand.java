@@ -142,7 +142,7 @@ public final class ClientCommand extends Verb {
             throw new BadInputException("--shard " + shard + " is not there; the file says"
                     + " shards = " + cluster.shards() + ", and they are numbered from 0");
         }
-        final Reply reply = cluster.shard(shard).ask(client ->
+        final Reply reply = cluster.shard(shard).askLeader((client, members) ->
                 withTimers ? client.skipWithTimers(entry) : client.skip(entry));
         out().println("entry " + entry + " is skipped by every member; " + reply.text());
         return ExitCode.OK;

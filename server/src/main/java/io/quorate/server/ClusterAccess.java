@@ -3,6 +3,7 @@ package io.quorate.server;
 import io.quorate.client.ClientException;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.MemberStatus;
+import io.quorate.node.MembershipView;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.shard.ShardMap;
 import io.quorate.shard.ShardedClient;
@@ -10,13 +11,11 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -26,7 +25,6 @@ import java.util.function.Predicate;
  */
 final class ClusterAccess {
     private static final long PAUSE_NS = 20_000_000;
-    private static final Duration SILENCE = Duration.ofSeconds(3);
 
     private final RemoteCluster cluster;
     private final Duration timeout;
@@ -46,6 +44,11 @@ final class ClusterAccess {
     /** How many shards there are; 1 for a cluster without. */
     int shards() {
         return cluster.shards();
+    }
+
+    /** The shard that the calls go to, from 0. */
+    int shardNumber() {
+        return shard;
     }
 
     /** The same for that shard, from 0. */
@@ -98,6 +101,29 @@ final class ClusterAccess {
         return ask(cluster.members(), question);
     }
 
+    /**
+     * Makes a call that only the leader takes, also if the file does not name it. The question is
+     * given the members as the leader's log has them.
+     */
+    <T> T askLeader(
+            final BiFunction<QuorateClient, MembershipView, CompletableFuture<T>> question) {
+        try (LeaderSearch search = search()) {
+            final MembershipView view = search.leadersView();
+            return ask(search.answering(), client -> question.apply(client, view));
+        }
+    }
+
+    /** The members as the leader's log has them, or another member's if there is no leader. */
+    MembershipView membership() {
+        try (LeaderSearch search = search()) {
+            return search.newestView();
+        }
+    }
+
+    private LeaderSearch search() {
+        return new LeaderSearch(cluster.members(), member -> connect(List.of(member)), timeout);
+    }
+
     /** Asks that member. */
     <T> T askMember(final Peer member,
             final Function<QuorateClient, CompletableFuture<T>> question) {
@@ -116,9 +142,11 @@ final class ClusterAccess {
         }
     }
 
-    /** A client of all shards, which share their connections. */
+    /** A client of all shards, which share their connections to the members of the log. */
     ShardedClient connectToAllShards() {
-        return cluster.connectToAll(timeout);
+        try (LeaderSearch search = search()) {
+            return cluster.connectToAll(search.addresses(search.newestView()), timeout);
+        }
     }
 
     /** How long a call is tried. */
@@ -134,27 +162,6 @@ final class ClusterAccess {
     /** A client of those members. */
     QuorateClient connect(final List<Peer> members) {
         return RemoteCluster.connect(cluster.client(shard).callTimeout(timeout), members);
-    }
-
-    /** Asks those members at once; returns the statuses of those that answer soon, in order. */
-    Map<Peer, MemberStatus> statuses(final List<Peer> members) {
-        final ClusterAccess brief = new ClusterAccess(cluster,
-                timeout.compareTo(SILENCE) < 0 ? timeout : SILENCE, shard);
-        final List<QuorateClient> clients = new ArrayList<>();
-        try {
-            members.forEach(member -> clients.add(brief.connect(List.of(member))));
-            final List<CompletableFuture<MemberStatus>> asked = clients.stream()
-                    .map(client -> client.status().exceptionally(silence -> null)).toList();
-            final Map<Peer, MemberStatus> statuses = new LinkedHashMap<>();
-            for (int i = 0; i < members.size(); i++) {
-                if (asked.get(i).join() != null) {
-                    statuses.put(members.get(i), asked.get(i).join());
-                }
-            }
-            return statuses;
-        } finally {
-            clients.forEach(QuorateClient::close);
-        }
     }
 
     /** Reads that member's status again and again until the condition holds. */

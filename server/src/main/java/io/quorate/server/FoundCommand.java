@@ -1,12 +1,9 @@
 package io.quorate.server;
 
 import io.quorate.client.QuorateClient;
-import io.quorate.node.MemberStatus;
-import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.MemberRole;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParentCommand;
 
@@ -25,43 +22,48 @@ import picocli.CommandLine.ParentCommand;
         """)
 final class FoundCommand extends Verb {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration SILENCE = Duration.ofSeconds(3);
 
     @ParentCommand
     private ClientCommand client;
-    private List<Peer> answering;        // the silent are waited for once, not for each shard
     private boolean hasFounded;
 
     @Override
     public Integer call() {
         final ClusterAccess cluster = client.cluster(TIMEOUT);
-        answering = cluster.members(0);
-        cluster.eachShard(out(), this::found);
+        final List<MemberAnswer> answers = cluster.answers(SILENCE);
+        cluster.eachShard(out(), group -> found(group, answers));
+        if (hasFounded) {
+            warn(answers.stream().filter(MemberAnswer::isSilent)
+                    .map(answer -> "member " + answer.member().id()).toList());
+        }
         return hasFounded ? ExitCode.OK : ExitCode.FAILED;
     }
 
-    private String found(final ClusterAccess group) {
-        final Map<Peer, MemberStatus> statuses = group.statuses(answering);
-        answering = List.copyOf(statuses.keySet());
-        for (final MemberStatus status : statuses.values()) {
-            if (status.positions().last() > 0) {
-                return "not founded: member " + status.id() + " has a log, so the cluster exists"
-                        + " already; \"members add\" brings the others into it";
+    private String found(final ClusterAccess group, final List<MemberAnswer> answers) {
+        final int shard = group.shardNumber();
+        final List<MemberAnswer> answering =
+                answers.stream().filter(answer -> answer.of(shard) != null).toList();
+        for (final MemberAnswer answer : answering) {
+            if (answer.of(shard).positions().last() > 0) {
+                return "not founded: member " + answer.member().id() + " has a log, so the cluster"
+                        + " exists already; \"members add\" brings the others into it";
             }
         }
-        final Peer voter = answering.stream()
-                .filter(member -> statuses.get(member).seat() == MemberRole.VOTER).findFirst()
+        final MemberAnswer voter = answering.stream()
+                .filter(answer -> answer.of(shard).seat() == MemberRole.VOTER).findFirst()
                 .orElseThrow(() -> new IllegalStateException("no cluster was founded: none of the"
                         + " voters that the file names answers; start a majority of them"));
-        group.askMember(voter, QuorateClient::found);
+        group.askMember(voter.member(), QuorateClient::found);
         hasFounded = true;
-        return "founded" + warning(group.members(0));
+        return "founded";
     }
 
-    private String warning(final List<Peer> listed) {
-        final List<String> silent = listed.stream().filter(member -> !answering.contains(member))
-                .map(member -> "member " + member.id()).toList();
-        return silent.isEmpty() ? "" : " without " + String.join(", ", silent)
-                + "; WARNING: a silent member must never have held data of this cluster. If it"
-                + " has, empty its directory before it starts, or there are two clusters";
+    private void warn(final List<String> silent) {
+        if (!silent.isEmpty()) {
+            out().println("WARNING: " + String.join(", ", silent) + " did not answer, and must"
+                    + " never have held data of this cluster. Otherwise empty the directory before"
+                    + " the next start, or there are two clusters");
+        }
     }
 }

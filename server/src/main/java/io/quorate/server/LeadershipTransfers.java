@@ -43,6 +43,7 @@ final class LeadershipTransfers {
 
     private String transfer(final QuorateClient group) {
         try {
+            await(group.status());       // finds a member that runs: a transfer is never resent
             final boolean isMoved =
                     new TransferAttempts(cluster.timeout(), () -> await(group.transfer(id)),
                             () -> id != 0 && await(group.status()).leaderId() == id).run();

@@ -1,5 +1,7 @@
 package io.quorate.server;
 
+import io.quorate.node.ClusterHealth;
+import io.quorate.node.Explanation;
 import io.quorate.node.MemberStatus;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
@@ -8,6 +10,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -21,8 +24,10 @@ import java.util.stream.IntStream;
  *
  * @param shards  by shard, null where no answer came; empty if the member could not be asked
  * @param problem why it could not be asked; null if it was
+ * @param why     its explanation of the first shard that is not green, by that shard; else empty
  */
-record MemberAnswer(Peer member, List<MemberStatus> shards, String problem) {
+record MemberAnswer(Peer member, List<MemberStatus> shards, String problem,
+        Map<Integer, Explanation> why) {
     /** A name server may block its caller for many seconds, so each task has a thread. */
     private static final Executor THREADS = task -> {
         final Thread thread = new Thread(task, "quorate-status");
@@ -71,17 +76,29 @@ record MemberAnswer(Peer member, List<MemberStatus> shards, String problem) {
         if (!isResolved(member, timeout, names)) {
             return new MemberAnswer(member, List.of(), "member." + member.id() + " = "
                     + member.address() + " names a host that cannot be resolved; correct it, or"
-                    + " see to the name service");
+                    + " see to the name service", Map.of());
         }
         try (ShardedClient client = cluster.connectTo(member, timeout)) {
             final List<CompletableFuture<MemberStatus>> asked = IntStream.range(0, cluster.shards())
                     .mapToObj(shard -> client.shard(shard).status().exceptionally(silence -> null))
                     .toList();
-            return new MemberAnswer(member, asked.stream().map(CompletableFuture::join).toList(),
-                    null);
+            final List<MemberStatus> shards = asked.stream().map(CompletableFuture::join).toList();
+            return new MemberAnswer(member, shards, null, why(client, shards));
         } catch (final TransportException e) {
-            return new MemberAnswer(member, List.of(), e.getMessage());
+            return new MemberAnswer(member, List.of(), e.getMessage(), Map.of());
         }
+    }
+
+    private static Map<Integer, Explanation> why(final ShardedClient client,
+            final List<MemberStatus> shards) {
+        for (int shard = 0; shard < shards.size(); shard++) {
+            if (shards.get(shard) != null && shards.get(shard).cluster() != ClusterHealth.GREEN) {
+                final Explanation why =
+                        client.shard(shard).explain().exceptionally(silence -> null).join();
+                return why == null ? Map.of() : Map.of(shard, why);
+            }
+        }
+        return Map.of();
     }
 
     /** Looks the host up within the timeout. The JVM keeps the answer for the transport. */

@@ -1,17 +1,12 @@
 package io.quorate.server;
 
-import io.quorate.client.ClientException;
-import io.quorate.client.QuorateClient;
 import io.quorate.node.MembershipView;
 import io.quorate.node.Outcome;
-import io.quorate.node.Reply;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -37,7 +32,7 @@ final class MembersCommand extends Verb {
 
     @Override
     public Integer call() {
-        show(client.cluster(TIMEOUT).ask(QuorateClient::members));
+        show(client.cluster(TIMEOUT).membership());
         return ExitCode.OK;
     }
 
@@ -86,9 +81,9 @@ final class MembersCommand extends Verb {
         if (cluster.shards() > 1) {
             cluster.eachShard(out(), shard -> change(shard, wanted));
         } else {
-            cluster.ask(asked -> CompletableFuture.completedFuture(order(asked, wanted)));
+            order(cluster, wanted);
         }
-        show(cluster.ask(QuorateClient::members));
+        show(cluster.membership());
         return ExitCode.OK;
     }
 
@@ -96,21 +91,21 @@ final class MembersCommand extends Verb {
     private static String change(final ClusterAccess shard,
             final UnaryOperator<MembershipChange> wanted) {
         try {
-            shard.ask(asked -> CompletableFuture.completedFuture(order(asked, wanted)));
+            order(shard, wanted);
             return "done";
         } catch (final BadInputException e) {
             return "not changed: " + e.getMessage();
         }
     }
 
-    /** Tries again after a refusal: a follower may have sent an outdated configuration. */
-    private static Reply order(final QuorateClient asked,
+    /** Tries again if the members have changed since they were read. */
+    private static void order(final ClusterAccess group,
             final UnaryOperator<MembershipChange> wanted) {
         for (int attempt = 1;; attempt++) {
-            final MembershipChange change = wanted(asked.members().join(), wanted);
             try {
-                return asked.change(change).join();
-            } catch (final CompletionException e) {
+                group.askLeader((leader, view) -> leader.change(wanted(view, wanted)));
+                return;
+            } catch (final IllegalStateException e) {
                 if (attempt == ATTEMPTS || !isStale(e)) {
                     throw e;
                 }
@@ -118,9 +113,8 @@ final class MembersCommand extends Verb {
         }
     }
 
-    private static boolean isStale(final CompletionException failure) {
-        return failure.getCause() instanceof ClientException refusal
-                && refusal.outcome() == Outcome.REFUSED
+    private static boolean isStale(final IllegalStateException refusal) {
+        return refusal.getMessage().startsWith(Outcome.REFUSED + ":")
                 && refusal.getMessage().contains("STALE_CONFIGURATION");
     }
 

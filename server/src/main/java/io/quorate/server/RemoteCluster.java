@@ -94,13 +94,13 @@ public final class RemoteCluster {
     }
 
     /**
-     * Connects a client of all shards to all members.
+     * Connects a client of all shards to those members.
      *
      * @throws BadInputException if that can't be; the message says why
      */
-    ShardedClient connectToAll(final Duration timeout) {
+    ShardedClient connectToAll(final List<Peer> members, final Duration timeout) {
         try {
-            return ShardedClient.connect(config, client -> client.callTimeout(timeout));
+            return ShardedClient.connect(config, members, client -> client.callTimeout(timeout));
         } catch (final ConfigException | TransportException e) {
             throw new BadInputException(e.getMessage(), e);
         }

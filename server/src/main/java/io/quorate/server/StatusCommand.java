@@ -21,6 +21,7 @@ import picocli.CommandLine.ParentCommand;
         its disk has kept, commit what it knows to be agreed, applied what its state has seen.
         Ends with 1 if a member does not answer. With shards there is a line for each: GREEN, all
         voters have what was committed; YELLOW, a copy is missing or behind; RED, nobody leads.
+        Below the table a member says who keeps the cluster from being GREEN, and why.
         """)
 final class StatusCommand extends Verb {
     /** With the start of a JVM and of a media driver, the command ends within two seconds. */
@@ -35,6 +36,7 @@ final class StatusCommand extends Verb {
         final List<MemberAnswer> answers = cluster.answers(cluster.timeout());
         final int code = cluster.shards() == 1 ? show(answers)
                 : new ShardTable(cluster.shards(), answers).print(out());
+        StatusReasons.print(answers, cluster.shards(), out());
         answers.stream().map(MemberAnswer::problem).filter(Objects::nonNull)
                 .forEach(problem -> spec.commandLine().getErr().println("quorate: " + problem));
         return code;

@@ -14,7 +14,7 @@ import org.agrona.collections.Int2ObjectHashMap;
 /**
  * Logs what is wrong with a member once it has been so for a second: at the leader for each member,
  * and at a member that has lost its disk for itself. A lost disk needs an operator, so that warning
- * is repeated.
+ * is repeated. What turns the cluster yellow is left to {@link CounterEvents}.
  */
 final class TroubleEvents {
     private static final long DELAY_NS = TimeUnit.SECONDS.toNanos(1);
@@ -30,6 +30,7 @@ final class TroubleEvents {
     private final Raft raft;
     private final BiConsumer<Level, Message> log;
     private final Int2ObjectHashMap<Watched> watched = new Int2ObjectHashMap<>();
+    private boolean wasTroubled;         // at the report before
 
     TroubleEvents(final int self, final Raft raft, final BiConsumer<Level, Message> log) {
         this.self = self;
@@ -39,6 +40,7 @@ final class TroubleEvents {
 
     /** Logs what has become due since the last call. */
     void report(final long nowNs) {
+        wasTroubled = !watched.isEmpty();
         final boolean isDisplaced = raft.troubles().of(self) == Trouble.DISPLACED;
         watch(self, isDisplaced ? Trouble.DISPLACED : Trouble.NONE, nowNs);
         final List<Configuration.Member> members = raft.configuration().members();
@@ -59,7 +61,7 @@ final class TroubleEvents {
         final Watched member = watched.computeIfAbsent(id, any -> new Watched());
         if (member.trouble != trouble) {
             member.trouble = trouble;
-            member.isDue = true;
+            member.isDue = wasTroubled || trouble == Trouble.DISPLACED;
             member.dueNs = nowNs + DELAY_NS;
         } else if (member.isDue && nowNs - member.dueNs >= 0) {
             member.isDue = trouble == Trouble.DISPLACED;

@@ -1,0 +1,193 @@
+package io.quorate.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.JvmFlags;
+import io.quorate.node.ClusterHealth;
+import io.quorate.node.FreePorts;
+import io.quorate.node.MemberStatus;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Processes of {@code quorate node}, with the files and commands that an operator has for them. */
+final class OperatedCluster implements AutoCloseable {
+    private static final int PORTS = 16;
+    private static final int LOG_LINES = 40;
+    /** Frequent snapshots, so that the log soon begins behind the entries that tell of a change. */
+    private static final String SETTINGS = """
+            durability = page-cache
+            segment = 1MiB
+            snapshot.entries = 200
+            snapshot.keep = 20
+            heartbeat = 100ms
+            election-timeout = 2s..4s
+            """;
+
+    private final Path home;
+    private final long clusterId = ThreadLocalRandom.current().nextLong(1, 1L << 42);
+    private final Deque<Integer> freePorts = new ArrayDeque<>(FreePorts.find(PORTS));
+    private final Map<Integer, String> listed = new TreeMap<>();         // addresses, by id
+    private final Map<Integer, Process> running = new TreeMap<>();
+    private final Map<Integer, Integer> disks = new HashMap<>();         // how many were replaced
+    private final Map<Integer, String> maxCommands = new HashMap<>();
+
+    OperatedCluster(final Path home) {
+        this.home = home;
+    }
+
+    // ---- files: a member reads its own when it starts -------------------------------------------
+
+    /** Lists that member at a port that none has had; returns the address. */
+    String listAtNewPort(final int id) {
+        listed.put(id, "127.0.0.1:" + freePorts.remove());
+        return address(id);
+    }
+
+    void unlist(final int id) {
+        listed.remove(id);
+    }
+
+    String address(final int id) {
+        return listed.get(id);
+    }
+
+    void replaceDisk(final int id) {
+        disks.merge(id, 1, Integer::sum);
+    }
+
+    void maxCommand(final int id, final String size) {
+        maxCommands.put(id, size);
+    }
+
+    private String members() {
+        return "cluster.id = " + clusterId + "\ndetector.link = tcp\n" + listed.entrySet().stream()
+                .map(member -> "member." + member.getKey() + " = " + member.getValue() + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /** A file for clients, with the members that are listed now. */
+    Path clientFile() {
+        return write("client.properties", members());
+    }
+
+    private Path write(final String name, final String text) {
+        try {
+            return Files.writeString(home.resolve(name), text);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    // ---- processes ------------------------------------------------------------------------------
+
+    /** Starts a member, with those further lines in its file. */
+    void start(final int id, final String... lines) {
+        final Path file = write(id + ".properties", members() + SETTINGS + "member.id = " + id
+                + "\ndirectory = " + home.resolve("disk-" + id + "-" + disks.getOrDefault(id, 0))
+                + "\nmax-command = " + maxCommands.getOrDefault(id, "4KiB") + "\n"
+                + String.join("\n", lines));
+        final List<String> command = new ArrayList<>(JvmFlags.list());
+        command.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-cp",
+                System.getProperty("java.class.path"), Main.class.getName(), "node",
+                file.toString()));
+        try {
+            running.put(id, new ProcessBuilder(command).redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log(id).toFile())).start());
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Stops a member cleanly. */
+    void stop(final int id) {
+        running.get(id).destroy();
+        assertEquals(0, awaitEnd(running.remove(id)), "the exit code of member " + id);
+    }
+
+    void kill(final int id) {
+        awaitEnd(running.remove(id).destroyForcibly());
+    }
+
+    private static int awaitEnd(final Process process) {
+        return process.onExit().orTimeout(2, TimeUnit.MINUTES).join().exitValue();
+    }
+
+    List<Integer> running() {
+        return List.copyOf(running.keySet());
+    }
+
+    private Path log(final int id) {
+        return home.resolve(id + ".log");
+    }
+
+    /** The end of what each member has printed. */
+    String logs() throws IOException {
+        final StringBuilder all = new StringBuilder();
+        try (Stream<Path> files = Files.list(home)) {
+            for (final Path log : files.filter(file -> file.toString().endsWith(".log")).sorted()
+                    .toList()) {
+                final List<String> lines = Files.readAllLines(log);
+                all.append("\n--- ").append(log.getFileName()).append('\n').append(String.join("\n",
+                        lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size())));
+            }
+        }
+        return all.toString();
+    }
+
+    // ---- commands -------------------------------------------------------------------------------
+
+    /** Runs {@code quorate client} with those words, and requires that it succeeds. */
+    void client(final String words) {
+        final StringWriter printed = new StringWriter();
+        final PrintWriter out = new PrintWriter(printed, true);
+        final List<String> all = new ArrayList<>(List.of("client", clientFile().toString()));
+        all.addAll(List.of((words + " --timeout 2m").split(" ", -1)));
+        assertEquals(0, Main.run(out, out, all.toArray(String[]::new)), words + ": " + printed);
+    }
+
+    /** What that member says; null if it does not answer. */
+    private MemberStatus status(final int id) {
+        assertTrue(running.get(id).isAlive(), "member " + id + " has ended by itself");
+        final Path file = write("one.properties",
+                "cluster.id = " + clusterId + "\nmember." + id + " = " + address(id));
+        return MemberAnswer.ofAll(RemoteCluster.of(file), Duration.ofSeconds(2)).get(0).of(0);
+    }
+
+    void awaitAnswer(final int id) {
+        Eventually.until("an answer of member " + id, () -> status(id) != null);
+    }
+
+    /** Waits until each running member says that all voters are up to date. */
+    void awaitGreen() {
+        for (final int id : running()) {
+            Eventually.until("a green status of member " + id, () -> {
+                final MemberStatus status = status(id);
+                return status != null && status.cluster() == ClusterHealth.GREEN
+                        && status.positions().applied() > 0;
+            });
+        }
+    }
+
+    @Override
+    public void close() {
+        running().forEach(this::kill);
+    }
+}

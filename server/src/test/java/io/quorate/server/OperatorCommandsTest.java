@@ -1,0 +1,151 @@
+package io.quorate.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.kv.KeyValueMachine;
+import io.quorate.node.FreePorts;
+import io.quorate.node.NodeConfig;
+import io.quorate.node.NodeConfigBuilder;
+import io.quorate.node.RaftNode;
+import io.quorate.port.Durability;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code quorate client} over UDP, while files, logs and running members do not agree. */
+@Timeout(180)
+class OperatorCommandsTest {
+    private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(1);
+
+    private final long cluster = ThreadLocalRandom.current().nextLong(1, 1L << 42);
+    private final List<Integer> ports = FreePorts.find(3);
+    private final Map<Integer, RaftNode> nodes = new HashMap<>();
+
+    @TempDir
+    private Path directory;
+
+    @AfterEach
+    void close() {
+        nodes.values().forEach(RaftNode::close);
+    }
+
+    private String address(final int id) {
+        return "127.0.0.1:" + ports.get(id - 1);
+    }
+
+    /** Starts a member on an empty storage; its file lists the members up to {@code listed}. */
+    private void launch(final int self, final int listed) {
+        final NodeConfigBuilder config = NodeConfig.builder().cluster(cluster).self(self)
+                .storage("memory", Durability.MEMORY).transport("aeron-udp").bootstrap(true)
+                .electionTimeout(ELECTION_TIMEOUT, ELECTION_TIMEOUT.multipliedBy(2));
+        for (int id = 1; id <= listed; id++) {
+            config.member(id, address(id));
+        }
+        nodes.put(self, RaftNode.launch(config.build(), new KeyValueMachine(1 << 10, 256)));
+    }
+
+    private Path file(final int... ids) throws IOException {
+        final StringBuilder text = new StringBuilder("cluster.id = " + cluster + "\n");
+        for (final int id : ids) {
+            text.append("member." + id + " = " + address(id) + "\n");
+        }
+        return Files.writeString(Files.createTempFile(directory, "client", ""), text);
+    }
+
+    /** The exit code, and what was printed. */
+    private static String client(final Path file, final String words) {
+        final StringWriter text = new StringWriter();
+        final PrintWriter out = new PrintWriter(text, true);
+        final List<String> all = new ArrayList<>(List.of("client", file.toString()));
+        all.addAll(List.of(words.split(" ", -1)));
+        return Main.run(out, out, all.toArray(String[]::new)) + " " + text;
+    }
+
+    private static void assertSays(final String start, final String words, final String said) {
+        assertTrue(said.startsWith(start) && said.contains(words), said);
+    }
+
+    private void awaitStatus(final Path file, final String words) {
+        Eventually.until("a status with \"" + words + "\"",
+                () -> client(file, "status").contains(words));
+    }
+
+    /** Waits until all logs name all storages, and returns the member that led then. */
+    private int awaitLeader() {
+        final int[] leader = {0};
+        Eventually.until("a leader, and all storages in the log", () -> {
+            leader[0] = nodes.get(1).leaderId();
+            return leader[0] != 0 && nodes.values().stream()
+                    .flatMap(node -> node.membership().configuration().members().stream())
+                    .allMatch(member -> member.identity() != 0);
+        });
+        return leader[0];
+    }
+
+    @Test
+    void aLeaderThatTheFileDoesNotNameIsFoundThroughAFollower() throws IOException {
+        List.of(1, 2, 3).forEach(id -> launch(id, 3));
+        final int leader = awaitLeader();
+        final int follower = leader % 3 + 1;
+        final Path file = file(follower);
+
+        assertSays("0 ", "observer", client(file, "members demote " + (6 - leader - follower)));
+        assertSays("0 ", "member " + follower,
+                client(file, "transfer " + follower + " --timeout 1m"));
+    }
+
+    @Test
+    void anEmptyMemberIsNotBelievedAboutWhoTheMembersAre() throws IOException {
+        launch(2, 3);
+        final Path file = file(1, 2);
+        Eventually.until("an answer of the empty member", () -> {
+            final String said = client(file, "members add 2 " + address(2) + " --timeout 1s");
+            assertSays("1 ", "member 1 at " + address(1) + " does not answer", said);
+            return said.contains("member 2 at " + address(2) + " has no log of a cluster");
+        });
+        launch(1, 1);
+
+        assertSays("0 ", "2       voter", client(file, "members add 2 " + address(2)));
+    }
+
+    @Test
+    @Tag("long")
+    void twoOfThreeWaitAndSayWhyUntilTheyAreToldToFoundTheCluster() throws IOException {
+        launch(2, 3);
+        launch(3, 3);
+        final Path file = file(1, 2, 3);
+        awaitStatus(file, "to found a cluster without member 1, run \"quorate client FILE found\"");
+        assertEquals(0, nodes.get(2).leaderId() + nodes.get(3).leaderId());
+
+        assertSays("0 founded", "WARNING: member 1 did not answer", client(file, "found"));
+        assertSays("0 ", "ok", client(file, "put key value --timeout 1m"));
+        assertSays("1 ", "has a log, so the cluster exists already", client(file, "found"));
+        launch(1, 3);
+        assertSays("0 ", "value", client(file(1), "get key --timeout 1m"));
+    }
+
+    @Test
+    @Tag("long")
+    void statusNamesAMemberThatHasLostItsDisk() throws IOException {
+        List.of(1, 2, 3).forEach(id -> launch(id, 3));
+        final int follower = awaitLeader() % 3 + 1;
+        nodes.remove(follower).close();
+        awaitStatus(file(1, 2, 3), "member " + follower + "  does not answer the leader");
+        launch(follower, 3);
+        awaitStatus(file(1, 2, 3), "member " + follower + "  has lost its disk");
+    }
+}
