@@ -1,12 +1,12 @@
 package io.quorate.server;
 
 import io.quorate.node.MembershipView;
-import io.quorate.node.Outcome;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -25,7 +25,6 @@ import picocli.CommandLine.ParentCommand;
         """)
 final class MembersCommand extends Verb {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
-    private static final int ATTEMPTS = 3;
 
     @ParentCommand
     private ClientCommand client;
@@ -98,33 +97,12 @@ final class MembersCommand extends Verb {
         }
     }
 
-    /** Tries again if the members have changed since they were read. */
     private static void order(final ClusterAccess group,
             final UnaryOperator<MembershipChange> wanted) {
-        for (int attempt = 1;; attempt++) {
-            try {
-                group.askLeader((leader, view) -> leader.change(wanted(view, wanted)));
-                return;
-            } catch (final IllegalStateException e) {
-                if (attempt == ATTEMPTS || !isStale(e)) {
-                    throw e;
-                }
-            }
-        }
-    }
-
-    private static boolean isStale(final IllegalStateException refusal) {
-        return refusal.getMessage().startsWith(Outcome.REFUSED + ":")
-                && refusal.getMessage().contains("STALE_CONFIGURATION");
-    }
-
-    private static MembershipChange wanted(final MembershipView view,
-            final UnaryOperator<MembershipChange> wanted) {
-        try {
-            return wanted.apply(view.change());
-        } catch (final IllegalArgumentException e) {
-            throw new BadInputException(e.getMessage(), e);
-        }
+        new ChangeAttempts(wanted).run(next -> group.askLeader((leader, view) -> {
+            final MembershipChange change = next.apply(view);
+            return change == null ? CompletableFuture.completedFuture(null) : leader.change(change);
+        }), group.timeout());
     }
 
     private void show(final MembershipView view) {
