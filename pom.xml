@@ -29,6 +29,8 @@
     <module>consensus-core</module>
     <module>transport-aeron</module>
     <module>storage-chronicle</module>
+    <module>micrometer</module>
+    <module>junit</module>
     <module>server</module>
     <module>results</module>
     <module>benchmarks</module>
@@ -78,6 +80,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.22.4</jackson.version>
     <jmh.version>1.37</jmh.version>
+    <micrometer.version>1.16.9</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.17</slf4j.version>
 

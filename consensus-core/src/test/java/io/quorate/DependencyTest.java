@@ -48,7 +48,8 @@ class DependencyTest {
     @Test
     void theCoreStandsOnTheJdkAndAgronaAlone() {
         hold(classes().should().onlyDependOnClassesThat(
-                resideInAnyPackage("java..", "org.agrona..", "io.quorate..")));
+                resideInAnyPackage("java..", "javax.management..", "org.agrona..",
+                        "io.quorate..")));
     }
 
     @Test

@@ -24,6 +24,7 @@ final class ApplyPipeline {
     final Notices notices = new Notices();
     final Applier applier;
     final SnapshotManager snapshots;
+    final NodeSampler sampler;
     private final Raft raft;
     private final RequestPipeline requests;
     private final CommittedState committed;
@@ -47,14 +48,16 @@ final class ApplyPipeline {
         snapshots.start(committed);
         leadership = new LeadershipNotifier(raft, stateMachine);
         closer = new StateMachineCloser(stateMachine);
+        sampler = new NodeSampler(config.self(), raft, applier, clocks.monotonic());
     }
 
     /** Applies what is committed, within the time budget; returns how much was done. */
     int doWork(final long nowNs) {
+        sampler.sample(nowNs);
         int work = snapshots.doWork(nowNs);
         if (!snapshots.isRestoring()) {
             limit = committed.limit(raft.durableIndex());
-            work += applier.apply(lastToApply());
+            work += sampler.apply(lastToApply());
             committed.settle();
             leadership.settle(applier.leaderTerm(), applier.restoredIndex());
             work += requests.timeEntries.settle(applier.appliedIndex());

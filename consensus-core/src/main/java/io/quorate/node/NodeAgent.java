@@ -360,6 +360,11 @@ public final class NodeAgent implements Agent {
         return raft;
     }
 
+    /** Any thread: what measures the node for its metrics. */
+    NodeSampler sampler() {
+        return state.sampler;
+    }
+
     /** The table of sessions, to be inspected. */
     public SessionTable sessions() {
         return pipeline.sessions;

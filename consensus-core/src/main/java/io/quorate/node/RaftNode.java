@@ -40,12 +40,15 @@ public final class RaftNode implements AutoCloseable {
     private final NodeCounters counters;
     private final NodeRunner runner;
     private final LifeEvents life;
+    private final NodeMetrics metrics;
     private final long transferNsMax;
     private final int callerWindow;
 
     private RaftNode(final NodeAgent agent, final NodeCounters counters, final NodeRunner runner,
-            final LifeEvents life, final long transferNsMax, final int callerWindow) {
+            final LifeEvents life, final NodeMetrics metrics, final long transferNsMax,
+            final int callerWindow) {
         this.life = life;
+        this.metrics = metrics;
         this.callerWindow = callerWindow;
         this.agent = agent;
         this.counters = counters;
@@ -158,6 +161,8 @@ public final class RaftNode implements AutoCloseable {
             agent.reportTo(events::log);
             final LifeEvents life = LifeEvents.started(parts.groupOf(config), config);
             return new RaftNode(agent, counters, run(agent, events, config, parts, onFailure), life,
+                    new NodeMetrics(parts.groupOf(config), config.memberId(), counters,
+                            agent.sampler()),
                     2 * config.timing().electionTimeoutNsMin(),
                     Caller.window(config.limits().maxReplyLength()));
         } catch (final RuntimeException | Error e) {
@@ -313,6 +318,15 @@ public final class RaftNode implements AutoCloseable {
     /** The node's counters: role, positions, refused requests, dropped messages. */
     public NodeCounters counters() {
         return counters;
+    }
+
+    /**
+     * The node's metrics, with names, units and descriptions. Times, bytes and the lag of followers
+     * are measured from the first call on, which costs two readings of the clock for each batch.
+     */
+    public NodeMetrics metrics() {
+        agent.sampler().turnOn();
+        return metrics;
     }
 
     /**

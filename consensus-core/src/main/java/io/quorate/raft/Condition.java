@@ -62,6 +62,18 @@ public final class Condition {
                 : isLeaderDegraded;
     }
 
+    /** The last entry that a follower is known to have stored; 0 unless this member leads. */
+    public long matchIndex(final int followerId) {
+        if (state.role() == Role.LEADER) {
+            for (final Progress peer : parts.leader.tracker().peers()) {
+                if (peer.id == followerId) {
+                    return peer.matchIndex();
+                }
+            }
+        }
+        return 0;
+    }
+
     /** Followers that fail this leader's health checks; 0 on a follower, or without checks. */
     public int inactivePeers() {
         return state.role() == Role.LEADER ? parts.followerChecks.inactive() : 0;

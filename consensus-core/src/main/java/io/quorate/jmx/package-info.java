@@ -1,0 +1,2 @@
+/** The metrics of a member as an MBean, for applications without Micrometer. */
+package io.quorate.jmx;

@@ -1,0 +1,54 @@
+package io.quorate.node;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The metrics of a member, for any monitoring system; docs/METRICS.md lists them. Reading them
+ * never waits for the node. Any thread may call.
+ */
+public final class NodeMetrics {
+    private final String group;
+    private final int member;
+    private final NodeSampler sampler;
+    private final List<Metric> fixed;
+    private final Map<Integer, Metric> lags = new ConcurrentHashMap<>();
+
+    NodeMetrics(final String group, final int member, final NodeCounters counters,
+            final NodeSampler sampler) {
+        this.group = group;
+        this.member = member;
+        this.sampler = sampler;
+        fixed = MetricCatalog.of(counters, sampler);
+    }
+
+    /** What tells this member from others in a process: {@code group}, then {@code member}. */
+    public Map<String, String> tags() {
+        final Map<String, String> tags = new LinkedHashMap<>();
+        tags.put("group", group);
+        tags.put("member", Integer.toString(member));
+        return tags;
+    }
+
+    /** All metrics. Each stays the same object, and only those of followers come and go. */
+    public List<Metric> list() {
+        final List<Metric> all = new ArrayList<>(fixed);
+        for (final int follower : sampler.others()) {
+            all.add(lags.computeIfAbsent(follower, id -> MetricCatalog.lag(id, sampler)));
+        }
+        return all;
+    }
+
+    /** Runs a listener after {@link #list} has changed, on a thread that is not the node's. */
+    public void addListener(final Runnable listener) {
+        sampler.listeners.add(listener);
+    }
+
+    /** Removes a listener. A call that has begun may still run. */
+    public void removeListener(final Runnable listener) {
+        sampler.listeners.remove(listener);
+    }
+}

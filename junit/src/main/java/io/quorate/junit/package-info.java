@@ -1,0 +1,2 @@
+/** A JUnit extension that runs a cluster in the JVM of a test. */
+package io.quorate.junit;
