@@ -3,6 +3,7 @@ package io.quorate.raft;
 import io.quorate.port.Outbound;
 import io.quorate.wire.AppendEntries;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Sends heartbeats and log entries to the peers, ahead of their replies (§5.3).
@@ -15,6 +16,7 @@ import org.agrona.DirectBuffer;
 final class EntrySender {
     private static final int IDLE_MESSAGES = 2;
     private static final int GAIN = 2;
+    private static final DirectBuffer NO_ENTRIES = new UnsafeBuffer(new byte[0]);
 
     private final RaftState state;
     private final RaftConfig config;
@@ -51,6 +53,9 @@ final class EntrySender {
             if (peer.isHeartbeatDue() && sendHeartbeat(peer, outbound)) {
                 sent++;
             }
+            if (peer.isLossCheckDue() && sendLossCheck(peer, outbound)) {
+                sent++;
+            }
             sent += sendEntries(peer, appended, outbound);
         }
         return sent;
@@ -64,6 +69,21 @@ final class EntrySender {
             return false;
         }
         peer.heartbeatSent();
+        return true;
+    }
+
+    /** Sends it with an empty body, so that it travels behind the entries and not ahead of them. */
+    private boolean sendLossCheck(final Progress peer, final Outbound outbound) {
+        final long prev = peer.lastSentIndex();
+        if (prev < state.log().firstIndex() - 1) {
+            peer.giveUpInFlight();
+            return false;
+        }
+        fill(prev).commitIndex(state.commitIndex()).upgraded(false);
+        if (!outbound.send(peer.id, message, NO_ENTRIES, 0, 0)) {
+            return false;
+        }
+        peer.lossCheckSent();
         return true;
     }
 

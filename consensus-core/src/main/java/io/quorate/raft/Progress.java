@@ -9,6 +9,9 @@ import io.quorate.port.Snapshot;
  *   REPLICATE  sends entries ahead of the replies, up to the in-flight window
  *   SNAPSHOT   sends a snapshot, as the leader no longer has the entries that the peer lacks
  * </pre>
+ * Entries are sent again only after the peer has rejected a message. If it makes no progress, it
+ * gets a <i>loss check</i>: an append without entries, behind those in flight. It accepts that if
+ * they were only slow, and rejects it if any was lost.
  */
 final class Progress {
     /** How entries are sent to a peer. */
@@ -18,7 +21,7 @@ final class Progress {
         SNAPSHOT
     }
 
-    /** Heartbeat rounds without progress after which entries in flight count as lost. */
+    /** Heartbeat rounds without progress after which entries in flight are checked for loss. */
     private static final int IDLE_ROUNDS_MAX = 2;
 
     final int id;
@@ -30,7 +33,10 @@ final class Progress {
     private long agreedIndex;         // the last that it has at all
     private long nextIndex;
     private boolean isProbing;        // a probe is in flight
+    private long probeEnd;            // its last entry
+    private long resumeIndex;         // PROBE lasts until the peer has this entry
     private int idleRounds;           // rounds since the peer's last progress
+    private boolean isLossCheckDue;
     private boolean isHeartbeatDue;
     private long acknowledgedRound;
     private long contactNs;           // when its newest acknowledged round was sent
@@ -70,7 +76,9 @@ final class Progress {
     private void becomeProbe(final long from) {
         state = State.PROBE;
         nextIndex = from;
+        resumeIndex = 0;
         isProbing = false;
+        isLossCheckDue = false;
         idleRounds = 0;
         window.clear();
         snapshotTransfer.end();
@@ -80,6 +88,7 @@ final class Progress {
     void becomeSnapshot(final Snapshot snapshot) {
         state = State.SNAPSHOT;
         isProbing = false;
+        isLossCheckDue = false;
         window.clear();
         snapshotTransfer.begin(snapshot);
     }
@@ -94,6 +103,7 @@ final class Progress {
     private void becomeReplicate() {
         state = State.REPLICATE;
         isProbing = false;
+        isLossCheckDue = false;
         nextIndex = agreedIndex + 1;
         snapshotTransfer.end();
     }
@@ -127,6 +137,7 @@ final class Progress {
     void sent(final long lastIndex, final int bytes) {
         if (state == State.PROBE) {
             isProbing = true;
+            probeEnd = lastIndex;
         } else {
             nextIndex = lastIndex + 1;
             window.add(lastIndex, bytes);
@@ -141,7 +152,7 @@ final class Progress {
      */
     void accepted(final long match, final long agreed) {
         matched(match, agreed);
-        if (state == State.PROBE && agreed >= nextIndex - 1) {
+        if (state == State.PROBE && agreed >= Math.max(nextIndex - 1, resumeIndex)) {
             becomeReplicate();
         }
     }
@@ -190,25 +201,52 @@ final class Progress {
 
     /**
      * The peer does not have the entry {@code rejectedPrev}; the logs may agree up to {@code
-     * probeAt}.
+     * probeAt}. Messages that are still in flight will be rejected, too. So replication resumes
+     * only when the probe has arrived behind them, and not at the next heartbeat's reply.
      */
     void rejected(final long rejectedPrev, final long probeAt) {
         final boolean isStale = rejectedPrev <= matchIndex || state == State.SNAPSHOT
-                || state == State.PROBE && rejectedPrev != nextIndex - 1;
+                || state == State.PROBE && rejectedPrev != nextIndex - 1
+                        && rejectedPrev != lastSentIndex();
         if (!isStale) {
             agreedIndex = matchIndex;          // entries that were not on its disk may be gone
-            becomeProbe(Math.max(probeAt, matchIndex) + 1);
+            becomeProbe(Math.max(Math.min(probeAt, nextIndex - 1), matchIndex) + 1);
+            resumeIndex = Math.min(nextIndex, rejectedPrev);
         }
     }
 
-    /** A heartbeat round begins: a heartbeat is due, and entries that seem lost are sent again. */
+    /** A heartbeat round begins: a heartbeat is due, and a loss check if replies are overdue. */
     void onHeartbeatRound() {
         isHeartbeatDue = true;
-        isProbing = false;
         snapshotTransfer.onHeartbeatRound();
-        if (state == State.REPLICATE && !window.isEmpty() && ++idleRounds > IDLE_ROUNDS_MAX) {
-            becomeProbe(agreedIndex + 1);      // sends the window again
+        if (!window.isEmpty() && !isOverdue()) {
+            idleRounds++;
         }
+        isLossCheckDue = isProbing || isOverdue();
+    }
+
+    /** Whether to send an append without entries whose predecessor is {@link #lastSentIndex}. */
+    boolean isLossCheckDue() {
+        return isLossCheckDue;
+    }
+
+    /** The last entry that is in flight or has arrived. */
+    long lastSentIndex() {
+        return isProbing ? probeEnd : nextIndex - 1;
+    }
+
+    /** Whether entries in flight have been without a reply for so long that they are checked. */
+    boolean isOverdue() {
+        return !window.isEmpty() && idleRounds > IDLE_ROUNDS_MAX;
+    }
+
+    void lossCheckSent() {
+        isLossCheckDue = false;
+    }
+
+    /** Takes the entries in flight for lost, as the log no longer has what a check would name. */
+    void giveUpInFlight() {
+        becomeProbe(state == State.PROBE ? nextIndex : agreedIndex + 1);
     }
 
     /** A round begins that only serves reads: a heartbeat is due, nothing else. */

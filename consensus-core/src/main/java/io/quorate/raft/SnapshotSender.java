@@ -65,7 +65,7 @@ final class SnapshotSender {
         final SnapshotTransfer shipment = peer.snapshotTransfer();
         final Snapshot snapshot = shipment.snapshot();
         final int room = Math.max(1, outbound.frameCapacity() - message.fixedLength());
-        final int length = (int) Math.min(room, snapshot.length() - shipment.sent());
+        final int length = shipment.nextLength(room);
         if (chunk.capacity() < length) {
             chunk.wrap(new byte[room]);
         }

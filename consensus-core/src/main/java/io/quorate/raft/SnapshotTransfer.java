@@ -10,12 +10,13 @@ import io.quorate.port.Snapshot;
  * </pre>
  */
 final class SnapshotTransfer {
-    /** Heartbeat rounds without progress after which bytes in flight count as lost. */
+    /** Heartbeat rounds without progress after which bytes in flight are checked for loss. */
     private static final int IDLE_ROUNDS_MAX = 2;
 
     private Snapshot snapshot;        // null while idle
     private long written;
     private long sent;
+    private boolean isLossCheckDue;
     private long rewoundAt;           // the newest gap from which bytes were sent again
     private int idleRounds;
 
@@ -25,6 +26,7 @@ final class SnapshotTransfer {
         snapshot.retain();
         written = 0;
         sent = 0;
+        isLossCheckDue = false;
         rewoundAt = -1;
         idleRounds = 0;
     }
@@ -53,11 +55,17 @@ final class SnapshotTransfer {
     /** Whether there are bytes to send and the window has room. */
     boolean isDue(final int windowBytes) {
         return snapshot != null && sent < snapshot.length()
-                && (sent == written || sent - written < windowBytes);
+                && (sent == written || sent - written < windowBytes || isLossCheckDue);
+    }
+
+    /** The length of the next chunk, where there is room for that many bytes. */
+    int nextLength(final int room) {
+        return isLossCheckDue ? 1 : (int) Math.min(room, snapshot.length() - sent);
     }
 
     void sent(final int bytes) {
         sent += bytes;
+        isLossCheckDue = false;
     }
 
     /**
@@ -70,6 +78,7 @@ final class SnapshotTransfer {
         if (offset > written) {
             idleRounds = 0;
         }
+        isLossCheckDue = false;
         written = offset;
         sent = Math.max(sent, written);
         if (isGap && offset != rewoundAt) {
@@ -78,12 +87,18 @@ final class SnapshotTransfer {
         }
     }
 
-    /** A heartbeat round begins: after some without progress, sends the unwritten bytes again. */
+    /**
+     * A heartbeat round begins: after some without progress, sends the newest byte again. The peer
+     * then reports a gap if earlier ones were lost, and not just slow.
+     */
     void onHeartbeatRound() {
         if (snapshot != null && ++idleRounds > IDLE_ROUNDS_MAX) {
             idleRounds = 0;
-            // if all is written, the last byte asks for a reply
-            sent = Math.min(written, snapshot.length() - 1);
+            rewoundAt = -1;
+            if (sent > 0 && !isLossCheckDue) {
+                isLossCheckDue = true;
+                sent--;
+            }
         }
     }
 }

@@ -97,7 +97,7 @@ public record Standing(int id, Role role, long term, int leaderId, Positions log
             return new Peer(peer.id, isCounted, peer.matchIndex(), peer.agreedIndex(),
                     switch (peer.state()) {
                         case PROBE -> Pace.PROBED;
-                        case REPLICATE -> Pace.STREAMED;
+                        case REPLICATE -> peer.isOverdue() ? Pace.PROBED : Pace.STREAMED;
                         case SNAPSHOT -> Pace.GETS_SNAPSHOT;
                     }, peer.isWindowFull(), nowNs - peer.contactNs(), peer.acknowledgedRound(),
                     peer.isUnhealthy());

@@ -29,8 +29,8 @@ final class Outbox implements Outbound {
     private boolean isBlocked;
     private byte newestVersion = Message.NEWEST_VERSION;
 
-    /** One message in flight. */
-    record SentMessage(int to, UnsafeBuffer frame) {
+    /** One message in flight, on the bulk or the control stream. */
+    record SentMessage(int to, UnsafeBuffer frame, boolean isBulk) {
         <M extends Message> M read(final M flyweight) {
             flyweight.wrap(frame, 0, frame.capacity());
             return flyweight;
@@ -145,12 +145,17 @@ final class Outbox implements Outbound {
 
     @Override
     public boolean send(final int to, final Message message) {
-        return send(to, message, new UnsafeBuffer(0, 0), 0, 0);
+        return keep(to, message, new UnsafeBuffer(0, 0), 0, 0, false);
     }
 
     @Override
     public boolean send(final int to, final Message message, final DirectBuffer body,
             final int offset, final int length) {
+        return keep(to, message, body, offset, length, true);
+    }
+
+    private boolean keep(final int to, final Message message, final DirectBuffer body,
+            final int offset, final int length, final boolean isBulk) {
         if (isBlocked) {
             return false;
         }
@@ -159,7 +164,7 @@ final class Outbox implements Outbound {
         final byte[] bytes = new byte[message.fixedLength() + length];
         message.buffer().getBytes(0, bytes, 0, message.fixedLength());
         body.getBytes(offset, bytes, message.fixedLength(), length);
-        letters.add(new SentMessage(to, new UnsafeBuffer(bytes)));
+        letters.add(new SentMessage(to, new UnsafeBuffer(bytes), isBulk));
         return true;
     }
 

@@ -78,7 +78,9 @@ class ReplicationTest {
 
     @Test
     void aLostWindowIsSentAgainFromThePeersLastEntry() {
-        final TestMember leader = streaming();
+        final TestMember leader = new TestMember(1, 3).becomeLeader();
+        final TestMember follower = new TestMember(2, 3);
+        exchange(leader.cycle(HEARTBEAT), follower);
         for (int i = 0; i < 4; i++) {
             leader.propose();
             leader.cycle();
@@ -86,7 +88,11 @@ class ReplicationTest {
         leader.sent();
         final List<String> said = new ArrayList<>();
         for (int beat = 0; beat < 4; beat++) {
-            said.addAll(leader.onAppendReply(2, 1, 1).cycle(HEARTBEAT).sent());
+            for (final Outbox.SentMessage message : toFollower(leader.cycle(HEARTBEAT))) {
+                said.add(message.toString());
+                follower.receive(message);
+            }
+            follower.cycle().outbox.take().forEach(leader::receive);
         }
         assertTrue(said.stream().anyMatch(words -> words
                 .startsWith("to 2 append term=1 prev=1/1 entries=[1, 1, 1, 1")), said::toString);

@@ -166,7 +166,7 @@ class PlantedBugTest {
                 final long prev = entries.prevIndex();
                 final long term = log.termAt(prev);
                 final boolean isEnd = log.has(prev) && log.get(prev).lastOfFrame() == prev;
-                if (isEnd && term <= entries.term()) {
+                if (isEnd && term <= entries.term() && entries.bodyLength() > 0) {
                     entries.prev(prev, term);
                 }
                 return true;

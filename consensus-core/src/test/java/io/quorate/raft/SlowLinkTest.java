@@ -1,0 +1,88 @@
+package io.quorate.raft;
+
+import static io.quorate.raft.TestMember.HEARTBEAT;
+import static io.quorate.raft.TestMember.MS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.wire.EntryFrame;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** A link that takes five heartbeats for each message with a body carries data, not copies. */
+class SlowLinkTest {
+    private static final long MESSAGE_NS = 5 * HEARTBEAT;
+    private static final int ENTRIES = 400;
+    private static final long[] LOG = LongStream.generate(() -> 1).limit(ENTRIES).toArray();
+
+    private final TestMember leader = new TestMember(1, 3, LOG);
+    private final TestMember near = new TestMember(2, 3, LOG);
+    private final TestMember far = new TestMember(3, 3);
+    private final List<TestMember> members = List.of(leader, near, far);
+    private final Queue<Outbox.SentMessage> link = new ArrayDeque<>();
+    private long carried;                                 // bytes of bodies
+    private int messages;
+    private int lostMessage = -1;
+
+    @Test
+    void entriesThatAreOnlySlowAreNotSentAgain() {
+        catchUp();
+        assertTrue(carried < 1.1 * entryBytes(), carried + " bytes for " + entryBytes());
+    }
+
+    @Test
+    void aLostMessageCostsOneWindowOfCopies() {
+        lostMessage = 8;
+        catchUp();
+        assertTrue(carried < 1.6 * entryBytes(), carried + " bytes for " + entryBytes());
+    }
+
+    @Test
+    void aSnapshotThatIsOnlySlowIsNotSentAgain() {
+        leader.snapshot(ENTRIES, 1, 20_000, true);
+        leader.open();
+        catchUp();
+        final long length = leader.snapshots.newest().length();
+        assertTrue(carried < 1.1 * length, carried + " bytes for " + length);
+    }
+
+    private static long entryBytes() {
+        return (long) ENTRIES * EntryFrame.HEADER_LENGTH;
+    }
+
+    private void catchUp() {
+        leader.becomeLeader();
+        for (long nowNs = 0; far.raft().lastIndex() <= ENTRIES; nowNs += MS) {
+            assertTrue(nowNs < 20_000 * MS, "the member has not caught up");
+            members.forEach(member -> member.cycle(MS).outbox.take().forEach(this::send));
+            if (nowNs % MESSAGE_NS == 0) {
+                carryOne();
+            }
+        }
+        assertEquals(Role.LEADER, leader.raft().role());
+    }
+
+    /** Heartbeats and replies have a lane of their own; loss checks follow the entries. */
+    private void send(final Outbox.SentMessage message) {
+        if (message.to() == far.id && message.isBulk()) {
+            link.add(message);
+        } else {
+            members.get(message.to() - 1).receive(message);
+        }
+    }
+
+    private void carryOne() {
+        int length = 0;
+        while (length == 0 && !link.isEmpty()) {
+            final Outbox.SentMessage message = link.remove();
+            length = message.read().bodyLength();
+            carried += length;
+            if (length == 0 || ++messages != lostMessage) {
+                far.receive(message);
+            }
+        }
+    }
+}
