@@ -25,14 +25,12 @@ final class AeronClient implements ClientTransport {
         if (isClosed) {
             return 0;
         }
-        final boolean isInterrupted = Thread.interrupted();   // it would end Aeron's client
+        final boolean wasInterrupted = Interrupts.suspend();
         try {
             final ClientConnections open = reopener.renewed();
             return open == null ? 0 : open.poll(handler, limit);
         } finally {
-            if (isInterrupted) {
-                Thread.currentThread().interrupt();
-            }
+            Interrupts.restore(wasInterrupted);
         }
     }
 
@@ -40,7 +38,12 @@ final class AeronClient implements ClientTransport {
     public boolean send(final int member, final Message message, final DirectBuffer body,
             final int offset, final int length) {
         final ClientConnections open = reopener.current();
-        return open == null || open.send(member, message, body, offset, length);
+        final boolean wasInterrupted = Interrupts.suspend();
+        try {
+            return open == null || open.send(member, message, body, offset, length);
+        } finally {
+            Interrupts.restore(wasInterrupted);
+        }
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.reports.LossReportUtil;
 import io.aeron.exceptions.DriverTimeoutException;
+import io.quorate.Uninterrupted;
 import io.quorate.port.TransportException;
 import java.io.Closeable;
 import java.io.File;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
@@ -56,7 +58,7 @@ public final class AeronDriver implements AutoCloseable {
     private boolean hasToSend;
     private boolean isSettled;
     private boolean isBusy;
-    private boolean isClosed;
+    private volatile boolean isClosed;
 
     private AeronDriver(final String directory, final MediaDriver mediaDriver,
             final Thread thread, final ClientFlowControl clientFlowControl,
@@ -85,21 +87,14 @@ public final class AeronDriver implements AutoCloseable {
     /** The same; it takes a peer for gone after that long a silence. */
     static AeronDriver embedded(final IdleStrategy idle, final long silenceNs) {
         final Thread[] thread = new Thread[1];
-        final ClientFlowControl windows = new ClientFlowControl();
-        final MediaDriver.Context context = DriverSettings
-                .context(AeronDirectory.unused(), silenceNs)
-                .congestControlSupplier(windows.supplier())
+        return start(DriverSettings.context(AeronDirectory.unused(), silenceNs)
                 .threadingMode(ThreadingMode.SHARED)
                 .sharedIdleStrategy(idle)
                 .sharedThreadFactory(agent -> {
                     thread[0] = new Thread(agent);   // Aeron names it after the directory
                     thread[0].setDaemon(true);
                     return thread[0];
-                });
-        final DriverSelector selector = new DriverSelector();
-        selector.attachTo(context, false);
-        return new AeronDriver(context.aeronDirectoryName(), launch(context), thread[0],
-                windows, selector);
+                }), () -> thread[0]);
     }
 
     /**
@@ -113,15 +108,19 @@ public final class AeronDriver implements AutoCloseable {
 
     /** The same; it takes a peer for gone after that long a silence. */
     static AeronDriver invoked(final long silenceNs) {
+        return start(DriverSettings.context(AeronDirectory.unused(), silenceNs)
+                .threadingMode(ThreadingMode.INVOKER), () -> null);
+    }
+
+    private static AeronDriver start(final MediaDriver.Context context,
+            final Supplier<Thread> thread) {
         final ClientFlowControl windows = new ClientFlowControl();
-        final MediaDriver.Context context = DriverSettings
-                .context(AeronDirectory.unused(), silenceNs)
-                .congestControlSupplier(windows.supplier())
-                .threadingMode(ThreadingMode.INVOKER);
-        final DriverSelector selector = new DriverSelector();
-        selector.attachTo(context, true);
-        return new AeronDriver(context.aeronDirectoryName(), launch(context), null, windows,
-                selector);
+        final IncomingStreams streams = new IncomingStreams();
+        streams.attachTo(context, windows.supplier());
+        final DriverSelector selector = new DriverSelector(streams);
+        selector.attachTo(context, context.threadingMode() == ThreadingMode.INVOKER);
+        return Uninterrupted.get(() -> new AeronDriver(context.aeronDirectoryName(),
+                launch(context), thread.get(), windows, selector));
     }
 
     /**
@@ -130,12 +129,13 @@ public final class AeronDriver implements AutoCloseable {
      * @throws TransportException if none is running in that directory
      */
     public static AeronDriver external(final String directory) {
-        if (!isAlive(directory)) {
+        if (!Uninterrupted.get(() -> isAlive(directory))) {
             throw new TransportException("no Aeron media driver is running in " + directory
                     + " (transport.aeron.directory); start one there, or remove the key to embed"
                     + " one");
         }
-        return new AeronDriver(directory, null, null, null, new DriverSelector());
+        return new AeronDriver(directory, null, null, null,
+                new DriverSelector(new IncomingStreams()));
     }
 
     private static MediaDriver launch(final MediaDriver.Context context) {
@@ -180,7 +180,15 @@ public final class AeronDriver implements AutoCloseable {
         return mediaDriver == null;
     }
 
-    /** The directory with the driver's files. */
+    /** Whether the threads that poll the transports run the driver. */
+    boolean isInvoked() {
+        return invoker != null;
+    }
+
+    /**
+     * The directory with the driver's files. An application may connect Aeron clients of its own
+     * there; while it does, the threads that run an invoked driver poll instead of waiting.
+     */
     public String directory() {
         return directory;
     }
@@ -240,9 +248,11 @@ public final class AeronDriver implements AutoCloseable {
         if (invoker == null || !isRunning.compareAndSet(false, true)) {
             return 0;
         }
+        final boolean wasInterrupted = Interrupts.suspend();
         try {
             return runAlone(onlySends);
         } finally {
+            Interrupts.restore(wasInterrupted);
             isRunning.setRelease(false);
         }
     }
@@ -340,6 +350,10 @@ public final class AeronDriver implements AutoCloseable {
         if (isClosed) {
             return "it was closed";
         }
+        if (streamMemory != null && streamMemory.isDirectoryRemoved()) {
+            return "its files were removed, as systemd does when their user logs out (RemoveIPC in"
+                    + " logind.conf)";
+        }
         if (invoker != null && !invoker.isRunning()) {
             return "it has terminated";          // as after an interrupt of the thread that ran it
         }
@@ -355,7 +369,7 @@ public final class AeronDriver implements AutoCloseable {
             }
             streamMemory.close();
             selector.end();
-            mediaDriver.close();
+            Uninterrupted.run(mediaDriver::close);
             CloseHelper.quietCloseAll(lock, selector);
         }
         isClosed = true;

@@ -1,5 +1,6 @@
 package io.quorate.transport.aeron;
 
+import io.quorate.Uninterrupted;
 import io.quorate.port.ClientHandler;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportCounters;
@@ -41,7 +42,7 @@ public final class AeronTransport implements Transport {
         if (isClosed) {
             return 0;
         }
-        final boolean isInterrupted = Thread.interrupted();   // it would end Aeron's client
+        final boolean wasInterrupted = Interrupts.suspend();
         try {
             final MemberConnections open = reopener.renewed();
             if (open != connections) {
@@ -50,9 +51,7 @@ public final class AeronTransport implements Transport {
             }
             return open == null ? 0 : open.poll(handler, limit);
         } finally {
-            if (isInterrupted) {
-                Thread.currentThread().interrupt();
-            }
+            Interrupts.restore(wasInterrupted);
         }
     }
 
@@ -96,7 +95,7 @@ public final class AeronTransport implements Transport {
     public void peers(final List<Peer> named) {
         peers = List.copyOf(named);
         if (connections != null) {
-            connections.peers(peers);
+            Uninterrupted.run(() -> connections.peers(peers));
         }
     }
 
@@ -113,14 +112,24 @@ public final class AeronTransport implements Transport {
 
     @Override
     public int pollClients(final ClientHandler handler, final int limit) {
-        return connections == null || isClosed ? 0 : connections.pollClients(handler, limit);
+        final boolean wasInterrupted = Interrupts.suspend();
+        try {
+            return connections == null || isClosed ? 0 : connections.pollClients(handler, limit);
+        } finally {
+            Interrupts.restore(wasInterrupted);
+        }
     }
 
     @Override
     public boolean reply(final long client, final Message message, final DirectBuffer body,
             final int offset, final int length) {
-        return connections == null ? lost()
-                : connections.reply(client, message, body, offset, length);
+        final boolean wasInterrupted = Interrupts.suspend();
+        try {
+            return connections == null ? lost()
+                    : connections.reply(client, message, body, offset, length);
+        } finally {
+            Interrupts.restore(wasInterrupted);
+        }
     }
 
     private boolean lost() {

@@ -131,6 +131,7 @@ final class ClientConnections implements Connections {
         if (isLost()) {
             return;
         }
+        connection.countClients(nowNs);
         if (nowNs - lookUpAtNs >= 0) {
             lookUpAtNs = nowNs + LOOK_UP_NS;
             lookUpLost(nowNs);

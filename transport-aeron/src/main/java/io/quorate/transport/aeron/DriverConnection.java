@@ -5,45 +5,90 @@ import io.aeron.exceptions.AeronException;
 import io.quorate.port.TransportException;
 import java.nio.file.NoSuchFileException;
 import java.util.concurrent.atomic.AtomicReference;
+import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
 
 /** An Aeron client on a media driver, and the error that ended it. For one thread. */
 final class DriverConnection implements AutoCloseable {
+    private static final int CONNECT_ATTEMPTS = 3;
+    private static final int PROBE_COUNTER_TYPE = 1_000;  // the first that Aeron leaves to others
+
     private final DriverLease lease;
     private final AeronErrors errors;
     private final AtomicReference<Throwable> end = new AtomicReference<>();
     private final Aeron aeron;
-    private final StaleClients staleClients;             // null where there can be none
+    private final StaleClients staleClients;              // null unless the driver is external
+    private final ApplicationClients applicationClients;  // null unless it is invoked
+    private DriverFileWatch fileWatch;                    // null unless it is external
     private boolean isClosed;
 
     /**
      * Connects to the driver. If that fails, the caller still has to give the lease back.
      *
-     * @param name the client's name in logs and the driver's counters; {@link #tend} removes
-     * clients             of that name whose process has died
+     * @param name the client's name in logs and the driver's counters; {@link #tend} removes the
+     *             clients of that name whose process has died
      * @throws TransportException if the driver does not answer
      */
     DriverConnection(final DriverLease lease, final String name) {
         this.lease = lease;
         errors = new AeronErrors(name);
+        final AeronDriver driver = lease.driver();
         try {
-            aeron = Aeron.connect(lease.driver().clientContext()
-                    .clientName(name)
-                    .errorHandler(this::onError));
+            aeron = driver.isExternal() ? connectExternal(name) : Aeron.connect(context(name));
         } catch (final AeronException failure) {
             throw new TransportException("cannot reach the Aeron media driver in "
-                    + lease.driver().directory() + ": " + failure.getMessage()
-                    + "; start it again", failure);
+                    + driver.directory() + ": " + failure.getMessage() + "; start it again",
+                    failure);
         }
-        lease.driver().selector().count(1);
-        staleClients = lease.driver().isExternal()
+        driver.selector().count(1);
+        staleClients = driver.isExternal()
                 ? new StaleClients(aeron, name, aeron.context().epochClock(), System.nanoTime())
                 : null;
+        applicationClients =
+                driver.isInvoked() ? new ApplicationClients(aeron, driver.selector()) : null;
     }
 
-    /** Removes clients of dead processes. Call it some times a second. */
+    private Aeron.Context context(final String name) {
+        return lease.driver().clientContext().clientName(name).errorHandler(this::onError);
+    }
+
+    /**
+     * Connects, and waits for a first answer: the files of a killed driver look alive for 10 s. If
+     * a new driver replaces them meanwhile, connects to that one.
+     */
+    private Aeron connectExternal(final String name) {
+        for (int attempt = 1; true; attempt++) {
+            fileWatch = new DriverFileWatch(lease.driver().directory());
+            Aeron client = null;
+            try {
+                client = Aeron.connect(
+                        context(name).awaitingIdleStrategy(fileWatch.awaitingStrategy()));
+                client.addCounter(PROBE_COUNTER_TYPE, name).close();
+                if (fileWatch.look()) {
+                    throw new AeronException(fileWatch.change());
+                }
+                return client;
+            } catch (final RuntimeException failure) {
+                CloseHelper.quietCloseAll(client, fileWatch);
+                end.set(null);
+                if (attempt == CONNECT_ATTEMPTS || !fileWatch.look()) {
+                    throw failure;
+                }
+            }
+        }
+    }
+
+    /** Notices an application's own clients. Call it every 10 ms. */
+    void countClients(final long nowNs) {
+        if (applicationClients != null) {
+            applicationClients.tend(nowNs);
+        }
+    }
+
+    /** The same for a member, which also removes the clients of its dead processes. */
     void tend(final long nowNs) {
+        countClients(nowNs);
         if (staleClients != null) {
             staleClients.tend(nowNs);
         }
@@ -95,6 +140,9 @@ final class DriverConnection implements AutoCloseable {
         if (driversEnd != null) {
             return driversEnd;
         }
+        if (fileWatch != null && fileWatch.change() != null) {
+            return fileWatch.change();
+        }
         final Throwable cause = end.get();
         if (cause != null) {
             return cause.getMessage();
@@ -109,6 +157,7 @@ final class DriverConnection implements AutoCloseable {
         if (!isClosed) {
             isClosed = true;
             lease.driver().selector().count(-1);
+            CloseHelper.close(fileWatch);
             try {
                 aeron.close();
             } finally {

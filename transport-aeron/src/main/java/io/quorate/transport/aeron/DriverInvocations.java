@@ -67,12 +67,8 @@ final class DriverInvocations {
      */
     void flush() {
         if (driver.hasToSend() && driver.selector().hasOneClient()) {
-            final boolean isInterrupted = Thread.interrupted();   // it would end the driver
             driver.send();
             seenRuns = driver.runs();
-            if (isInterrupted) {
-                Thread.currentThread().interrupt();
-            }
         }
     }
 

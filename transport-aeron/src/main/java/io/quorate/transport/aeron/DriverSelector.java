@@ -2,6 +2,7 @@ package io.quorate.transport.aeron;
 
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
+import io.aeron.driver.media.ImageConnection;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
@@ -36,11 +37,19 @@ final class DriverSelector implements AutoCloseable {
     private final Map<SocketAddress, SocketBacklog> receivers = new ConcurrentHashMap<>();
     private final Consumer<SelectionKey> onReadable = this::noteReadable;
     private final AtomicInteger clients = new AtomicInteger();
+    private final IncomingStreams streams;
+    private volatile boolean hasApplicationClients;
     private volatile boolean isOpen;                     // a thread that runs the driver may wait
     private volatile Selector selector;                  // created by the first wait
+    private String directory;                            // of the driver, for errors
     private long waits;
     private long waitedNs;                               // when the last wait ended
     private boolean isSending;                           // the current run reads no socket
+
+    /** For the driver that receives these streams. */
+    DriverSelector(final IncomingStreams streams) {
+        this.streams = streams;
+    }
 
     /**
      * Makes that driver create its endpoints here. Call it before the driver starts.
@@ -50,23 +59,34 @@ final class DriverSelector implements AutoCloseable {
      */
     void attachTo(final MediaDriver.Context context, final boolean isInvoked) {
         isOpen = isInvoked;
+        directory = context.aeronDirectoryName();
         context.receiveChannelEndpointSupplier(Receiving::new)
                 .sendChannelEndpointSupplier(Sending::new);
     }
 
-    /** Counts the Aeron clients of the driver: 1 for one that connects, -1 for one that closes. */
+    /** Counts the transports' Aeron clients: 1 for one that connects, -1 for one that closes. */
     void count(final int more) {
         clients.addAndGet(more);
     }
 
+    /** Takes the number of all Aeron clients that the driver knows, an application's included. */
+    void onAllClients(final int all) {
+        hasApplicationClients = all > clients.get();
+    }
+
+    boolean hasApplicationClients() {
+        return hasApplicationClients;
+    }
+
     /** Whether one Aeron client alone uses the driver. */
     boolean hasOneClient() {
-        return clients.get() == 1;
+        return clients.get() == 1 && !hasApplicationClients;
     }
 
     /**
      * Waits until a socket can be read, {@link #wake} is called, or the timeout is over. Works only
-     * if the driver has one client: with several, the wrong thread could be woken.
+     * if the driver has one client: with several, the wrong thread could be woken. While a
+     * datagram is missing the wait is short, as the request for it may have been lost, too.
      *
      * @return false, at once, if this driver cannot be waited for
      */
@@ -74,11 +94,17 @@ final class DriverSelector implements AutoCloseable {
         if (!isOpen || !hasOneClient()) {
             return false;
         }
-        final long timeoutMs = TimeUnit.NANOSECONDS.toMillis(timeoutNs);
+        final long timeoutMs = TimeUnit.NANOSECONDS.toMillis(hasGap()
+                ? Math.min(timeoutNs, IncomingStreams.REPAIR_CHECK_NS) : timeoutNs);
         if (timeoutMs > 0) {                             // 0 would wait for ever
             select(timeoutMs);
         }
         return true;
+    }
+
+    /** Whether a stream waits for a lost datagram. */
+    boolean hasGap() {
+        return streams.hasGap();
     }
 
     private void select(final long timeoutMs) {
@@ -92,7 +118,7 @@ final class DriverSelector implements AutoCloseable {
         } catch (final ClosedSelectorException driverIsClosed) {
             isOpen = false;
         } catch (final IOException failure) {
-            throw new UncheckedIOException("cannot wait for the media driver's sockets", failure);
+            throw failed("wait for the sockets", failure);
         }
     }
 
@@ -163,7 +189,7 @@ final class DriverSelector implements AutoCloseable {
             try {
                 selector.selectNow();
             } catch (final IOException failure) {
-                throw new UncheckedIOException("cannot let go of a closed socket", failure);
+                throw failed("release a closed socket", failure);
             }
         }
     }
@@ -180,9 +206,14 @@ final class DriverSelector implements AutoCloseable {
             try {
                 selector.close();
             } catch (final IOException failure) {
-                throw new UncheckedIOException("cannot close a selector", failure);
+                throw failed("close the selector", failure);
             }
         }
+    }
+
+    private UncheckedIOException failed(final String action, final IOException failure) {
+        return new UncheckedIOException("cannot " + action + " of the media driver in " + directory
+                + ": " + failure.getMessage(), failure);
     }
 
     /** Receives data. */
@@ -209,6 +240,15 @@ final class DriverSelector implements AutoCloseable {
         public InetSocketAddress receive(final ByteBuffer buffer) {
             final long nowNs = clock.nanoTime();
             return isEmpty(socket, nowNs) ? null : received(socket, nowNs, super.receive(buffer));
+        }
+
+        @Override
+        public void sendNakMessage(final ImageConnection[] senders, final int sessionId,
+                final int streamId, final int termId, final int offset, final int length) {
+            if (streams.isRepairDue(sessionId, streamId, termId, offset, length,
+                    clock.nanoTime())) {
+                super.sendNakMessage(senders, sessionId, streamId, termId, offset, length);
+            }
         }
 
         @Override

@@ -35,13 +35,12 @@ final class DriverSettings {
     static MediaDriver.Context context(final String directory, final long silenceNs) {
         final long timeoutNs = AeronDriver.embeddedTimeoutNs();
         final int window = grantedBuffer();
-        return new MediaDriver.Context()
+        return withoutExecutorThread(new MediaDriver.Context())
                 .aeronDirectoryName(directory)
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)
                 .epochClock(new SteadyClock())   // its clients use the same one
                 .errorHandler(new AeronErrors("the media driver in " + directory))
-                .asyncExecutorEnabled(false)   // addresses are IP addresses: nothing to look up
                 .socketSndbufLength(window)
                 .socketRcvbufLength(window)
                 .initialWindowLength(window)
@@ -53,6 +52,23 @@ final class DriverSettings {
                 .counterValuesBufferLength(COUNTERS_BYTES)
                 .clientLivenessTimeoutNs(timeoutNs)
                 .publicationUnblockTimeoutNs(timeoutNs + silenceNs);
+    }
+
+    /**
+     * Leaves out the thread for look-ups, as the driver gets IP addresses only. Aeron has that
+     * setting up to 1.51; later drivers of one thread start no second one.
+     */
+    private static MediaDriver.Context withoutExecutorThread(final MediaDriver.Context context) {
+        try {
+            MediaDriver.Context.class.getMethod("asyncExecutorEnabled", boolean.class)
+                    .invoke(context, false);
+            return context;
+        } catch (final NoSuchMethodException newerAeron) {
+            return context;
+        } catch (final ReflectiveOperationException failure) {
+            throw new TransportException("cannot configure the Aeron media driver: " + failure
+                    + "; use a version of Aeron that docs/OPERATIONS.md names", failure);
+        }
     }
 
     /** The socket buffer that the system grants; Aeron warns if it gets less than it asks for. */

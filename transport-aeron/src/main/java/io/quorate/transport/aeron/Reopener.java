@@ -1,6 +1,7 @@
 package io.quorate.transport.aeron;
 
 import io.aeron.exceptions.AeronException;
+import io.quorate.Uninterrupted;
 import io.quorate.port.TransportException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -38,7 +39,7 @@ final class Reopener<C extends Connections> {
         this.timeoutNs = timeoutNs;
         this.errors = errors;
         this.clock = clock;
-        current = opener.get();
+        current = Uninterrupted.get(opener);
         triedAtNs = clock.nanoTime();
     }
 
@@ -93,7 +94,7 @@ final class Reopener<C extends Connections> {
     /** Closes what is open. */
     void close() {
         if (current != null) {
-            current.close();
+            Uninterrupted.run(current::close);
         }
     }
 }

@@ -41,13 +41,18 @@ final class SharedDrivers {
         return shared.driver;
     }
 
-    /** Ends the use of a driver, and closes it if no other transport uses it. */
+    /**
+     * Ends the use of a driver, and closes it if no other transport uses it. A dead driver is
+     * closed at once, as it may hold ports that its successor needs.
+     */
     static synchronized void release(final AeronDriver driver) {
         final Shared shared = DRIVERS.stream()
                 .filter(known -> known.driver == driver).findFirst().orElseThrow();
         shared.users--;
         if (shared.users == 0) {
             DRIVERS.remove(shared);
+        }
+        if (shared.users == 0 || driver.whyDead() != null) {
             driver.close();
         }
     }

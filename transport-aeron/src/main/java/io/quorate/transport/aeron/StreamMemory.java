@@ -3,6 +3,7 @@ package io.quorate.transport.aeron;
 import static java.nio.channels.FileChannel.MapMode.READ_ONLY;
 import static java.nio.file.StandardOpenOption.READ;
 
+import io.aeron.CncFileDescriptor;
 import io.aeron.LogBuffers;
 import io.quorate.port.TransportException;
 import java.io.IOException;
@@ -34,12 +35,16 @@ import org.agrona.concurrent.UnsafeBuffer;
  * process: so all pages are allocated soon after a stream was created. A file's memory is freed
  * when its last mapping ends. So this thread maps a page of each file, and keeps that until driver
  * and clients have let go of the file.
+ *
+ * <p>The thread also notices when somebody removes the driver's directory. The streams that are
+ * mapped would go on working, and hide that no new one can be made.
  */
 final class StreamMemory implements AutoCloseable {
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(100);
     // An Aeron client unmaps a stream 3 s after its end.
     private static final long KEEP_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final int LOOKS_PER_FILE_CHECK = 10;
     private static final int PAGE = 4096;
     private static final int STEP = 64 * PAGE;           // between two pauses
 
@@ -55,6 +60,7 @@ final class StreamMemory implements AutoCloseable {
     /** Those whose files are deleted, in the order in which they were. */
     private final Queue<Ended> ended = new ArrayDeque<>();
     private volatile boolean isClosed;
+    private volatile boolean isDirectoryRemoved;
 
     /** Starts the thread for the driver in that directory. */
     StreamMemory(final String directory, final ErrorHandler errors) {
@@ -67,9 +73,15 @@ final class StreamMemory implements AutoCloseable {
     }
 
     private void run() {
-        while (!isClosed) {
+        for (long looks = 0; !isClosed; looks++) {
             try {
                 look();
+                if (looks % LOOKS_PER_FILE_CHECK == 0
+                        && Files.notExists(driver.resolve(CncFileDescriptor.CNC_FILE))) {
+                    isDirectoryRemoved = true;
+                }
+            } catch (final NoSuchFileException removed) {
+                isDirectoryRemoved = true;
             } catch (final IOException | DirectoryIteratorException | InternalError failure) {
                 if (!isClosed) {
                     errors.onError(failure);
@@ -79,6 +91,11 @@ final class StreamMemory implements AutoCloseable {
         }
         pages.values().forEach(IoUtil::unmap);
         ended.forEach(stream -> IoUtil.unmap(stream.page()));
+    }
+
+    /** Whether the driver's directory, or a part that it needs, is gone. Any thread may ask. */
+    boolean isDirectoryRemoved() {
+        return isDirectoryRemoved;
     }
 
     private void look() throws IOException {

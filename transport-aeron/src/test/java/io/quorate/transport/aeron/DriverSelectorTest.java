@@ -3,6 +3,7 @@ package io.quorate.transport.aeron;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.Aeron;
 import io.quorate.Await;
 import io.quorate.node.FreePorts;
 import io.quorate.port.Transport;
@@ -184,6 +185,24 @@ class DriverSelectorTest {
             assertFalse(two.await(FOREVER_NS));
             assertFalse(third.await(FOREVER_NS));
         }
+    }
+
+    /** What such a client offers wakes nobody, and waited for the next timer. */
+    @Test
+    void nobodyWaitsWhileAnApplicationsOwnAeronClientUsesTheDriver() {
+        meet();
+        try (Aeron own = Aeron.connect(new Aeron.Context().aeronDirectoryName(ofTwo.directory()))) {
+            own.asyncAddSubscription("aeron:ipc", 1);
+            Await.until("the member to poll", () -> !canWait());
+            assertFalse(two.await(FOREVER_NS));
+        }
+        Await.until("the member to wait again", this::canWait);
+    }
+
+    private boolean canWait() {
+        one.poll(DEAF, 10);
+        two.poll(DEAF, 10);
+        return ofTwo.selector().await(0);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.quorate.transport.aeron;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.CncFileDescriptor;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.status.SystemCounterDescriptor;
@@ -14,18 +15,26 @@ import io.quorate.port.TransportFactory.Settings;
 import io.quorate.wire.AppendEntries;
 import io.quorate.wire.ClientReplies;
 import io.quorate.wire.ClientRequest;
+import java.io.File;
+import java.nio.MappedByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
+import org.agrona.concurrent.ringbuffer.RingBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members and clients whose media driver, or whose connection to it, is lost while they run. */
 @Timeout(240)
@@ -139,6 +148,90 @@ class LostDriverTest {
                     member.reply(from, reply, body, 0, 8), 10);
             return answers[0] > 0;
         });
+    }
+
+    /** A killed driver leaves its last heartbeat behind, which Aeron believes for 10 s. */
+    @Test
+    @ExpectsAeronErrors
+    void membersNoticeByItsFileThatAKilledDriverWasReplaced() {
+        final MediaDriver killed = launchInvoked();
+        final CompletableFuture<Transport> opening = openAsync(1);
+        Await.until("the member to open", () -> {
+            killed.sharedAgentInvoker().invoke();
+            return opening.isDone();
+        });
+        final Transport one = kept(opening.join());
+        launch(BRIEF_NS);
+
+        awaitLoss(() -> one.poll(DEAF, 10), "member 1 ");
+        assertTrue(NoAeronErrors.lines().stream().anyMatch(line -> line.contains("started again")
+                || line.contains("files were removed")), NoAeronErrors.lines()::toString);
+        killed.close();                          // a process that ends frees its ports
+        awaitEntries(one, open(2), 1);
+    }
+
+    @Test
+    @ExpectsAeronErrors
+    void aMemberThatStartsBeforeAKilledDriverIsReplacedUsesTheNewOne() {
+        final MediaDriver killed = launchInvoked();
+        final CompletableFuture<Transport> one = openAsync(1);
+        final RingBuffer commands = new ManyToOneRingBuffer(toDriverBuffer(killed));
+        Await.until("the member to wait for an answer", () -> commands.size() > 0);
+        launch(BRIEF_NS);
+
+        awaitEntries(kept(one.join()), open(2), 1);
+    }
+
+    /** A driver that stands still unless it is run, and leaves its files behind. */
+    private MediaDriver launchInvoked() {
+        return kept(MediaDriver.launch(DriverSettings
+                .context(directory.resolve("driver").toString(), DriverSettings.SILENCE_NS)
+                .dirDeleteOnShutdown(false).threadingMode(ThreadingMode.INVOKER)));
+    }
+
+    private CompletableFuture<Transport> openAsync(final int self) {
+        return CompletableFuture.supplyAsync(() ->
+                new AeronTransportFactory().open(settings(self, external())));
+    }
+
+    private static UnsafeBuffer toDriverBuffer(final MediaDriver driver) {
+        final MappedByteBuffer file = IoUtil.mapExistingFile(driver.context().cncFile(), "cnc");
+        return CncFileDescriptor.createToDriverBuffer(file,
+                CncFileDescriptor.createMetaDataBuffer(file));
+    }
+
+    /** As systemd-logind does to {@code /dev/shm} when the last session of a user ends. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "cnc.dat"})
+    @ExpectsAeronErrors
+    void aMemberWhoseDriversFilesAreRemovedServesNewClients(final String removed) {
+        final Map<String, String> invoked = Map.of("aeron.threading", "invoker");
+        final Transport member = kept(new AeronTransportFactory().open(settings(1, invoked)));
+        final AeronDriver driver = SharedDrivers.acquire(AeronOptions.parse(invoked));
+        toClose.push(() -> SharedDrivers.release(driver));   // a second user, which never polls
+        IoUtil.delete(new File(driver.directory(), removed), false);
+
+        awaitLoss(() -> member.poll(DEAF, 10), "member 1 ");
+        assertTrue(NoAeronErrors.lines().stream().anyMatch(line -> line.contains("RemoveIPC")));
+        awaitAnswer(kept(new AeronTransportFactory(kept(AeronDriver.invoked()))
+                .openClient(settings(0, Map.of()))), member);
+    }
+
+    @Test
+    void aCallersInterruptEndsNothingAndIsKept() {
+        Thread.currentThread().interrupt();
+        final Transport member = new AeronTransportFactory(kept(AeronDriver.invoked()))
+                .open(settings(1, Map.of()));
+        final ClientTransport client = new AeronTransportFactory(kept(AeronDriver.invoked()))
+                .openClient(settings(0, Map.of()));
+        for (int call = 0; call < 10; call++) {
+            awaitAnswer(client, member);
+            client.await(TimeUnit.MILLISECONDS.toNanos(1));
+            member.await(TimeUnit.MILLISECONDS.toNanos(1));
+        }
+        client.close();
+        member.close();
+        assertTrue(Thread.interrupted());
     }
 
     /** As when its process is suspended, or while a long log is opened. */

@@ -1,0 +1,78 @@
+package io.quorate.transport.aeron;
+
+import io.aeron.driver.CongestionControl;
+import io.aeron.driver.CongestionControlSupplier;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.StaticDelayGenerator;
+import java.util.concurrent.TimeUnit;
+import org.agrona.collections.ArrayUtil;
+
+/**
+ * The streams that an embedded media driver receives, each with its {@link LinkWindow} and its
+ * {@link RepairRequests}. Only the thread that runs the driver uses it.
+ */
+final class IncomingStreams {
+    /** How often the driver looks whether a gap must be asked for again. */
+    static final long REPAIR_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private Stream[] streams = {};
+
+    /** One Aeron image. */
+    private final class Stream {
+        private final int sessionId;
+        private final int streamId;
+        private final LinkWindow window;
+        private final RepairRequests repairs = new RepairRequests();
+
+        Stream(final int sessionId, final int streamId, final CongestionControl limit,
+                final int mtu) {
+            this.sessionId = sessionId;
+            this.streamId = streamId;
+            window = new LinkWindow(limit, mtu, this::remove);
+        }
+
+        private void remove() {
+            streams = ArrayUtil.remove(streams, this);
+        }
+    }
+
+    /**
+     * Makes that driver create its windows here, and report a gap in the cycle that finds it. Call
+     * it before the driver starts.
+     *
+     * @param limits gives each stream its longest window
+     */
+    void attachTo(final MediaDriver.Context driver, final CongestionControlSupplier limits) {
+        driver.unicastFeedbackDelayGenerator(new StaticDelayGenerator(0, REPAIR_CHECK_NS));
+        driver.congestControlSupplier((registrationId, channel, streamId, sessionId, termLength,
+                mtu, control, source, clock, context, counters) -> {
+            final Stream stream = new Stream(sessionId, streamId, limits.newInstance(registrationId,
+                    channel, streamId, sessionId, termLength, mtu, control, source, clock, context,
+                    counters), mtu);
+            streams = ArrayUtil.add(streams, stream);
+            return stream.window;
+        });
+    }
+
+    /** Whether the driver should ask for that gap now. */
+    boolean isRepairDue(final int sessionId, final int streamId, final int termId, final int offset,
+            final int length, final long nowNs) {
+        for (int i = streams.length - 1; i >= 0; i--) {   // an older one of that id has ended
+            final Stream stream = streams[i];
+            if (stream.sessionId == sessionId && stream.streamId == streamId) {
+                return stream.repairs.isDue(termId, offset, length, stream.window.rttNs(), nowNs);
+            }
+        }
+        return true;
+    }
+
+    /** Whether any stream waits for a lost datagram. */
+    boolean hasGap() {
+        for (final Stream stream : streams) {
+            if (stream.window.hasGap()) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,111 @@
+package io.quorate.transport.aeron;
+
+import io.aeron.protocol.HeaderFlyweight;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.DatagramChannel;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.agrona.CloseHelper;
+
+/**
+ * Stands in front of a member as an address translation does, with a flow for each sender's port.
+ * It has no thread: {@link #pass} moves the datagrams.
+ */
+final class UdpRelay implements AutoCloseable {
+    private static final int TYPE_OFFSET = 6;
+
+    private final InetSocketAddress target;
+    private final DatagramChannel front = open();
+    private final Map<SocketAddress, DatagramChannel> flows = new HashMap<>();
+    private final Set<SocketAddress> broken = new HashSet<>();
+    private final ByteBuffer datagram = ByteBuffer.allocate(1 << 16).order(ByteOrder.LITTLE_ENDIAN);
+    private Predicate<ByteBuffer> isLost = any -> false;
+    private int naks;
+
+    /** Relays to that {@code host:port} on the loopback interface. */
+    UdpRelay(final String address) {
+        target = new InetSocketAddress(InetAddress.getLoopbackAddress(),
+                Integer.parseInt(address.substring(address.lastIndexOf(':') + 1)));
+    }
+
+    private static DatagramChannel open() {
+        try {
+            final DatagramChannel channel = DatagramChannel.open()
+                    .bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            channel.configureBlocking(false);
+            return channel;
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The address for senders. */
+    String address() {
+        return "127.0.0.1:" + front.socket().getLocalPort();
+    }
+
+    /** Drops the datagrams that match, in either direction. */
+    void lose(final Predicate<ByteBuffer> which) {
+        isLost = which;
+    }
+
+    /** Drops all answers to the ports that have sent so far, for good. */
+    void breakFlows() {
+        broken.addAll(flows.keySet());
+    }
+
+    /** How often the target has asked for lost datagrams. */
+    int naks() {
+        return naks;
+    }
+
+    static boolean isNak(final ByteBuffer frame) {
+        return frame.getShort(TYPE_OFFSET) == HeaderFlyweight.HDR_TYPE_NAK;
+    }
+
+    /** Passes on all datagrams that wait. */
+    void pass() {
+        try {
+            for (SocketAddress from = receive(front); from != null; from = receive(front)) {
+                send(flows.computeIfAbsent(from, first -> open()), target);
+            }
+            for (final Map.Entry<SocketAddress, DatagramChannel> flow : flows.entrySet()) {
+                while (receive(flow.getValue()) != null) {
+                    naks += isNak(datagram) ? 1 : 0;
+                    if (!broken.contains(flow.getKey())) {
+                        send(front, flow.getKey());
+                    }
+                }
+            }
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private SocketAddress receive(final DatagramChannel channel) throws IOException {
+        final SocketAddress from = channel.receive(datagram.clear());
+        datagram.flip();
+        return from;
+    }
+
+    private void send(final DatagramChannel channel, final SocketAddress to) throws IOException {
+        if (!isLost.test(datagram)) {
+            channel.send(datagram, to);
+        }
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(flows.values());
+        CloseHelper.close(front);
+    }
+}
