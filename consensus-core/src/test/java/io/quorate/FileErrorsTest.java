@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.port.StorageException;
 import io.quorate.storage.UninterruptibleFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -41,8 +40,8 @@ class FileErrorsTest {
 
     @Test
     void aFullDiskIsStillKnownOnceItsErrorHasAName() {
-        assertTrue(StorageException
-                .isFull(FileErrors.naming(FILE, new IOException("No space left on device"))));
+        assertTrue(SystemErrors
+                .isDiskFull(FileErrors.naming(FILE, new IOException("No space left on device"))));
     }
 
     @Test

@@ -2,8 +2,8 @@ package io.quorate.node;
 
 import io.quorate.FileErrors;
 import io.quorate.Internal;
+import io.quorate.SystemErrors;
 import io.quorate.port.DiskProbe;
-import io.quorate.port.StorageException;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
@@ -69,7 +69,7 @@ public final class FileProbe implements DiskProbe {
         try {
             writeNumber(file, isSynced);
         } catch (final IOException e) {
-            if (!StorageException.isFull(e)) {
+            if (!SystemErrors.isDiskFull(e)) {
                 throw FileErrors.naming(file, e);
             }
         }

@@ -17,7 +17,12 @@ public final class StorageException extends RuntimeException {
         super(message, cause);
     }
 
-    /** Whether an I/O error means that the disk is full or a quota is used up. */
+    /**
+     * Whether the English text of an I/O error says that the disk is full or a quota is used up.
+     *
+     * @deprecated {@code io.quorate.SystemErrors.isDiskFull} tells that in every language
+     */
+    @Deprecated
     public static boolean isFull(final Throwable error) {
         final String reason = String.valueOf(error.getMessage());
         return reason.contains("No space left") || reason.contains("quota exceeded")

@@ -4,13 +4,13 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.quorate.FileErrors;
+import io.quorate.SystemErrors;
+import io.quorate.linux.Mounts;
 import io.quorate.port.Durability;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Set;
 import org.agrona.BufferUtil;
 
 /**
@@ -34,7 +34,6 @@ public final class Disk {
     private static final int STRIDE = 1 << 20;
     /** Bytes that are read at a time. They stay in a core's cache until they are checked. */
     private static final int READ_BYTES = 256 << 10;
-    private static final Set<String> COPY_ON_WRITE = Set.of("btrfs", "zfs", "bcachefs");
     private static final ByteBuffer ZEROS =
             ByteBuffer.allocateDirect(HUGE_PAGE).asReadOnlyBuffer();
 
@@ -44,7 +43,7 @@ public final class Disk {
     /**
      * Allocates every block of a file by writing zeros from its start on. With {@link
      * Durability#FSYNC} the zeros are forced to the disk, too; otherwise the allocation by the file
-     * system is enough.
+     * system is enough. A failure may leave the file empty.
      */
     public static void fill(final FileChannel channel, final long bytes,
             final Durability durability) throws IOException {
@@ -77,7 +76,27 @@ public final class Disk {
         long position = from;
         while (position < to) {
             zeros.clear().limit((int) Math.min(atATime, to - position));
-            position += channel.write(zeros, position);
+            try {
+                position += channel.write(zeros, position);
+            } catch (final IOException e) {
+                throw lacksOnlyRoom(channel, position) ? new SystemErrors.NoRoomException(e) : e;
+            }
+        }
+    }
+
+    /**
+     * Whether a write at that position failed for lack of room: it would have grown a file that can
+     * still be emptied and synced. That recognizes a quota in every language.
+     */
+    private static boolean lacksOnlyRoom(final FileChannel channel, final long position) {
+        try {
+            if (position < channel.size()) {
+                return false;
+            }
+            channel.truncate(0).force(true);
+            return true;
+        } catch (final IOException isBroken) {
+            return false;
         }
     }
 
@@ -143,20 +162,12 @@ public final class Disk {
     }
 
     /**
-     * Whether the file system of a directory writes changed bytes to new blocks instead of
+     * Whether the file system of a directory may write changed bytes to new blocks instead of
      * overwriting the old ones. On such a file system a write can find no room although all blocks
      * of the file were allocated.
      */
     public static boolean isCopiedOnWrite(final Path directory) {
-        Path path = directory.toAbsolutePath();
-        while (path.getParent() != null && !Files.exists(path)) {
-            path = path.getParent();
-        }
-        try {
-            return COPY_ON_WRITE.contains(Files.getFileStore(path).type());
-        } catch (final IOException | SecurityException e) {
-            return false;                    // unknown: most file systems overwrite in place
-        }
+        return Mounts.read().isCopiedOnWrite(directory);
     }
 
     /** Syncs a directory, which makes the creation, renaming and removal of its files durable. */

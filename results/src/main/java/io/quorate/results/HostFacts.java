@@ -27,7 +27,7 @@ final class HostFacts {
         final Map<String, String> host = new TreeMap<>();
         host.put("name", hostName());
         put(host, "boot_id", files.line("proc/sys/kernel/random/boot_id"));
-        host.put("hypervisor", isVirtual() ? "yes" : "none seen");
+        host.put("hypervisor", Hypervisor.isSeen(files) ? "yes" : "none seen");
         put(host, "product", files.line("sys/class/dmi/id/product_name"));
         put(host, "architecture", Optional.of(System.getProperty("os.arch")));
         return host;
@@ -108,13 +108,8 @@ final class HostFacts {
         return facts;
     }
 
-    private boolean isVirtual() {
-        final String flags = files.field("proc/cpuinfo", "flags").orElse("");
-        return (" " + flags + " ").contains(" hypervisor ") || files.exists("sys/hypervisor/type");
-    }
-
     private String notExposed() {
-        return isVirtual() ? "not exposed (VM)" : "not exposed";
+        return Hypervisor.isSeen(files) ? "not exposed (VM)" : "not exposed";
     }
 
     private long logicalCount() {

@@ -83,7 +83,7 @@ final class Json {
 
     /** What is wrong, and what to do about it where that is known. */
     static String reason(final IOException e) {
-        if (String.valueOf(e.getMessage()).matches(".*(No space left|quota exceeded).*")) {
+        if (FullDisk.isCauseOf(e)) {
             return "no space left on its disk; make room there and run the same again (compare:"
                     + " with --resume)";
         }

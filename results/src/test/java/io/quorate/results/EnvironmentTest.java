@@ -15,6 +15,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EnvironmentTest {
     @TempDir
@@ -44,6 +46,29 @@ class EnvironmentTest {
         assertEquals("2", environment.fact("cpu", "logical_count"));
         assertEquals("not exposed (VM)", environment.fact("cpu", "governor"));
         assertEquals("yes", environment.fact("host", "hypervisor"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Amazon EC2            | c7g.large             |                       | yes
+            Amazon EC2            | c7g.metal             |                       | none seen
+            Microsoft Corporation | Virtual Machine       |                       | yes
+            Google                | Google Compute Engine |                       | yes
+            QEMU                  | KVM Virtual Machine   |                       | yes
+            GIGABYTE              | R272-P30              |                       | none seen
+                                  |                       | linux,dummy-virt      | yes
+                                  |                       | raspberrypi,5-model-b | none seen
+            """)
+    void onArm64TheFirmwareTellsAVirtualMachine(final String vendor, final String product,
+            final String board, final String hypervisor) {
+        host.with("proc/cpuinfo", "processor\t: 0\nFeatures\t: fp asimd evtstrm");
+        if (board == null) {
+            host.with("sys/class/dmi/id/sys_vendor", vendor)
+                    .with("sys/class/dmi/id/product_name", product);
+        } else {
+            host.with("sys/firmware/devicetree/base/compatible", board + "\0");
+        }
+        assertEquals(hypervisor, capture().fact("host", "hypervisor"));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.quorate.node.counters;
 
 import io.quorate.FileErrors;
+import io.quorate.linux.Mounts;
 import io.quorate.node.ConfigException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -11,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.EnumSet;
+import org.agrona.BitUtil;
+import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersManager;
 import org.agrona.concurrent.status.CountersReader;
@@ -25,7 +28,8 @@ import org.agrona.concurrent.status.CountersReader;
  *                                                    512 bytes          128 bytes
  * </pre>
  * Metadata and values have the layout of Agrona's {@link CountersReader}. The file is created anew
- * at each start, and unmapped when it is garbage-collected.
+ * at each start, and unmapped when it is garbage-collected. On a file system that copies on write
+ * the counters are in memory, and a {@link CountersCopier} writes them to the file.
  */
 public final class CountersFile {
     private static final String NAME = "counters.dat";
@@ -35,10 +39,12 @@ public final class CountersFile {
 
     private final UnsafeBuffer file;
     private final int count;
+    private final CountersCopier copier;                 // null if the file is mapped
 
-    private CountersFile(final UnsafeBuffer file, final int count) {
+    private CountersFile(final UnsafeBuffer file, final int count, final CountersCopier copier) {
         this.file = file;
         this.count = count;
+        this.copier = copier;
     }
 
     /**
@@ -46,17 +52,26 @@ public final class CountersFile {
      * before it is {@linkplain #complete complete}.
      */
     public static CountersFile create(final Path directory, final int count) throws IOException {
+        return create(directory, count, Mounts.read().isCopiedOnWrite(directory));
+    }
+
+    static CountersFile create(final Path directory, final int count, final boolean isCopied)
+            throws IOException {
         final Path path = directory.resolve(NAME);
         Files.deleteIfExists(path);          // processes that read the old file keep their mapping
-        final UnsafeBuffer file = map(path, length(count));
+        final UnsafeBuffer file = allocate(path, length(count), isCopied);
         file.putInt(4, VERSION);
         file.putInt(8, count);
-        return new CountersFile(file, count);
+        return new CountersFile(file, count,
+                isCopied ? new CountersCopier(path, file, valuesOffset(count)) : null);
+    }
+
+    private static int valuesOffset(final int count) {
+        return HEADER_LENGTH + count * CountersReader.METADATA_LENGTH;
     }
 
     private static int length(final int count) {
-        return HEADER_LENGTH
-                + count * (CountersReader.METADATA_LENGTH + CountersReader.COUNTER_LENGTH);
+        return valuesOffset(count) + count * CountersReader.COUNTER_LENGTH;
     }
 
     /** Allocates the counters of the file. */
@@ -67,16 +82,27 @@ public final class CountersFile {
     /** Marks the file as readable, as all counters are allocated. */
     public void complete() {
         file.putIntVolatile(0, MAGIC);
+        if (copier != null) {
+            copier.copy();
+        }
     }
 
-    private static UnsafeBuffer map(final Path path, final int length) throws IOException {
+    /** What writes the counters to the file; null if they are in its mapping. */
+    CountersCopier copier() {
+        return copier;
+    }
+
+    private static UnsafeBuffer allocate(final Path path, final int length, final boolean isCopied)
+            throws IOException {
         try (FileChannel channel = FileChannel.open(path, EnumSet.of(StandardOpenOption.CREATE_NEW,
                 StandardOpenOption.READ, StandardOpenOption.WRITE))) {
             final ByteBuffer zeros = ByteBuffer.allocate(length);   // no holes: a full disk is
             while (zeros.hasRemaining()) {                          // told of now, not by a signal
                 channel.write(zeros);
             }
-            return new UnsafeBuffer(channel.map(MapMode.READ_WRITE, 0, length));
+            return new UnsafeBuffer(isCopied
+                    ? BufferUtil.allocateDirectAligned(length, BitUtil.CACHE_LINE_LENGTH)
+                    : channel.map(MapMode.READ_WRITE, 0, length));
         } catch (final IOException e) {
             Files.deleteIfExists(path);
             throw FileErrors.naming(path, e);
@@ -101,7 +127,7 @@ public final class CountersFile {
                 throw new ConfigException(path + " does not hold counters of this version;"
                         + " name the directory of a node that is running");
             }
-            final CountersFile counters = new CountersFile(file, file.getInt(8));
+            final CountersFile counters = new CountersFile(file, file.getInt(8), null);
             return new CountersReader(counters.metadata(), counters.values());
         } catch (final IOException e) {
             throw new ConfigException(path + " cannot be read (" + FileErrors.describe(e) + ");"
@@ -114,7 +140,6 @@ public final class CountersFile {
     }
 
     private UnsafeBuffer values() {
-        return new UnsafeBuffer(file, HEADER_LENGTH + count * CountersReader.METADATA_LENGTH,
-                count * CountersReader.COUNTER_LENGTH);
+        return new UnsafeBuffer(file, valuesOffset(count), count * CountersReader.COUNTER_LENGTH);
     }
 }

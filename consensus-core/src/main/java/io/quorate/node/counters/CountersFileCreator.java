@@ -14,7 +14,8 @@ import org.agrona.CloseHelper;
 
 /**
  * Creates the counters file. If that fails, the node runs without the file, and a thread tries
- * again after a second, then after two, and at last every minute.
+ * again after a second, then after two, and at last every minute. If the file is not mapped, that
+ * thread then copies the counters to it every 10 ms.
  *
  * <p>Storage on disk has locked the directory. If storage is in memory, the directory is locked
  * here first, so that the file of another member is never replaced.
@@ -23,12 +24,13 @@ public final class CountersFileCreator implements AutoCloseable {
     private static final Logger LOGGER = System.getLogger("io.quorate.node");
     private static final long FIRST_PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long LONGEST_PAUSE_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long COPY_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final Path directory;
     private final int count;
     private final boolean isLockNeeded;
     private DirectoryLock lock;              // null until it is taken, or if it is not needed
-    private Thread thread;                   // null if the first attempt succeeded
+    private Thread thread;                   // null if the first attempt mapped the file
     private volatile CountersFile made;
     private volatile boolean isClosed;
 
@@ -48,7 +50,9 @@ public final class CountersFileCreator implements AutoCloseable {
             LOGGER.log(Level.WARNING, "the counters in " + directory
                     + " cannot be made (" + e + "), so no other process can read them; the member"
                     + " goes on, and tries again: make room, and let this user write there");
-            thread = new Thread(this::retry, "quorate-counters " + directory);
+        }
+        if (made == null || made.copier() != null) {
+            thread = new Thread(this::run, "quorate-counters " + directory);
             thread.setDaemon(true);
             thread.start();
         }
@@ -60,6 +64,17 @@ public final class CountersFileCreator implements AutoCloseable {
             lock = DirectoryLock.take(directory);
         }
         made = CountersFile.create(directory, count);
+    }
+
+    private void run() {
+        retry();
+        if (made != null && made.copier() != null) {
+            try (CountersCopier copier = made.copier()) {
+                while (sleep(COPY_NS)) {
+                    copier.copy();
+                }
+            }
+        }
     }
 
     private void retry() {
@@ -89,7 +104,7 @@ public final class CountersFileCreator implements AutoCloseable {
         return made;
     }
 
-    /** Stops trying, and unlocks the directory. The file stays. */
+    /** Stops the thread, and unlocks the directory. The file stays. */
     @Override
     public void close() {
         isClosed = true;

@@ -1,5 +1,6 @@
 package io.quorate.storage.mapped;
 
+import io.quorate.storage.DiskReserve;
 import io.quorate.storage.UninterruptibleFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,11 +15,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class ChannelWriteSegment extends MappedOpenSegment {
     private final UninterruptibleFile written;
     private final StagingBuffer staging;
+    private final DiskReserve reserve;
 
     ChannelWriteSegment(final MappedSegments segments, final int number, final Path file,
-            final SpareFile content, final StagingBuffer staging) throws IOException {
+            final SpareFile content, final StagingBuffer staging, final DiskReserve reserve)
+            throws IOException {
         super(segments, number, file, content);
         this.staging = staging;
+        this.reserve = reserve;
         written = UninterruptibleFile.toWrite(file);
     }
 
@@ -36,11 +40,20 @@ final class ChannelWriteSegment extends MappedOpenSegment {
     @Override
     public void publish(final int length) {
         try {
-            staging.write(length, written, next());
+            write(length);
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
         super.publish(length);
+    }
+
+    private void write(final int length) throws IOException {
+        try {
+            staging.write(length, written, next());
+        } catch (final IOException e) {
+            reserve.releaseAfter(e);
+            staging.write(length, written, next());
+        }
     }
 
     @Override

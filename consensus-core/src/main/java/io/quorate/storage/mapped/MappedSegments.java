@@ -12,6 +12,7 @@ import io.quorate.FileErrors;
 import io.quorate.port.Durability;
 import io.quorate.port.StorageFactory;
 import io.quorate.storage.Disk;
+import io.quorate.storage.DiskReserve;
 import io.quorate.storage.segment.OpenSegment;
 import io.quorate.storage.segment.SealedSegment;
 import io.quorate.storage.segment.Segments;
@@ -48,14 +49,14 @@ final class MappedSegments implements Segments {
     private final int segmentBytes;
     private final Durability durability;
     private final StagingBuffer staging = new StagingBuffer();
-    private final boolean isCopiedOnWrite;
+    private final DiskReserve reserve;
     private SpareFile spare;                 // owned by the thread that creates segments
 
     MappedSegments(final Path directory, final int segmentBytes, final Durability durability) {
         this.directory = directory;
         this.segmentBytes = segmentBytes;
         this.durability = durability;
-        isCopiedOnWrite = Disk.isCopiedOnWrite(directory);
+        reserve = new DiskReserve(directory);
     }
 
     @Override
@@ -121,13 +122,14 @@ final class MappedSegments implements Segments {
         final Path file = fileOf(number);
         final boolean isSpare = spare != null && spare.channel().equals(content.channel());
         try {
+            reserve.renew();
             Files.move(isSpare ? spareFile() : unfinished(number), file, ATOMIC_MOVE);
             spare = isSpare ? null : spare;
             if (isSynced()) {
                 Disk.forceDirectory(directory);
             }
-            return isSynced() || isCopiedOnWrite
-                    ? new ChannelWriteSegment(this, number, file, content, staging)
+            return isSynced() || reserve.isNeeded()
+                    ? new ChannelWriteSegment(this, number, file, content, staging, reserve)
                     : new MappingWriteSegment(this, number, file, content);
         } catch (final IOException e) {
             CloseHelper.quietClose(content.channel());
@@ -164,7 +166,7 @@ final class MappedSegments implements Segments {
     }
 
     private SpareFile refill() throws IOException {
-        FileErrors.on(spareFile(), () -> spare.fillWithZeros(isSynced() || isCopiedOnWrite));
+        FileErrors.on(spareFile(), () -> spare.fillWithZeros(isSynced() || reserve.isNeeded()));
         return spare;
     }
 
@@ -186,6 +188,7 @@ final class MappedSegments implements Segments {
     @Override
     public void close() throws IOException {
         staging.close();
+        reserve.close();
         if (spare != null) {
             spare.close();
             spare = null;

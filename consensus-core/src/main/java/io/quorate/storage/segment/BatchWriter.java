@@ -139,9 +139,8 @@ final class BatchWriter {
         segment = null;
     }
 
-    /** Opens a batch that declares everything before it void. */
-    void beginReset() {
-        begin(0);
+    /** Marks the open batch, the first of its segment: it voids everything before it. */
+    void markReset() {
         batchTermBefore = Batch.anew(batchTermBefore);
     }
 

@@ -18,6 +18,7 @@ public interface OpenSegment extends Segment {
      *
      * @param bytes the length that the batch needs at least, with its header; at most {@link #room}
      * @return the position of the batch, a multiple of 8
+     * @throws java.io.UncheckedIOException if the disk has no room for it
      */
     int begin(int bytes);
 

@@ -1,7 +1,7 @@
 package io.quorate.storage.segment;
 
 import io.quorate.FileErrors;
-import io.quorate.port.StorageException;
+import io.quorate.SystemErrors;
 import java.io.IOException;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -92,7 +92,7 @@ final class SegmentPool implements StorageThread.Task {
             isDiskFull = false;
             isNeededNow = false;
         } catch (final IOException e) {
-            if (isNeededNow || !StorageException.isFull(e)) {
+            if (isNeededNow || !SystemErrors.isDiskFull(e)) {
                 throw FileErrors.naming(segments.fileOf(nextNumber), e);
             }
             isDiskFull = true;

@@ -169,7 +169,15 @@ public final class SegmentedLog implements LogStorage {
                 switchToNextSegment(frameLength);
             }
         }
-        writer.begin(frameLength);
+        begin(frameLength);
+    }
+
+    private void begin(final int frameLength) {
+        try {
+            writer.begin(frameLength);
+        } catch (final UncheckedIOException e) {
+            throw failure.set(e.getCause());
+        }
     }
 
     /**
@@ -178,7 +186,7 @@ public final class SegmentedLog implements LogStorage {
      */
     private void markIfEmpty() {
         if (writer.room() >= 0 && writer.segment().count() == 0) {
-            writer.begin(0);
+            begin(0);
             publish();
         }
     }
@@ -288,7 +296,8 @@ public final class SegmentedLog implements LogStorage {
         resetIndex = index;
         watermark.reset(index);
         switchToNextSegment(0);
-        writer.beginReset();
+        begin(0);
+        writer.markReset();
         publish();
         advanceWatermark();
     }

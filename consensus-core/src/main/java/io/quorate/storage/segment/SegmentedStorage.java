@@ -150,6 +150,7 @@ public final class SegmentedStorage {
                     directory.log().toString()), votes);
             files = snapshots.repair(settings.durability(), votes::onSnapshotsSynced);
             votes.startRun(settings.durability(), bootId, synced);
+            HostBootId.onRunStarted(directory.hardState(), votes.state());
             return new Storage(log, votes, files);
         } catch (final IOException | RuntimeException | Error e) {
             CloseHelper.quietCloseAll(files, log, votes);
@@ -265,10 +266,12 @@ public final class SegmentedStorage {
             throw refusal("was made by storage = " + state.storageName() + ", not by " + name
                     + "; correct storage or directory");
         }
-        if (state.usedPageCache() && !state.bootId().equals(bootId) && state.stop() != Stop.CLEAN
-                && !advice.isLossAccepted()) {
-            throw refusal("was last used with durability = page-cache and not closed before the"
-                    + " host was restarted, so what this member acknowledged last may be lost; "
+        if (state.usedPageCache() && state.stop() != Stop.CLEAN && !advice.isLossAccepted()
+                && !HostBootId.isBootOfLastRun(bootId, directory.hardState(), state)) {
+            throw refusal("was last used with durability = page-cache and not closed"
+                    + (HostBootId.isOfKernel(bootId) ? " before the host was restarted"
+                            : ", and neither boot id nor clocks rule out a restart of the host")
+                    + ", so what this member acknowledged last may be lost; "
                     + advice.restoreOrAccept());
         }
     }

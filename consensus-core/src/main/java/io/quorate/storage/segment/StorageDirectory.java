@@ -20,6 +20,7 @@ import org.agrona.CloseHelper;
  * <pre>
  *  lock          locked as long as the storage is open
  *  hard-state    identity, term, vote; made last, so that storage without it never began
+ *  boot-clock    tells a restart of the host where its boot id does not
  *  log/          the segments
  *  snapshots/    what stands in for the log's purged beginning
  * </pre>
@@ -33,7 +34,7 @@ final class StorageDirectory implements AutoCloseable {
      * by a node with {@code storage = memory}, or present in the top directory of a file system.
      */
     private static final Set<String> BEFORE_BEGINNING = Set.of(DirectoryLock.FILE, LOG, SNAPSHOTS,
-            HARD_STATE + ".new", "counters.dat", "health.probe", "lost+found");
+            HARD_STATE + ".new", "counters.dat", "health.probe", "lost+found", BootClock.FILE);
 
     private final Path path;
     private final OperatorAdvice advice;

@@ -96,6 +96,17 @@ class SegmentedStorageTest {
     }
 
     @Test
+    void withoutABootIdOnlyTheClocksLetAKilledProcessReturn() throws IOException {
+        kill(open(Durability.PAGE_CACHE, "test", HostBootId.UNKNOWN));
+        kill(open(Durability.PAGE_CACHE, "test", HostBootId.UNKNOWN));
+
+        Files.delete(directory.resolve("m").resolve(BootClock.FILE));
+
+        final String refusal = refusal(Durability.PAGE_CACHE, HostBootId.UNKNOWN);
+        assertTrue(refusal.contains("neither boot id nor clocks"), refusal);
+    }
+
+    @Test
     void aKilledProcessWithPageCacheDurabilityIsRefusedAfterAReboot() throws IOException {
         final Storage storage = open(Durability.PAGE_CACHE, "test", BOOT);
         append(storage, 3);

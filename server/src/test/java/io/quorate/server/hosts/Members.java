@@ -139,10 +139,15 @@ final class Members {
 
     /** Runs {@code quorate client} with those words, and returns the last line that it printed. */
     String client(final String words) {
-        final Sandbox.Result result = host.attempt("exec " + wrapper + " "
-                + Sandbox.java(Main.class) + " client 1.properties " + words + " --timeout 60s");
+        final Sandbox.Result result = attempt(words + " --timeout 60s");
         assertEquals(0, result.code(), () -> result.text() + "\n" + logs());
         return result.text().substring(result.text().lastIndexOf('\n') + 1);
+    }
+
+    /** Runs {@code quorate client} with those words; it may fail. */
+    Sandbox.Result attempt(final String words) {
+        return host.attempt("exec " + wrapper + " " + Sandbox.java(Main.class)
+                + " client 1.properties " + words);
     }
 
     /** Waits for a condition; a failure shows what the members have printed. */

@@ -3,10 +3,12 @@ package io.quorate.storage.chronicle;
 import io.quorate.FileErrors;
 import io.quorate.port.Durability;
 import io.quorate.port.StorageFactory;
+import io.quorate.storage.DiskReserve;
 import io.quorate.storage.segment.OpenSegment;
 import io.quorate.storage.segment.SealedSegment;
 import io.quorate.storage.segment.Segments;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,12 +24,14 @@ final class ChronicleSegments implements Segments {
     private final Path log;
     private final int segmentBytes;
     private final Durability durability;
+    private final DiskReserve reserve;
 
     ChronicleSegments(final Path log, final int segmentBytes, final Durability durability) {
         ChronicleProcessSettings.apply();
         this.log = log;
         this.segmentBytes = segmentBytes;
         this.durability = durability;
+        reserve = new DiskReserve(log);
     }
 
     @Override
@@ -63,15 +67,26 @@ final class ChronicleSegments implements Segments {
         final QueueDirectory directory = QueueDirectory.of(log, number);
         try {
             directory.prepare(bytes, durability);
+            reserve.renew();
+            if (!reserve.isAmpleFor(0)) {
+                reserve.requireRoom(0);      // for Chronicle's first stores
+            }
         } catch (final IOException e) {
-            directory.delete();              // on a full disk the log needs the room
+            if (Files.exists(directory.path())) {
+                directory.delete();          // on a full disk the log needs the room
+            }
             throw e;
         }
         try {
-            return new QueueSegment(directory, bytes, durability);
+            return new QueueSegment(directory, bytes, durability, reserve);
         } catch (final IORuntimeException e) {
             throw new IOException(e.getMessage(), e);        // the log adds the file's name
         }
+    }
+
+    @Override
+    public void close() {
+        reserve.close();
     }
 
     @Override

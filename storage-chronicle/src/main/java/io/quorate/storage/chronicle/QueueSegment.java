@@ -1,9 +1,12 @@
 package io.quorate.storage.chronicle;
 
+import io.quorate.FileErrors;
 import io.quorate.port.Durability;
+import io.quorate.storage.DiskReserve;
 import io.quorate.storage.segment.Batch;
 import io.quorate.storage.segment.OpenSegment;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -33,8 +36,11 @@ final class QueueSegment implements OpenSegment {
      * file, and at least this.
      */
     private static final int MIN_OVERLAP = 64 << 10;
+    /** The length of batches on a disk that is nearly full, unless one entry needs more. */
+    private static final int SHORT_BATCH = 64 << 10;
 
     private final QueueDirectory directory;
+    private final DiskReserve reserve;
     private final int limit;
     private final int maxDocumentLength;
     private final FileChannel channel;
@@ -51,7 +57,8 @@ final class QueueSegment implements OpenSegment {
      * the first batch.
      */
     QueueSegment(final QueueDirectory directory, final int fileBytes,
-            final Durability durability) throws IOException {
+            final Durability durability, final DiskReserve reserve) throws IOException {
+        this.reserve = reserve;
         this.directory = directory;
         this.limit = fileBytes - INDEX_BYTES;
         this.maxDocumentLength = maxDocumentLength(fileBytes);
@@ -118,11 +125,28 @@ final class QueueSegment implements OpenSegment {
 
     @Override
     public int begin(final int bytes) {
-        final int room = room();
+        final int room = reserve.isAmpleFor(room()) ? room() : checkedRoom(bytes);
         document = appender.writingDocument();
         position = DocumentScanner.batchAt((int) document.wire().bytes().writePosition());
         batch.wrap(memory, position, room);
         return position;
+    }
+
+    /** Chronicle stores through its mapping, and crashes the JVM if the disk has no block. */
+    private int checkedRoom(final int bytes) {
+        final int room = Math.min(room(), Math.max(bytes, SHORT_BATCH));
+        try {
+            reserve.requireRoom(room);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(FileErrors.naming(file(), e));
+        }
+        return room;
+    }
+
+    /** On a disk that is nearly full, no page is touched ahead: each might need a block. */
+    @Override
+    public boolean isStoredTo() {
+        return reserve.isAmpleFor(memory.capacity());
     }
 
     @Override

@@ -39,6 +39,7 @@ final class DriverSettings {
                 .aeronDirectoryName(directory)
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)
+                .performStorageChecks(SharedMemorySpace.isVisibleToAeron(directory))
                 .epochClock(new SteadyClock())   // its clients use the same one
                 .errorHandler(new AeronErrors("the media driver in " + directory))
                 .socketSndbufLength(window)

@@ -63,10 +63,18 @@ final class SharedMemorySpace {
 
     /** Free bytes that this process may use; 0 if unknown. */
     static long free(final Path directory) {
+        return directory.toFile().getUsableSpace();
+    }
+
+    /**
+     * Whether Aeron can check the space for a new driver's directory. It asks for the file store,
+     * which the JDK does not find where {@code /proc/mounts} is hidden ({@code ProcSubset=pid}).
+     */
+    static boolean isVisibleToAeron(final String directory) {
         try {
-            return Files.getFileStore(directory).getUsableSpace();
-        } catch (final IOException unusable) {
-            return 0;
+            return Files.getFileStore(Path.of(directory).toAbsolutePath().getParent()) != null;
+        } catch (final IOException notFound) {
+            return false;
         }
     }
 

@@ -1,0 +1,63 @@
+package io.quorate.storage.segment;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.port.Durability;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BootClockTest {
+    private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+    private static final long BOOTED = 1_790_000_000 * SECOND;
+    private static final BootClock FIRST = new BootClock(50 * SECOND, BOOTED);
+    private static final BootClock LATER = new BootClock(90 * SECOND, BOOTED + 2_000);
+
+    private final HardState state = new HardState();
+    private Path hardState;
+
+    @BeforeEach
+    void recordARun(@TempDir final Path directory) throws IOException {
+        hardState = Files.createFile(directory.resolve("hard-state"));
+        state.countOpening(Durability.PAGE_CACHE, HostBootId.UNKNOWN);
+        FIRST.record(hardState, state);
+    }
+
+    @Test
+    void theSameTimeOfBootProvesTheSameBoot() {
+        assertTrue(LATER.isBootOfLastRun(hardState, state));
+        assertFalse(new BootClock(90 * SECOND, BOOTED + 60 * SECOND)
+                .isBootOfLastRun(hardState, state));
+    }
+
+    @Test
+    void clocksThatBeginAlikeAtEachBootProveNothing() {
+        assertFalse(new BootClock(40 * SECOND, BOOTED).follows(FIRST));
+        assertFalse(new BootClock(90 * SECOND, 0).follows(new BootClock(50 * SECOND, 0)));
+    }
+
+    @Test
+    void theRecordOfAnEarlierRunProvesNothing() {
+        state.countOpening(Durability.PAGE_CACHE, HostBootId.UNKNOWN);
+        assertFalse(LATER.isBootOfLastRun(hardState, state));
+    }
+
+    @Test
+    void theRecordProvesNothingForACopy() throws IOException {
+        Files.move(Files.copy(hardState, hardState.resolveSibling("copy")), hardState,
+                StandardCopyOption.REPLACE_EXISTING);
+        assertFalse(LATER.isBootOfLastRun(hardState, state));
+    }
+
+    @Test
+    void aRecordThatWasNotWrittenBackProvesNothing() throws IOException {
+        Files.write(hardState.resolveSibling(BootClock.FILE), new byte[40]);
+        assertFalse(LATER.isBootOfLastRun(hardState, state));
+    }
+}

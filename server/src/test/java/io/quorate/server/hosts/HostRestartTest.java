@@ -1,0 +1,45 @@
+package io.quorate.server.hosts;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A member with {@code durability = page-cache} is killed where the kernel's boot id is unseen. */
+@Tag("long")
+class HostRestartTest {
+    private static final String HIDDEN = "mount -t proc -o subset=pid proc /proc";
+    /** As LXC and systemd-nspawn do at each start of a container. */
+    private static final String DRAWN_ANEW = "cat /proc/sys/kernel/random/uuid > id.$$"
+            + " && mount --bind id.$$ /proc/sys/kernel/random/boot_id";
+    /** The monotonic clock begins elsewhere, as after a boot. */
+    private static final String REBOOTED = "unshare --time --monotonic 100";
+
+    @ParameterizedTest
+    @ValueSource(strings = {HIDDEN, DRAWN_ANEW})
+    void itReturnsInTheSameBootAndRefusesItsDirectoryInAnother(final String newContainer,
+            @TempDir final Path directory) {
+        try (Sandbox host = new Sandbox(directory)) {
+            host.assume(REBOOTED + " true && " + newContainer);
+            final Members members =
+                    new Members(host, 1, Members.onDisk(".", "mapped", "page-cache")).startAll();
+            members.client("put key value");
+            members.kill(1);
+
+            host.run(newContainer);
+            members.start(1);
+            assertEquals("value", members.client("get key"));
+            members.kill(1);
+
+            host.run(newContainer);
+            members.wrapIn(REBOOTED).start(1);
+            assertEquals(2, members.awaitEnd(1), members::logs);
+            assertTrue(members.log(1).contains("neither boot id nor clocks rule out a restart"),
+                    members::logs);
+        }
+    }
+}
