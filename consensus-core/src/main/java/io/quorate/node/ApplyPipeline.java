@@ -14,14 +14,14 @@ import io.quorate.raft.RaftConfig;
 /**
  * Creates and connects the parts that keep the state machine up to date, and calls them in order.
  * <pre>
- *   SnapshotManager ─► Applier ─► CommittedState ─► LeadershipNotifier ─► TimeEntries
- *   restore, take      apply      commit a store    who leads             timers that are due
+ *   SnapshotManager ─► Applier ─► CommittedState ─► LeadershipNotifier ─► DateKeeper, TimeEntries
+ *   restore, take      apply      commit a store    who leads             date, timers that are due
  * </pre>
  */
 final class ApplyPipeline {
     private static final int BUDGETS_PER_HEARTBEAT = 4;
 
-    final Notices notices = new Notices();
+    final Notices notices;
     final Applier applier;
     final SnapshotManager snapshots;
     final NodeSampler sampler;
@@ -37,13 +37,14 @@ final class ApplyPipeline {
             final RequestPipeline requests, final Raft raft) {
         this.raft = raft;
         this.requests = requests;
+        notices = requests.notices;
         applier = new Applier(storage.log(), stateMachine, requests.sessions, requests.pending,
                 clocks.monotonic(), config.heartbeatNs() / BUDGETS_PER_HEARTBEAT, limits,
                 requests.time);
         committed = new CommittedState(config.clusterId(), storage.log(), requests.sessions,
-                requests.time.timers(), applier, stateMachine);
+                requests.time.records(), applier, stateMachine);
         snapshots = new SnapshotManager(policy, config.clusterId(), storage, raft, applier,
-                new SnapshotContents(requests.sessions, requests.time.timers(), stateMachine),
+                new SnapshotContents(requests.sessions, requests.time.records(), stateMachine),
                 clocks.monotonic(), notices);
         snapshots.start(committed);
         leadership = new LeadershipNotifier(raft, stateMachine);
@@ -60,6 +61,7 @@ final class ApplyPipeline {
             work += sampler.apply(lastToApply());
             committed.settle();
             leadership.settle(applier.leaderTerm(), applier.restoredIndex());
+            work += requests.date.settle(nowNs, applier.appliedIndex());
             work += requests.timeEntries.settle(applier.appliedIndex());
         }
         return work;

@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.node.requests.DateKeeper;
 import io.quorate.node.requests.RequestDispatcher;
 import io.quorate.node.requests.RequestRecord;
 import org.agrona.BitUtil;
@@ -18,11 +19,13 @@ final class LocalIngress {
     private final int ringBytes;
     private final LocalSubmitters submitters;
     private final RequestDispatcher requests;
+    private final DateKeeper date;
     private final MessageHandler onCommand = this::onCommand;
     private volatile ManyToOneRingBuffer commands;       // null until the first submitter
 
     LocalIngress(final IngressConfig config, final LocalSubmitters submitters,
-            final RequestDispatcher requests) {
+            final RequestDispatcher requests, final DateKeeper date) {
+        this.date = date;
         ringBytes = config.ringBytes();
         this.submitters = submitters;
         this.requests = requests;
@@ -44,10 +47,13 @@ final class LocalIngress {
         return ring == null || ring.size() == 0;
     }
 
-    /** Handles requests up to that limit; returns how many there were. */
+    /**
+     * Handles requests up to that limit; returns how many there were. They stay in the ring while a
+     * new leader finds out the date.
+     */
     int poll(final int limit) {
         final ManyToOneRingBuffer ring = commands;
-        if (ring == null) {
+        if (ring == null || date.isAboutToKnow()) {
             return 0;
         }
         int taken = ring.read(onCommand, limit);

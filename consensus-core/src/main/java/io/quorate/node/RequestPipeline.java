@@ -7,6 +7,7 @@ import io.quorate.node.apply.Applier;
 import io.quorate.node.apply.LogTime;
 import io.quorate.node.apply.SkipRequests;
 import io.quorate.node.counters.CounterValues;
+import io.quorate.node.events.Notices;
 import io.quorate.node.membership.FoundingRequests;
 import io.quorate.node.reads.PendingReads;
 import io.quorate.node.replies.HeldReplies;
@@ -15,6 +16,7 @@ import io.quorate.node.replies.RemoteClients;
 import io.quorate.node.replies.RemoteReplyBatch;
 import io.quorate.node.replies.ResponseRouter;
 import io.quorate.node.requests.CommandBatch;
+import io.quorate.node.requests.DateKeeper;
 import io.quorate.node.requests.ForwardedRequests;
 import io.quorate.node.requests.LogClock;
 import io.quorate.node.requests.Proposer;
@@ -61,7 +63,9 @@ final class RequestPipeline {
     final FoundingRequests founding;
     final Proposer proposer;
     final LogTime time;
+    final DateKeeper date;
     final TimeEntries timeEntries;
+    final Notices notices = new Notices();
     private final LogClock clock;
     private final Raft raft;
     final RequestDispatcher requests;
@@ -73,9 +77,10 @@ final class RequestPipeline {
         final CounterValues counters = published.values();
         this.raft = raft;
         sessions = new SessionTable(limits.sessions());
-        clock = new LogClock(clocks, sessions);
+        clock = new LogClock(raft, clocks, sessions);
         time = new LogTime(stateMachine, sessions);
-        timeEntries = new TimeEntries(raft, clock, time);
+        date = new DateKeeper(raft, config, clocks, clock, time, notices);
+        timeEntries = new TimeEntries(raft, clock, time, date);
         submitters = new LocalSubmitters(limits);
         final HeldReplies held = new HeldReplies();
         final RemoteClients remoteClients = new RemoteClients(transport, counters,
@@ -101,7 +106,7 @@ final class RequestPipeline {
                 config.electionTimeoutNsMin());
         requests = new RequestDispatcher(raft, proposer, reads, forwarded, pending, router,
                 counters, limits);
-        ingress = new LocalIngress(limits, submitters, requests);
+        ingress = new LocalIngress(limits, submitters, requests, date);
     }
 
     /** Bytes of the longest reply over the network, where clients can also ask for the members. */
@@ -130,7 +135,7 @@ final class RequestPipeline {
      * Answers requests whose outcome is unknown, as leadership has changed or they have timed out.
      */
     int settle(final long nowNs) {
-        clock.settle(nowNs, raft.role() == Role.LEADER);
+        clock.settle(nowNs);
         return pending.settle() + forwarded.settle(nowNs) + skips.settle();
     }
 }

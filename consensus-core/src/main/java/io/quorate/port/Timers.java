@@ -6,13 +6,26 @@ package io.quorate.port;
  */
 public interface Timers {
     /**
-     * Lets a timer expire once the log's time has reached {@code deadlineMs}. A timer of the same
+     * Lets a timer expire once the log's date has reached {@code deadlineMs}. A timer of the same
      * number is replaced.
      *
      * @param id         any number
      * @param deadlineMs milliseconds since the epoch; if that has passed, it expires soon
      */
     void schedule(long id, long deadlineMs);
+
+    /**
+     * Lets a timer expire after a duration, counted from the present entry. Corrections of the date
+     * do not move it, and time in which the cluster has no leader does not count. A timer of the
+     * same number is replaced. In a cluster that is not upgraded it is a timer for the date that
+     * lies {@code delayMs} ahead.
+     *
+     * @param id      any number
+     * @param delayMs milliseconds; at 0 or less it expires soon
+     */
+    default void scheduleAfter(final long id, final long delayMs) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no scheduleAfter()");
+    }
 
     /** Cancels a timer; returns false if there is none of that number. */
     boolean cancel(long id);

@@ -14,12 +14,14 @@ final class Follower {
 
     private final RaftState state;
     private final AppendReply reply;
+    private final VoterClocks clocks;
     private final ReceivedEntries received = new ReceivedEntries();
     private long agreedIndex;        // up to here the log is the leader's
     private long agreedTerm = NONE;
     private long leaderCommit;       // the leader's commit index
     private long round;              // the newest received
     private long reportedRound;
+    private long clockRound;         // the last whose reply could tell the wall clock
     private long reportedMatch;
     private boolean isReplyDue;      // though there is no progress to report
     private long rejectedPrev = NONE;
@@ -28,7 +30,8 @@ final class Follower {
     private BooleanSupplier isRestoring = () -> false;
     private boolean wasRestoring;    // as last reported
 
-    Follower(final RaftState state, final AppendReply reply) {
+    Follower(final RaftState state, final AppendReply reply, final VoterClocks clocks) {
+        this.clocks = clocks;
         this.state = state;
         this.reply = reply;
     }
@@ -46,6 +49,7 @@ final class Follower {
         }
         round = 0;
         reportedRound = 0;
+        clockRound = 0;
         reportedMatch = 0;
         wasRestoring = false;
         isReplyDue = false;
@@ -132,11 +136,14 @@ final class Follower {
         if (rejectedPrev != NONE) {
             final long hint = state.log().newestAtMost(rejectedPrev, hintTerm);
             reply.rejected(rejectedPrev, hint, state.log().termAt(hint));
+        } else if (round > clockRound) {
+            clocks.addTo(reply);
         }
         if (!outbound.send(state.leaderId(), reply)) {
             return 0;
         }
         reportedRound = round;
+        clockRound = rejectedPrev == NONE ? round : clockRound;
         reportedMatch = match;
         wasRestoring = reply.isRestoring();
         isReplyDue = false;

@@ -29,6 +29,7 @@ final class Leader {
     private final EntrySender entries;
     private final SnapshotSender snapshots;
     private final Reconfiguration reconfiguration;
+    private final VoterClocks clocks;
     private final long[] positions = new long[MemberSlots.CAPACITY];     // one per slot, reused
     private long heartbeatDueNs;
     private boolean hasAppendedNoOp;
@@ -45,6 +46,7 @@ final class Leader {
         this.readRequests = readRequests;
         this.transfer = transfer;
         this.snapshots = snapshots;
+        clocks = new VoterClocks(state, config);
         tracker = new ProgressTracker(state, config, message);
         entries = new EntrySender(state, config, message, lease, tracker, snapshots);
         preferredLeader = new PreferredLeader(state, config, transfer);
@@ -58,6 +60,7 @@ final class Leader {
     void begin(final long nowNs, final boolean isInterim) {
         lease.begin(state.lastIndex() + 1);
         readRequests.begin();
+        clocks.begin();
         entries.begin();
         heartbeatDueNs = nowNs;
         hasAppendedNoOp = false;
@@ -90,6 +93,9 @@ final class Leader {
         peer.isUnhealthy(reply.isUnfit());
         peer.onRestoring(reply.isRestoring(), reply.agreedIndex());
         acknowledge(peer, reply.round());
+        if (reply.hasWallClock() && lease.rounds().isRemembered(reply.round())) {
+            clocks.onReading(slot, reply.wallClockMs(), lease.rounds().sentNs(reply.round()));
+        }
         if (reply.isRejected()) {
             peer.rejected(reply.rejectedPrev(),
                     state.log().agreementAtMost(reply.hintIndex(), reply.hintTerm()));
@@ -195,6 +201,7 @@ final class Leader {
             return false;
         }
         appendNoOp();
+        clocks.onTime(nowNs);
         readRequests.assignRounds(nowNs);
         final boolean isNewRound = nowNs - heartbeatDueNs >= 0;
         if (isNewRound) {
@@ -244,6 +251,10 @@ final class Leader {
 
     Reconfiguration reconfiguration() {
         return reconfiguration;
+    }
+
+    VoterClocks clocks() {
+        return clocks;
     }
 
     ProgressTracker tracker() {

@@ -266,6 +266,11 @@ public final class Raft {
         return state.membership().index();
     }
 
+    /** The wall clocks of the voters, for the log's date. */
+    public VoterClocks clocks() {
+        return parts.leader.clocks();
+    }
+
     /** What the node needs to take snapshots and drop entries. */
     public Compaction compaction() {
         return compaction;

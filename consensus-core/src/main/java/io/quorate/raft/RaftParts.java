@@ -51,14 +51,14 @@ final class RaftParts {
         readRequester = new ReadIndexRequester(state, fromSelf(ReadRequest.allocated()),
                 config.heartbeatNs());
         reads = new Reads(state, lease, readRequester);
-        follower = new Follower(state, fromSelf(AppendReply.allocated()));
-        receiver = new SnapshotReceiver(state, follower, disk.snapshots(),
-                fromSelf(SnapshotReply.allocated()));
         transfer = new LeadershipTransfer(state, config, lease, fromSelf(TimeoutNow.allocated()));
         leader = new Leader(state, config, fromSelf(AppendEntries.allocated()), lease, reads,
                 new ReadIndexResponder(state, lease, fromSelf(ReadReply.allocated())), transfer,
                 new SnapshotSender(state, disk.snapshots(), config,
                         fromSelf(InstallSnapshot.allocated())));
+        follower = new Follower(state, fromSelf(AppendReply.allocated()), leader.clocks());
+        receiver = new SnapshotReceiver(state, follower, disk.snapshots(),
+                fromSelf(SnapshotReply.allocated()));
         roles = new RoleTransitions(state, invariants, electionTimer, reads, follower, leader,
                 receiver);
         votes = new VoteResponder(state, config, electionTimer, roles, bootstrap,

@@ -90,6 +90,12 @@ public enum Fault {
     LONG_ANSWER(0.3),
     /** A wall clock was set forward or back by up to a day. */
     WALL_CLOCK_STEP(0.2),
+    /** A state machine took its time for a record of a snapshot, and seconds for all. */
+    SLOW_RESTORE(0.12),
+    /** Hours passed without a command, and then each member was restarted in turn. */
+    QUIET_HOURS(0.08),
+    /** All members were down for hours. */
+    LONG_OUTAGE(0.08),
     /** A founding member started for the first time long after the others. */
     LATE_FOUNDER(0.2),
     /** A member's disk was lost; it was removed, started with an empty one and added again. */

@@ -168,6 +168,7 @@ final class SimulationRun {
         clients.begin();
         traffic.begin();
         clockSteps.begin();
+        sim.outages.begin();
         new Foundings(sim).begin();
         losses.begin();
         copies.begin();

@@ -15,7 +15,8 @@ import io.quorate.Internal;
  * Entries up to {@code matchIndex} are also durable, and only they count for commits.
  * {@code agreedIndex} can be higher while the disk is writing. A rejection names the
  * {@code prevIndex} that the follower lacks, and as a hint its newest entry that may match: at most
- * that index, at most that entry's term.
+ * that index, at most that entry's term. An acceptance may have a reading of the follower's wall
+ * clock in place of {@code hintIndex}, which older builds ignore.
  */
 @Internal
 public final class AppendReply extends Message {
@@ -23,11 +24,13 @@ public final class AppendReply extends Message {
     private static final int REJECTED = 1;
     private static final int UNFIT = 2;
     private static final int RESTORING = 0x100;
+    private static final int HAS_WALL_CLOCK = 0x200;
     private static final int MATCH_INDEX = 48;
     private static final int AGREED_INDEX = 56;
     private static final int ROUND = 64;
     private static final int REJECTED_PREV = 72;
     private static final int HINT_INDEX = 80;
+    private static final int WALL_CLOCK_MS = HINT_INDEX;
     private static final int HINT_TERM = 88;
     private static final int IDENTITY = 96;
 
@@ -88,6 +91,16 @@ public final class AppendReply extends Message {
         return getLong(HINT_TERM);
     }
 
+    /** Whether this is an acceptance with {@link #wallClockMs}. */
+    public boolean hasWallClock() {
+        return flag(HAS_WALL_CLOCK);
+    }
+
+    /** The follower's wall clock as it sent this, in milliseconds since the epoch. */
+    public long wallClockMs() {
+        return getLong(WALL_CLOCK_MS);
+    }
+
     /** The identity of the follower's storage. */
     public long identity() {
         return getLong(IDENTITY);
@@ -129,6 +142,13 @@ public final class AppendReply extends Message {
         return rejection(false, 0, 0, 0);
     }
 
+    /** Adds {@link #wallClockMs} to an acceptance. */
+    public AppendReply wallClock(final long epochMs) {
+        putFlag(HAS_WALL_CLOCK, true);
+        putLong(WALL_CLOCK_MS, epochMs);
+        return this;
+    }
+
     /** Makes this a rejection of entries after {@code prevIndex}. */
     public AppendReply rejected(final long prevIndex, final long hintIndex, final long hintTerm) {
         return rejection(true, prevIndex, hintIndex, hintTerm);
@@ -143,6 +163,7 @@ public final class AppendReply extends Message {
     private AppendReply rejection(final boolean rejected, final long prevIndex,
             final long hintIndex, final long hintTerm) {
         putFlag(REJECTED, rejected);
+        putFlag(HAS_WALL_CLOCK, false);
         putLong(REJECTED_PREV, prevIndex);
         putLong(HINT_INDEX, hintIndex);
         putLong(HINT_TERM, hintTerm);

@@ -24,13 +24,15 @@ public final class EntryType {
     public static final int SESSION_KEEP_ALIVE = 7;
     /** An operator's decision that no member executes the entry whose index is the payload. */
     public static final int SKIP = 8;
+    /** Sets the log's date, in an upgraded cluster: a {@link DateEntry}. */
+    public static final int DATE = 16;
 
     private EntryType() {
     }
 
     /** Whether this build supports that type, and that number of entries of it in one frame. */
     static boolean isKnown(final int type, final int count) {
-        return type >= NO_OP && type <= SKIP
+        return (type >= NO_OP && type <= SKIP || type == DATE)
                 && (count == 1 || type == COMMAND || type == SESSION_COMMAND);
     }
 }

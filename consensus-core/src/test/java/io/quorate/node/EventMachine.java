@@ -18,7 +18,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A state machine that writes down what it is told. Its commands are {@code after MS ID}, which
- * schedules a timer, {@code cancel ID}, and any other text.
+ * schedules a timer by date, {@code wait MS ID} for one by duration, {@code cancel ID}, and any
+ * other text.
  */
 final class EventMachine
         implements
@@ -53,6 +54,8 @@ final class EventMachine
         note(index + " " + text);
         if (words[0].equals("after")) {
             timers.schedule(Long.parseLong(words[2]), nowMs + Long.parseLong(words[1]));
+        } else if (words[0].equals("wait")) {
+            timers.scheduleAfter(Long.parseLong(words[2]), Long.parseLong(words[1]));
         } else if (words[0].equals("cancel")) {
             note("cancelled: " + timers.cancel(Long.parseLong(words[1])));
         }

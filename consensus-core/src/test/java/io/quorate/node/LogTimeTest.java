@@ -106,8 +106,9 @@ class LogTimeTest {
     }
 
     @Test
-    void theTimeDriftsTowardsTheWallClock() {
+    void beforeTheUpgradeTheTimeDriftsTowardsTheWallClock() {
         try (InlineCluster cluster = InlineCluster.of(1)) {
+            cluster.node(1).raft().upgrade().foundWithoutUpgrade();
             final Patient living = new Patient(cluster);
             cluster.skewMs[0] = 1_000;
             for (int i = 0; i < 60; i++) {

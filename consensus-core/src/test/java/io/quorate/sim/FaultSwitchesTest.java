@@ -17,7 +17,7 @@ class FaultSwitchesTest {
 
     @ParameterizedTest
     @EnumSource(value = Fault.class, names = {"HALF_MENDED", "LONG_ROUND_TRIP", "MIXED_SETTINGS",
-        "WALL_CLOCK_STEP", "LONG_ANSWER"})
+        "WALL_CLOCK_STEP", "LONG_ANSWER", "SLOW_RESTORE", "QUIET_HOURS", "LONG_OUTAGE"})
     void aFaultThatIsAskedForStrikesAndNoRuleBreaks(final Fault fault) {
         long struck = 0;
         for (long seed = 1; seed <= 5; seed++) {

@@ -57,6 +57,7 @@ class PersistentSimulationTest {
                 final int length, final MutableDirectBuffer reply) {
             mix(index);
             timers.schedule(command.getByte(offset), nowMs + 10L * command.getByte(offset + 1));
+            timers.scheduleAfter(command.getByte(offset) + 32, 20L * command.getByte(offset + 1));
             reply.putLong(0, hash);
             return Long.BYTES;
         }
@@ -130,5 +131,15 @@ class PersistentSimulationTest {
         }
         assertTrue(continued.get() > 2 * SEEDS, continued + " processes have found a database");
         assertTrue(restored.get() > 0, "no snapshot was restored");
+    }
+
+    @Test
+    void theDatabaseKeepsTheDateAndBothKindsOfTimersOverOutages() {
+        for (long seed = 1; seed <= 2; seed++) {
+            Simulation.of(seed).nodes(3).minutes(1).with(Fault.LONG_OUTAGE)
+                    .persistentStateMachine(database -> new Machine(database, 2))
+                    .commands(PersistentSimulationTest::command).run();
+        }
+        assertTrue(continued.get() >= 6, continued + " processes have found a database");
     }
 }

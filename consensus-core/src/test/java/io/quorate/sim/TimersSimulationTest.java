@@ -55,6 +55,7 @@ class TimersSimulationTest {
             mix(index);
             mix(nowMs);
             timers.schedule(command.getByte(offset), nowMs + 10L * command.getByte(offset + 1));
+            timers.scheduleAfter(command.getByte(offset) + 32, 20L * command.getByte(offset + 1));
             mix(timers.cancel(command.getByte(offset + 2)) ? 1 : 2);
             reply.putLong(0, state);
             return Long.BYTES;

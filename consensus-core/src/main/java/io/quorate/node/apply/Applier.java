@@ -197,6 +197,7 @@ public final class Applier {
         } else {
             switch (type) {
                 case EntryType.NO_OP -> leaderTerm = term;
+                case EntryType.DATE -> applyDate(index, payload, length);
                 case EntryType.SKIP -> held.onDecision(index, run, payload);
                 case EntryType.CONFIGURATION -> members.onConfiguration(run, payload, length);
                 default -> {
@@ -209,6 +210,12 @@ public final class Applier {
             pending.applied(index, term, Outcome.COMMITTED, index, reply, replied);
         }
         return at + frameLength;
+    }
+
+    private void applyDate(final long index, final int payload, final int length) {
+        time.onDate(index, run, payload);
+        skipIfHeld(index);
+        advanceTime(index, length);
     }
 
     /** Applies commands that share a frame, until it is time to read the clock. */

@@ -76,8 +76,8 @@ public final class SkipRequests {
         final int type = EntryFrame.type(entry, 0);
         final boolean isCommand =
                 type == EntryType.COMMAND || type == EntryType.SESSION_COMMAND;
-        return isCommand || withTimers && SessionEntry.isOne(type) ? null
-                : "entry " + index + " is no command";
+        final boolean hasTime = SessionEntry.isOne(type) || type == EntryType.DATE;
+        return isCommand || withTimers && hasTime ? null : "entry " + index + " is no command";
     }
 
     /** Answers the request once its decision is committed, or its outcome is unknown. */

@@ -3,7 +3,6 @@ package io.quorate.node.apply;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.port.SnapshotSink;
-import io.quorate.port.Timers;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -11,7 +10,7 @@ import org.agrona.collections.Long2LongHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The timers of a state machine, ordered by deadline and then by number: a binary heap, and a map
+ * Timers of one clock, ordered by deadline and then by number: a binary heap, and a map
  * that finds a timer in it. The order is the same on all members, whatever they were restored from.
  * Allocates only for more timers than ever before.
  *
@@ -19,27 +18,32 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <pre>
  *  0        4        8                16               24
  *  +--------+--------+----------------+----------------+----------------+---
- *  | 5, kind|   0    |       id       |   deadlineMs   |       id       | ...
+ *  |  kind  |   0    |       id       |   deadlineMs   |       id       | ...
  *  +--------+--------+----------------+----------------+----------------+---
  * </pre>
  */
-public final class TimerTable implements Timers {
+final class TimerTable {
     /** {@link #nextDeadlineMs}: there is no timer. */
-    public static final long NONE = Long.MAX_VALUE;
-    private static final int KIND = 5;
+    static final long NONE = Long.MAX_VALUE;
     private static final int HEAD_LENGTH = 8;
     private static final int TIMER_LENGTH = 2 * Long.BYTES;
     private static final int TIMERS_PER_RECORD = 4096;
     private static final int CAPACITY = 16;
     private static final long ABSENT = -1;
 
+    private final int kind;
     private final Long2LongHashMap positions = new Long2LongHashMap(ABSENT);
     private long[] ids = new long[CAPACITY];
     private long[] deadlinesMs = new long[CAPACITY];
     private int size;
 
-    @Override
-    public void schedule(final long id, final long deadlineMs) {
+    /** Creates an empty table whose records have that kind. */
+    TimerTable(final int kind) {
+        this.kind = kind;
+    }
+
+    /** Adds a timer, in place of one with the same number. */
+    void schedule(final long id, final long deadlineMs) {
         cancel(id);
         if (size == ids.length) {
             ids = Arrays.copyOf(ids, 2 * size);
@@ -49,8 +53,8 @@ public final class TimerTable implements Timers {
         moveUp(size - 1, id, Math.min(deadlineMs, NONE - 1));
     }
 
-    @Override
-    public boolean cancel(final long id) {
+    /** Removes a timer; returns false if there is none of that number. */
+    boolean cancel(final long id) {
         final int position = (int) positions.remove(id);
         if (position == ABSENT) {
             return false;
@@ -111,10 +115,8 @@ public final class TimerTable implements Timers {
         positions.put(id, at);
     }
 
-    /**
-     * When the next timer expires, in milliseconds of the log's time; {@link #NONE} if none does.
-     */
-    public long nextDeadlineMs() {
+    /** When the next timer expires, in milliseconds; {@link #NONE} if none does. */
+    long nextDeadlineMs() {
         return size == 0 ? NONE : deadlinesMs[0];
     }
 
@@ -132,19 +134,14 @@ public final class TimerTable implements Timers {
 
     // ---- for a snapshot -------------------------------------------------------------------------
 
-    /** Whether a record of a snapshot's sessions contains timers. */
-    public static boolean isRecord(final DirectBuffer record, final int offset) {
-        return record.getInt(offset, LITTLE_ENDIAN) == KIND;
-    }
-
     /** Writes all timers as one record, and returns its length. */
-    public int encode(final MutableDirectBuffer target, final int offset) {
+    int encode(final MutableDirectBuffer target, final int offset) {
         return encode(target, offset, 0, size);
     }
 
     private int encode(final MutableDirectBuffer target, final int offset, final int from,
             final int to) {
-        target.putLong(offset, KIND, LITTLE_ENDIAN);
+        target.putLong(offset, kind, LITTLE_ENDIAN);
         int at = offset + HEAD_LENGTH;
         for (int i = from; i < to; i++) {
             target.putLong(at, ids[i], LITTLE_ENDIAN);
@@ -155,7 +152,7 @@ public final class TimerTable implements Timers {
     }
 
     /** Puts all timers into a snapshot, in records of up to {@value #TIMERS_PER_RECORD}. */
-    public void putAll(final SnapshotSink sink) {
+    void putAll(final SnapshotSink sink) {
         final UnsafeBuffer record = new UnsafeBuffer(
                 new byte[HEAD_LENGTH + Math.min(size, TIMERS_PER_RECORD) * TIMER_LENGTH]);
         for (int from = 0; from < size; from += TIMERS_PER_RECORD) {
@@ -165,13 +162,13 @@ public final class TimerTable implements Timers {
     }
 
     /** Removes all timers. */
-    public void clear() {
+    void clear() {
         positions.clear();
         size = 0;
     }
 
     /** Adds the timers of a record. */
-    public void restore(final DirectBuffer record, final int offset, final int length) {
+    void restore(final DirectBuffer record, final int offset, final int length) {
         for (int at = offset + HEAD_LENGTH; at < offset + length; at += TIMER_LENGTH) {
             schedule(record.getLong(at, LITTLE_ENDIAN),
                     record.getLong(at + Long.BYTES, LITTLE_ENDIAN));

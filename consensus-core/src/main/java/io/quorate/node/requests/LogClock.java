@@ -1,19 +1,21 @@
 package io.quorate.node.requests;
 
 import io.quorate.node.Clocks;
+import io.quorate.raft.Raft;
 import io.quorate.session.SessionTable;
 
 /**
- * Tells the log's time, with which a leader stamps entries: the newest stamp in the log, plus the
- * monotonic time since this member applied it. It drifts towards the wall clock by a twentieth of
- * its rate at most. So a wall clock that is wrong, or is set, neither ends sessions early nor keeps
- * them open.
+ * The clock for durations, with which a leader stamps entries: the newest stamp in the log, plus
+ * the monotonic time since this member applied it. Every member follows the stamps, so a new leader
+ * continues where the last one was. It stands still while no leader is known. So neither an outage
+ * nor a wrong wall clock ends sessions early or keeps them open.
  * <pre>
  *   stamps in the log ──► settle ──► time ──► stampMs ──► the leader's next entries
  *                                     ▲
- *                   monotonic clock ──┴── wall clock, a little
+ *                              monotonic clock
  * </pre>
- * Every member follows the stamps, so a new leader continues where the last one was.
+ * Until the cluster is upgraded the stamps are the date, too. The clock then never stands still,
+ * and drifts towards the wall clock by a twentieth of its rate at most.
  */
 public final class LogClock {
     private static final long NS_PER_MS = 1_000_000;
@@ -21,39 +23,63 @@ public final class LogClock {
     private static final long DRIFT_EVERY_NS = 10 * NS_PER_MS; // interval of reading the wall clock
     private static final long DIFFERENCE_MS_MAX = 1L << 40; // larger ones overflow as nanoseconds
 
+    private final Raft raft;
     private final Clocks clocks;
     private final SessionTable sessions;
     private long newestMs;                       // the newest stamp that was applied
     private boolean isSet;
     private long baseMs;                         // the log's time at baseNs
     private long baseNs;                         // by the monotonic clock
+    private long stampedTerm = -1;               // the last in which this member made stamps
+    private boolean wasLeaderless;               // in the cycle before
+    private long cycleNs;                        // the time of that cycle
 
     /**
      * Creates a clock that the first stamp in the log sets, or the wall clock if there is no stamp.
      */
-    public LogClock(final Clocks clocks, final SessionTable sessions) {
+    public LogClock(final Raft raft, final Clocks clocks, final SessionTable sessions) {
+        this.raft = raft;
         this.clocks = clocks;
         this.sessions = sessions;
         newestMs = sessions.nowMs();
     }
 
+    /** Follows the stamps of entries that were applied. Call it once in a cycle. */
+    public void settle(final long nowNs) {
+        final boolean isLeaderless = raft.leaderId() == 0;
+        if (isLeaderless && wasLeaderless && raft.upgrade().isInLog()) {
+            baseNs += nowNs - cycleNs;
+        }
+        wasLeaderless = isLeaderless;
+        cycleNs = nowNs;
+        follow(nowNs);
+    }
+
     /**
-     * Follows the stamps of entries that were applied. Call it once in a cycle.
-     *
-     * @param isLeading whether this member makes the stamps itself. They lag behind its own time by
-     *                  the duration of a commit, and must not set it back
+     * Stamps of other leaders set this clock, also back: the date is relative to them. A leader's
+     * own stamps lag by the duration of a commit, and must not set it back.
      */
-    public void settle(final long nowNs, final boolean isLeading) {
+    private void follow(final long nowNs) {
         if (sessions.nowMs() == newestMs) {
             return;
         }
         newestMs = sessions.nowMs();
-        if (newestMs == Long.MIN_VALUE) {                // a snapshot is being restored
+        if (!hasStamps()) {                              // a snapshot is being restored
             return;
         }
-        if (!isLeading || !isSet || newestMs > timeMs(nowNs)) {
+        if (stampedTerm != raft.term() || !isSet || newestMs > timeMs(nowNs)) {
             set(newestMs, nowNs);
         }
+    }
+
+    /** Whether a stamp was applied. */
+    boolean hasStamps() {
+        return sessions.nowMs() != Long.MIN_VALUE;
+    }
+
+    /** Whether it has a time to go on from, other than the wall clock. */
+    boolean isSet() {
+        return isSet || hasStamps();
     }
 
     private void set(final long ms, final long nowNs) {
@@ -66,16 +92,22 @@ public final class LogClock {
         return baseMs + Math.max(0, nowNs - baseNs) / NS_PER_MS;
     }
 
-    /** The log's time now, in milliseconds since the epoch. It never decreases. */
+    /** The log's time now, in milliseconds. It never decreases. */
     long stampMs() {
         final long nowNs = clocks.monotonic().nanoTime();
-        settle(nowNs, true);
+        follow(nowNs);
+        stampedTerm = raft.term();
         if (!isSet) {
             set(clocks.wall().time(), nowNs);
         } else if (nowNs - baseNs >= DRIFT_EVERY_NS) {
-            drift(nowNs);
+            rebase(nowNs);
         }
         return timeMs(nowNs);
+    }
+
+    /** The same, but later than all stamps that were applied, so that every member follows it. */
+    long newStampMs() {
+        return Math.max(stampMs(), newestMs + 1);
     }
 
     /** When the log's time will be that, by the monotonic clock. */
@@ -84,13 +116,15 @@ public final class LogClock {
         return isSet ? baseNs + aheadMs * NS_PER_MS : clocks.monotonic().nanoTime();
     }
 
-    private void drift(final long nowNs) {
-        final long passedNs = nowNs - baseNs;
-        final long mostNs = passedNs / RATE_PER_DRIFT;
-        final long aheadMs = clamp(clocks.wall().time() - timeMs(nowNs), DIFFERENCE_MS_MAX);
-        final long movedNs = passedNs + clamp(aheadMs * NS_PER_MS, mostNs);
+    private void rebase(final long nowNs) {
+        final long movedNs = nowNs - baseNs + (raft.upgrade().isInLog() ? 0 : driftNs(nowNs));
         baseMs += movedNs / NS_PER_MS;
         baseNs = nowNs - movedNs % NS_PER_MS;
+    }
+
+    private long driftNs(final long nowNs) {
+        final long aheadMs = clamp(clocks.wall().time() - timeMs(nowNs), DIFFERENCE_MS_MAX);
+        return clamp(aheadMs * NS_PER_MS, (nowNs - baseNs) / RATE_PER_DRIFT);
     }
 
     private static long clamp(final long value, final long most) {

@@ -71,6 +71,9 @@ public final class Proposer {
         if (raft.role() != Role.LEADER) {
             return Outcome.NOT_LEADER;
         }
+        if (times.mustWait(type)) {
+            return Outcome.BACK_PRESSURED;
+        }
         if (RequestRecord.isRefusable(record, at) && !admission.admitsCommand(length)) {
             return Outcome.OVERLOADED;
         }

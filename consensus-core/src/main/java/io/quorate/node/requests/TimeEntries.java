@@ -1,7 +1,6 @@
 package io.quorate.node.requests;
 
 import io.quorate.node.apply.LogTime;
-import io.quorate.node.apply.TimerTable;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
 import io.quorate.wire.EntryType;
@@ -22,12 +21,16 @@ public final class TimeEntries {
     private final Raft raft;
     private final LogClock clock;
     private final LogTime time;
+    private final DateKeeper date;
     private final UnsafeBuffer payload = new UnsafeBuffer(new byte[SessionEntry.HEAD_LENGTH]);
     private long term;                                   // of the entries below
     private long stampedMs;                              // the newest time stamp in the log
     private long dueIndex;                               // the newest entry for timers
+    private long lookedMs;                               // the time when timers were looked at
 
-    public TimeEntries(final Raft raft, final LogClock clock, final LogTime time) {
+    public TimeEntries(final Raft raft, final LogClock clock, final LogTime time,
+            final DateKeeper date) {
+        this.date = date;
         this.raft = raft;
         this.clock = clock;
         this.time = time;
@@ -37,6 +40,11 @@ public final class TimeEntries {
     /** Whether commands without a session need the time. */
     boolean areNeeded() {
         return time.isNeeded();
+    }
+
+    /** Whether an entry of that type must wait, as this leader cannot tell its time yet. */
+    boolean mustWait(final int type) {
+        return !date.isTimeKnown() && (type != EntryType.COMMAND || areNeeded());
     }
 
     /** An entry with that time stamp follows, so that none is needed here. */
@@ -76,18 +84,18 @@ public final class TimeEntries {
         if (!isWaiting(appliedIndex)) {
             return 0;
         }
-        final long nowMs = clock.stampMs();
-        if (nowMs < time.nextDeadlineMs()) {
+        lookedMs = clock.stampMs();
+        if (lookedMs < time.nextStampMs(lookedMs)) {
             return 0;
         }
         beginTerm();
-        dueIndex = Math.max(0, append(nowMs));
+        dueIndex = Math.max(0, append(lookedMs));
         return dueIndex > 0 ? 1 : 0;
     }
 
     /** Whether the next timer needs an entry that is not yet appended. */
     private boolean isWaiting(final long appliedIndex) {
-        return time.nextDeadlineMs() != TimerTable.NONE && raft.role() == Role.LEADER
+        return time.hasTimers() && raft.role() == Role.LEADER && date.isTimeKnown()
                 && (term != raft.term() || appliedIndex >= dueIndex);
     }
 
@@ -96,7 +104,7 @@ public final class TimeEntries {
         if (!isWaiting(appliedIndex)) {
             return otherwise;
         }
-        final long dueNs = clock.whenNs(time.nextDeadlineMs());
+        final long dueNs = clock.whenNs(time.nextStampMs(lookedMs));
         return otherwise - dueNs < 0 ? otherwise : dueNs;
     }
 }

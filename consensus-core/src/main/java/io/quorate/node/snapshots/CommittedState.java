@@ -3,7 +3,7 @@ package io.quorate.node.snapshots;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.node.apply.Applier;
-import io.quorate.node.apply.TimerTable;
+import io.quorate.node.apply.TimeRecords;
 import io.quorate.port.LogStorage;
 import io.quorate.port.NodeState;
 import io.quorate.port.PersistentStateMachine;
@@ -24,11 +24,13 @@ import org.agrona.concurrent.UnsafeBuffer;
  *  | crc32c | format | cluster id |   index    |    term    | sessions | timers | members | ...
  *  +--------+--------+------------+------------+------------+----------+--------+---------+
  * </pre>
- * The last three are the lengths of what follows in that order: the sessions, the timers, and the
- * configuration as of that entry.
+ * The last three are the lengths of what follows in that order: the sessions, the
+ * {@link TimeRecords}, and the configuration as of that entry. The format is 2 once the log has a
+ * date, which takes an upgraded cluster, and 1 before.
  */
 public final class CommittedState implements NodeState {
     private static final int FORMAT = 1;
+    private static final int FORMAT_WITH_DATE = 2;
     private static final int CRC = 0;
     private static final int FORMAT_AT = 4;
     private static final int CLUSTER_ID = 8;
@@ -42,7 +44,7 @@ public final class CommittedState implements NodeState {
     private final long clusterId;
     private final LogStorage log;
     private final SessionTable sessions;
-    private final TimerTable timers;                     // null if the state machine has none
+    private final TimeRecords time;
     private final Applier applier;
     private final PersistentStateMachine machine;        // null if it has no store of its own
     private final UnsafeBuffer entry = new UnsafeBuffer(0, 0);
@@ -50,12 +52,12 @@ public final class CommittedState implements NodeState {
     private long index;                                  // the last one that was offered
 
     public CommittedState(final long clusterId, final LogStorage log, final SessionTable sessions,
-            final TimerTable timers, final Applier applier, final StateMachine stateMachine) {
+            final TimeRecords time, final Applier applier, final StateMachine stateMachine) {
         this.applier = applier;
         this.clusterId = clusterId;
         this.log = log;
         this.sessions = sessions;
-        this.timers = timers;
+        this.time = time;
         machine = stateMachine.ability(PersistentStateMachine.class);
     }
 
@@ -85,8 +87,9 @@ public final class CommittedState implements NodeState {
         final int sessionsLength = sessions.encode(bytes);
         final int timersAt = HEAD_LENGTH + sessionsLength;
         target.putBytes(offset + HEAD_LENGTH, bytes, 0, sessionsLength);
-        final int timersLength = timers == null ? 0 : timers.encode(target, offset + timersAt);
-        target.putInt(offset + FORMAT_AT, FORMAT, LITTLE_ENDIAN);
+        final int timersLength = time.encode(target, offset + timersAt);
+        target.putInt(offset + FORMAT_AT, time.hasDate() ? FORMAT_WITH_DATE : FORMAT,
+                LITTLE_ENDIAN);
         target.putLong(offset + CLUSTER_ID, clusterId, LITTLE_ENDIAN);
         target.putLong(offset + INDEX, index, LITTLE_ENDIAN);
         target.putLong(offset + TERM, termOf(index), LITTLE_ENDIAN);
@@ -141,10 +144,8 @@ public final class CommittedState implements NodeState {
         final int membersAt = timersAt + stored.getInt(TIMERS_LENGTH, LITTLE_ENDIAN);
         sessions.beginRestore();
         sessions.restore(stored, HEAD_LENGTH, timersAt - HEAD_LENGTH);
-        if (timers != null) {
-            timers.clear();
-            timers.restore(stored, timersAt, membersAt - timersAt);
-        }
+        time.decode(stored, timersAt, membersAt - timersAt,
+                stored.getInt(FORMAT_AT, LITTLE_ENDIAN) == FORMAT_WITH_DATE);
         final UnsafeBuffer members =
                 new UnsafeBuffer(new byte[stored.getInt(MEMBERS_LENGTH, LITTLE_ENDIAN)]);
         members.putBytes(0, stored, membersAt, members.capacity());
@@ -161,7 +162,8 @@ public final class CommittedState implements NodeState {
         require(length >= HEAD_LENGTH && length <= stored.capacity()
                 && stored.getInt(CRC, LITTLE_ENDIAN) == checksum(stored, 0, length),
                 "has a damaged node state; empty the store to rebuild it");
-        require(stored.getInt(FORMAT_AT, LITTLE_ENDIAN) == FORMAT, "was written by a newer version"
+        final int format = stored.getInt(FORMAT_AT, LITTLE_ENDIAN);
+        require(format == FORMAT || format == FORMAT_WITH_DATE, "was written by a newer version"
                 + " of Quorate; use that version, or empty the store to rebuild it");
     }
 

@@ -1,6 +1,6 @@
 package io.quorate.node.snapshots;
 
-import io.quorate.node.apply.TimerTable;
+import io.quorate.node.apply.TimeRecords;
 import io.quorate.port.SnapshotPart;
 import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotView;
@@ -10,16 +10,16 @@ import io.quorate.wire.SnapshotBlock;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 
-/** Everything that a snapshot contains: the sessions, the timers, and the state machine. */
+/** Everything that a snapshot contains: the sessions, date and timers, and the state machine. */
 public final class SnapshotContents {
     private final SessionTable sessions;
-    private final TimerTable timers;                     // null if the state machine has none
+    private final TimeRecords time;
     private final StateMachine stateMachine;
 
-    public SnapshotContents(final SessionTable sessions, final TimerTable timers,
+    public SnapshotContents(final SessionTable sessions, final TimeRecords time,
             final StateMachine stateMachine) {
         this.sessions = sessions;
-        this.timers = timers;
+        this.time = time;
         this.stateMachine = stateMachine;
         requireWhole(stateMachine.getClass());
     }
@@ -55,17 +55,13 @@ public final class SnapshotContents {
         try (SnapshotView view = sessions.snapshot()) {
             view.write(sink, Integer.MAX_VALUE);
         }
-        if (timers != null) {
-            timers.putAll(sink);
-        }
+        time.putAll(sink);
     }
 
     /** Clears the state before a snapshot is restored. */
     void beginRestore() {
         sessions.beginRestore();
-        if (timers != null) {
-            timers.clear();
-        }
+        time.clear();
         stateMachine.beginRestore();
     }
 
@@ -74,10 +70,10 @@ public final class SnapshotContents {
             final int length) {
         if (section == SnapshotBlock.MACHINE) {
             stateMachine.restore(record, offset, length);
-        } else if (!TimerTable.isRecord(record, offset)) {
+        } else if (TimeRecords.isOne(record, offset)) {
+            time.restore(record, offset, length);
+        } else {
             sessions.restore(record, offset, length);
-        } else if (timers != null) {
-            timers.restore(record, offset, length);
         }
     }
 }

@@ -26,6 +26,7 @@ public final class InvariantChecker {
     private final CheckQuorumChecker contact;
     private final HandoverChecker handOvers;
     private final TransferChecker transfers;
+    private final DateChecker dates;
     private ReplyChecker answers;
 
     public InvariantChecker(final SimulationContext sim) {
@@ -39,6 +40,7 @@ public final class InvariantChecker {
         contact = new CheckQuorumChecker(sim, this);
         handOvers = new HandoverChecker(sim, this);
         transfers = new TransferChecker(sim, this);
+        dates = new DateChecker(sim);
         progression = new MonotonicityChecker(sim, this);
     }
 
@@ -172,6 +174,10 @@ public final class InvariantChecker {
 
     public CommittedHistory commitment() {
         return commitment;
+    }
+
+    public DateChecker dates() {
+        return dates;
     }
 
     StateMachineSafetyChecker states() {

@@ -82,6 +82,8 @@ public final class LivenessChecker {
             await("a session for a new client", TIMEOUTS + (int) (2 * RunParameters.MILLIS
                     * SessionClients.LIMITS.timeoutMs() / timeoutNs), sessions::isNewServed);
         }
+        new RestoreChecker(sim, this).run();
+        sim.checks.dates().run(this);
         final MajorityLoss loss = new MajorityLoss(sim);
         if (loss.isDue()) {
             awaitCatchUp("the same log and state", TIMEOUTS, () -> isLevel(sim.nodes));
@@ -146,10 +148,9 @@ public final class LivenessChecker {
         }
     }
 
-    private void goesOn(final List<SimulatedNode> members) {
+    void goesOn(final List<SimulatedNode> members) {
         for (int i = 0; i < COMMANDS; i++) {
-            await("a leader that all of them know", () -> leader(members) != null);
-            final int id = load.submit(leader(members));
+            final int id = load.submit(awaitLeader(members));
             awaitCatchUp("an answer", TIMEOUTS, () -> answers.isAnswered(id));
             read(members);
         }
@@ -159,7 +160,7 @@ public final class LivenessChecker {
     /** At any of them; what is refused is asked again later, as leaders may still change. */
     private void read(final List<SimulatedNode> members) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            await("a leader that all of them know", () -> leader(members) != null);
+            awaitLeader(members);
             final int read = load.readAtOneOf(members);
             if (read == 0) {
                 return;                                  // of nothing that can be read
@@ -172,6 +173,11 @@ public final class LivenessChecker {
         }
         sim.checks.fail("I13 liveness: with trouble over, {} attempts to read were refused: {}",
                 ATTEMPTS, sim.describe());
+    }
+
+    SimulatedNode awaitLeader(final List<SimulatedNode> members) {
+        await("a leader that all of them know", () -> leader(members) != null);
+        return leader(members);
     }
 
     /** Whom all of them take for their leader, in one term; null while there is none. */
@@ -200,7 +206,7 @@ public final class LivenessChecker {
         return true;
     }
 
-    private void pass(final long durationNs) {
+    void pass(final long durationNs) {
         final long untilNs = sim.time.nowNs() + durationNs;
         while (sim.time.next(untilNs)) {
             // until then, whatever happens
@@ -229,11 +235,11 @@ public final class LivenessChecker {
         return sum;
     }
 
-    private void await(final String what, final BooleanSupplier isThere) {
+    void await(final String what, final BooleanSupplier isThere) {
         await(what, TIMEOUTS, isThere);
     }
 
-    private void await(final String what, final int timeouts, final BooleanSupplier isThere) {
+    void await(final String what, final int timeouts, final BooleanSupplier isThere) {
         final long deadlineNs = sim.time.nowNs() + timeouts * timeoutNs;
         while (!isThere.getAsBoolean()) {
             if (!sim.time.next(deadlineNs)) {

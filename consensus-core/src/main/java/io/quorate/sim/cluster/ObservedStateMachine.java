@@ -4,6 +4,7 @@ import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
+import io.quorate.port.TimedStateMachine;
 import io.quorate.sim.clients.OversizedReplies;
 import io.quorate.wire.Crc32c;
 import java.util.function.Supplier;
@@ -17,6 +18,7 @@ import org.agrona.MutableDirectBuffer;
 public final class ObservedStateMachine extends ForwardingStateMachine {
     private final SimulationContext sim;
     private final SimulatedNode node;
+    private long dateMs = Long.MIN_VALUE;                // as it was told last
 
     ObservedStateMachine(final SimulationContext sim, final SimulatedNode node,
             final StateMachine machine) {
@@ -34,7 +36,26 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
         node.clock().spend(sim.conditions.load().applyNs());
         final long number = command.getLong(offset);
         sim.checks.onApply(node, index, number, hash(reply, replied));
+        if (sim.checks.dates().isOn()) {
+            sim.checks.dates().onApply(node, index, dateMs);
+        }
         return sim.longAnswers.isOf(number) ? sim.longAnswers.write(reply) : replied;
+    }
+
+    /** Asks for the date in runs that check it, and passes it on if the machine needs it, too. */
+    @Override
+    public <T> T ability(final Class<T> type) {
+        if (type != TimedStateMachine.class || !sim.checks.dates().isOn()) {
+            return super.ability(type);
+        }
+        final TimedStateMachine within = machine.ability(TimedStateMachine.class);
+        final TimedStateMachine observer = timeMs -> {
+            dateMs = timeMs;
+            if (within != null) {
+                within.onTime(timeMs);
+            }
+        };
+        return type.cast(observer);
     }
 
     /** An empty query asks only how far the answer's entry lies, of any state machine. */
@@ -67,6 +88,7 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
     @Override
     public void beginRestore() {
         machine.beginRestore();
+        sim.slowRestores.onBegin(node);
         sim.checks.onRestore(node, node.disk().snapshots().lastIndex());
     }
 
@@ -74,6 +96,7 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
     public void restore(final DirectBuffer record, final int offset, final int length) {
         node.crashPoints().onPortCall();
         machine.restore(record, offset, length);
+        sim.slowRestores.onRecord(node);
     }
 
     public static int hash(final DirectBuffer reply, final int length) {

@@ -11,7 +11,7 @@ import org.agrona.concurrent.NanoClock;
  */
 public final class SimulatedClock implements NanoClock {
     private final EventQueue time;
-    private final long offsetNs;
+    private long offsetNs;
     private long driftPpm;
     private final boolean wraps;
     private final long wallOffsetMs;
@@ -55,6 +55,12 @@ public final class SimulatedClock implements NanoClock {
         steppedMs += byNs / RunParameters.MILLIS;
     }
 
+    /** Both clocks go on by exactly that much, whatever their rate. */
+    public void skip(final long byNs) {
+        offsetNs += byNs;
+        steppedMs += byNs / RunParameters.MILLIS;
+    }
+
     /** The wall clock alone is set forward, or back if that is negative. */
     public void stepWall(final long byMs) {
         steppedMs += byMs;
@@ -80,8 +86,13 @@ public final class SimulatedClock implements NanoClock {
     public Clocks both() {
         return new Clocks(this, () -> {
             isSetBack = false;
-            return wallOffsetMs + steppedMs + rated(time.nowNs()) / RunParameters.MILLIS;
+            return wallMs();
         });
+    }
+
+    /** What the wall clock shows. */
+    public long wallMs() {
+        return wallOffsetMs + steppedMs + rated(time.nowNs()) / RunParameters.MILLIS;
     }
 
     /** From the start on it runs faster by that many millionths, or slower if that is negative. */

@@ -46,6 +46,7 @@ public final class SimulatedNode {
     private boolean isClockStopped;
     private long cycleBeganNs;                           // by its own clock
     private long slownessNs;                             // that each duty cycle takes longer
+    private long blockedUntilNs;                         // in one call of its state machine
     private long idleNs = IDLE_NS_MIN;
     private int lives;                                   // over all its disks
     private boolean isAway;                              // it starts only when an operator says so
@@ -71,6 +72,7 @@ public final class SimulatedNode {
             return;
         }
         lives++;
+        blockedUntilNs = 0;
         final Storage storage = disk.open();
         wire = new SimulatedTransport(sim, this);
         crashPoints.forget();
@@ -160,6 +162,16 @@ public final class SimulatedNode {
         sim.note(Event.PAUSE, this, isClockStopped ? "too" : "goes on", durationNs / 1000);
     }
 
+    /** The running cycle spends that long in one call, which nothing can cut short. */
+    public void block(final long durationNs) {
+        clock.spend(durationNs);
+        blockedUntilNs = sim.time.nowNs() + durationNs;
+    }
+
+    private boolean isBlocked() {
+        return blockedUntilNs > sim.time.nowNs();
+    }
+
     public void slow(final long byNs) {
         slownessNs = byNs;
     }
@@ -172,7 +184,7 @@ public final class SimulatedNode {
     public void heal() {
         disk.heal();
         crashPoints.forget();
-        final long leftNs = alarm.goOn();
+        final long leftNs = isBlocked() ? 0 : alarm.goOn();
         clock.resume(isClockStopped ? leftNs : 0);
         isClockStopped = false;
         if (agent == null) {
@@ -244,7 +256,7 @@ public final class SimulatedNode {
             if (sim.jointConfigTrigger != null) {
                 sim.jointConfigTrigger.afterCycle(this);
             }
-            if (leaderPause.begins(this, wire.sent())) {
+            if (isBlocked() || leaderPause.begins(this, wire.sent())) {
                 break;
             }
             work = wire.bodies() > bodies || wire.hasFrame() || random.chance(0.25) ? work : 0;

@@ -14,7 +14,9 @@ import io.quorate.sim.clients.OversizedReplies;
 import io.quorate.sim.clients.SessionObserver;
 import io.quorate.sim.disk.SimulatedDiskProbes;
 import io.quorate.sim.faults.JointConfigTrigger;
+import io.quorate.sim.faults.LongOutages;
 import io.quorate.sim.faults.MembershipChurn;
+import io.quorate.sim.faults.SlowRestores;
 import io.quorate.sim.network.SimulatedLiveness;
 import io.quorate.sim.network.SimulatedNetwork;
 import io.quorate.sim.settings.FaultSwitches;
@@ -40,6 +42,10 @@ public final class SimulationContext {
     public final List<SimulatedNode> nodes = new ArrayList<>();
     /** What is answered at more length than it may be. */
     public final OversizedReplies longAnswers;
+    /** Which state machines take seconds to restore. */
+    public final SlowRestores slowRestores;
+    /** Lets hours pass. */
+    public final LongOutages outages;
     /** What each member is started with. */
     public final MemberSettings settings;
     /** By which processes watch each other. */
@@ -79,6 +85,8 @@ public final class SimulationContext {
         this.trace = trace;
         checks = new InvariantChecker(this);
         longAnswers = new OversizedReplies(this);
+        slowRestores = new SlowRestores(this);
+        outages = new LongOutages(this);
         settings = new MemberSettings(this);
         network = new SimulatedNetwork(this, random.fork());
     }
