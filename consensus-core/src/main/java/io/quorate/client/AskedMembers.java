@@ -54,9 +54,13 @@ final class AskedMembers {
         return settings.clusterId();
     }
 
+    private Map<Integer, String> members() {
+        return channel.members().isEmpty() ? settings.members() : channel.members();
+    }
+
     /** A member with its address. */
     String name(final int member) {
-        final String address = settings.members().getOrDefault(member, "");
+        final String address = members().getOrDefault(member, "");
         return "member " + member + (address.isEmpty() ? "" : " at " + address);
     }
 
@@ -64,7 +68,7 @@ final class AskedMembers {
     @Override
     public String toString() {
         final StringJoiner all = new StringJoiner(", ", "asked: ", "");
-        settings.members().keySet().forEach(id -> {
+        members().keySet().forEach(id -> {
             final String last = id == channel.foreignMember()
                     ? "is not asked, as it belongs to another cluster with the same cluster.id:"
                             + " look at its address" : said.getOrDefault(id, "");

@@ -3,6 +3,7 @@ package io.quorate.client;
 import io.quorate.port.Wakeable;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
+import java.util.Map;
 import org.agrona.DirectBuffer;
 
 /**
@@ -56,6 +57,14 @@ public interface Channel extends Wakeable, AutoCloseable {
      */
     default int foreignMember() {
         return 0;
+    }
+
+    /**
+     * The members that can be asked now, with their addresses; empty for those that the client was
+     * given. It is the same object until they change. Any thread may call it.
+     */
+    default Map<Integer, String> members() {
+        return Map.of();
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.quorate.node.ConfigException;
 import io.quorate.node.Link;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.RaftNode;
+import io.quorate.port.ClientTransport;
 import io.quorate.port.Liveness;
 import io.quorate.port.LivenessFactory;
 import io.quorate.port.TransportFactory;
@@ -36,6 +37,7 @@ public final class ClientBuilder {
     private Duration deadTimeoutMin = Duration.ofMinutes(1);
     private Duration deadTimeoutMax = Duration.ofMinutes(30);
     private boolean retriesOverload = true;
+    private boolean isLearning = true;
     private boolean isInline;
     private CommandListener listener;            // null: none
     private Executor callbacks = Runnable::run;
@@ -59,6 +61,16 @@ public final class ClientBuilder {
     /** Adds a member; the address may be empty where the transport needs none. */
     public ClientBuilder member(final int id, final String address) {
         members.put(id, address);
+        return this;
+    }
+
+    /**
+     * Makes the client ask no other members than those added here, and at no other addresses. By
+     * default it learns of new and moved members from any member that answers. Use it for the status
+     * or the local reads of one member, or where the members' own addresses cannot be reached.
+     */
+    public ClientBuilder onlyListedMembers() {
+        isLearning = false;
         return this;
     }
 
@@ -205,10 +217,12 @@ public final class ClientBuilder {
                 new TransportFactory.Settings(transport, clusterId, 0, peers, options);
         final Liveness processes = links(wire);
         try {
-            final int[] ids = members.keySet().stream().mapToInt(id -> id).toArray();
-            return new QuorateClient(
-                    NetworkChannel.of(factory.openClient(wire), processes, clusterId, ids),
-                    settings, QUEUE, isInline, listener, callbacks, SystemNanoClock.INSTANCE);
+            final ClientTransport opened = factory.openClient(wire);
+            final Channel channel = new NetworkChannel(opened, processes, clusterId,
+                    new KnownMembers(peers, isLearning && opened.canChangeMembers()),
+                    settings.responseNs(), SystemNanoClock.INSTANCE);
+            return new QuorateClient(channel, settings, QUEUE, isInline, listener, callbacks,
+                    SystemNanoClock.INSTANCE);
         } catch (final RuntimeException e) {
             processes.close();
             throw e;

@@ -5,6 +5,7 @@ import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -24,7 +25,6 @@ final class ClusterConnection {
 
     private final Channel channel;
     private final ClientSettings settings;
-    private final DeadMemberList deadMembers;
     private final AskedMembers asked;
     private final ClientRequest request;
     private final StatelessCalls stateless;
@@ -34,6 +34,8 @@ final class ClusterConnection {
     private final CommandSender commands;
     private final RetryDelay retryDelay;
     private final Channel.ReplyHandler onReply = this::onReply;
+    private Map<Integer, String> members;        // as the channel last had them
+    private DeadMemberList deadMembers;
     private long nowNs;
     private int target;
     private long targetRound = 1;        // the round in which it became the target
@@ -55,14 +57,19 @@ final class ClusterConnection {
         lastReplyNs = nowNs;
         commandReplyNs = nowNs;
         statelessReplyNs = nowNs;
-        final int[] ids = settings.members().keySet().stream().mapToInt(id -> id).toArray();
-        deadMembers = new DeadMemberList(ids, settings.deadNsMin(), settings.deadNsMax());
+        members = channel.members();
+        deadMembers = new DeadMemberList(idsOf(settings.members()), settings.deadNsMin(),
+                settings.deadNsMax());
         target = deadMembers.nextAfter(0, nowNs);
         request = ClientRequest.allocated();
         request.speaker(settings.clusterId(), 0, 0);
         window = new CommandWindow(settings.window());
         commands = new CommandSender(request, channel, window, effort);
         stateless = new StatelessCalls(request, channel, settings.retriesOverload());
+    }
+
+    private static int[] idsOf(final Map<Integer, String> members) {
+        return members.keySet().stream().mapToInt(id -> id).toArray();
     }
 
     /** Queues a call; a command waits for a place in the window. */
@@ -89,6 +96,7 @@ final class ClusterConnection {
             work += stateless.expire(now);       // calls end in time even if the channel fails
             expireCalls();
         }
+        followMembers();
         checkTarget();
         if (session.hasEndedBefore(now, settings.responseNs())) {
             leaveSession(true);
@@ -98,6 +106,19 @@ final class ClusterConnection {
         }
         channel.flush();
         return work;
+    }
+
+    /** Takes over the members that the channel has learned of. */
+    @SuppressWarnings("ReferenceEquality")       // the channel keeps the object until they change
+    private void followMembers() {
+        if (channel.members() == members) {
+            return;
+        }
+        members = channel.members();
+        deadMembers = deadMembers.of(idsOf(members));
+        if (!deadMembers.isMember(target)) {
+            switchTo(deadMembers.nextAfter(0, nowNs));
+        }
     }
 
     // ---- replies --------------------------------------------------------------------------------

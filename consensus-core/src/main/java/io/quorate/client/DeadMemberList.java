@@ -28,6 +28,20 @@ final class DeadMemberList {
         deadUntilNs = new long[ids.length];
     }
 
+    /** A list of those members, with what this one knows of them. */
+    DeadMemberList of(final int[] members) {
+        final DeadMemberList next = new DeadMemberList(members, minNs, maxNs);
+        for (int i = 0; i < members.length; i++) {
+            final int at = indexOf(members[i]);
+            if (at >= 0) {
+                next.failures[i] = failures[at];
+                next.failedNs[i] = failedNs[at];
+                next.deadUntilNs[i] = deadUntilNs[at];
+            }
+        }
+        return next;
+    }
+
     /** Records that the member did not answer in time, or is gone. */
     void failed(final int id, final long nowNs) {
         final int at = indexOf(id);

@@ -1,21 +1,26 @@
 package io.quorate.client;
 
+import io.quorate.node.Outcome;
 import io.quorate.port.ClientTransport;
 import io.quorate.port.Liveness;
 import io.quorate.port.Transport;
+import io.quorate.port.TransportFactory.Peer;
 import io.quorate.wire.ClientReplies;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.Message;
 import io.quorate.wire.MessageType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.IntHashSet;
-import org.agrona.concurrent.SystemNanoClock;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * Connects a client to the members over a network. It drops what is not a valid reply of this
  * cluster. The first cluster that answers stays the client's: two clusters may by mistake have the
- * same {@code cluster.id} and share an address.
+ * same {@code cluster.id} and share an address. It learns of new and moved members from replies.
  */
 final class NetworkChannel implements Channel {
     private static final int LIMIT = 256;
@@ -26,46 +31,82 @@ final class NetworkChannel implements Channel {
     private final Liveness.LostHandler onLost;
     private final IntHashSet lost = new IntHashSet();    // members whose process has ended
     private final long clusterId;
+    private final KnownMembers members;
     private final StandbyConnections standby;
     private final ClientReplies replies = new ClientReplies();
     private final ClientReply reply = new ClientReply();
     private final Transport.FrameHandler onFrame = this::onFrame;
     private ReplyHandler handler;
     private long cluster;                // its identity; 0 until a member has told it
+    private int leader;                  // as the newest reply named it
     private int foreignMember;
     private boolean isForeignReported;
 
-    private NetworkChannel(final ClientTransport transport, final Liveness links,
-            final long clusterId, final StandbyConnections standby) {
+    /**
+     * Creates a channel that keeps a connection to each member.
+     *
+     * @param responseNs the silence after which a member's other address is tried
+     */
+    NetworkChannel(final ClientTransport transport, final Liveness links, final long clusterId,
+            final KnownMembers members, final long responseNs, final NanoClock clock) {
         this.transport = transport;
         this.links = links;
-        this.standby = standby;
+        this.clusterId = clusterId;
+        this.members = members;
+        standby = new StandbyConnections(transport, clusterId, members, responseNs, clock);
         onLost = lost::add;
         links.wakeBy(transport::wake);
-        this.clusterId = clusterId;
     }
 
-    /** A channel that keeps a connection to each of these members. */
-    static NetworkChannel of(final ClientTransport transport, final Liveness links,
-            final long clusterId, final int[] members) {
-        return new NetworkChannel(transport, links, clusterId, new StandbyConnections(transport,
-                clusterId, members, SystemNanoClock.INSTANCE));
-    }
-
+    /** A request that is never repeated waits until it is clear where its member is. */
     @Override
     public boolean send(final int member, final ClientRequest request, final DirectBuffer body,
             final int offset, final int length) {
+        if (isSentOnce(request.kind()) && members.find(member).isInDoubt()) {
+            return false;
+        }
         request.cluster(cluster, cluster != 0);
         return transport.send(member, request, body, offset, length);
+    }
+
+    private static boolean isSentOnce(final int kind) {
+        return kind == ClientRequest.CHANGE || kind == ClientRequest.TRANSFER
+                || kind == ClientRequest.SKIP;
     }
 
     @Override
     public int poll(final ReplyHandler replyHandler) {
         handler = replyHandler;
+        final int work = transport.poll(onFrame, LIMIT) + links.poll(onLost);
+        followMembers();
         if (cluster != 0) {
             standby.tend(cluster);
+            followMembers();
         }
-        return transport.poll(onFrame, LIMIT) + links.poll(onLost);
+        return work;
+    }
+
+    /** Tells transport and links of members that are new, have moved or have left. */
+    private void followMembers() {
+        final Map<Integer, String> before = members.addresses();
+        if (!members.takeChange()) {
+            return;
+        }
+        final List<Peer> peers = new ArrayList<>();
+        members.addresses().forEach((id, address) -> {
+            peers.add(new Peer(id, address));
+            if (!address.equals(before.get(id))) {
+                lost.remove(id);                 // that was the process at the other address
+            }
+        });
+        transport.members(peers);
+        links.peers(peers);
+        standby.askSoon();
+    }
+
+    @Override
+    public Map<Integer, String> members() {
+        return members.addresses();
     }
 
     @Override
@@ -114,15 +155,32 @@ final class NetworkChannel implements Channel {
             if (links.onHeard(replies.from())) {
                 lost.remove(replies.from());
             }
+            final KnownMember sender = members.find(replies.from());
+            if (sender != null) {
+                sender.onAnswer();
+            }
             for (int at = replies.first(); replies.has(at); at = replies.next(at)) {
                 for (int nth = 0; nth < replies.count(at); nth++) {
                     replies.read(at, nth, reply);
-                    if (!StandbyConnections.isReply(reply)) {
-                        handler.onReply(reply);
-                    }
+                    onReply();
                 }
             }
         }
+    }
+
+    private void onReply() {
+        if (StandbyConnections.isReply(reply)) {
+            members.onMembers(replies.from(), reply);
+            return;
+        }
+        if (reply.leaderId() != leader && reply.leaderId() != 0) {
+            leader = reply.leaderId();
+            standby.askSoon();
+        }
+        if (reply.outcome() == Outcome.NOT_LEADER.code()) {
+            members.onRefusal(reply);
+        }
+        handler.onReply(reply);
     }
 
     /** Whether the reply is of this client's cluster: the one whose reply came first. */

@@ -5,13 +5,15 @@ import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.IntHashSet;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Keeps a client's connection to every member open, so that it can ask the next leader at once.
- * Transports connect when something is sent, which takes longer than an election. So this asks each
- * member for its status every {@value #PERIOD_MS} ms and drops the replies. For one thread.
+ * Asks each member for the members, every {@value #PERIOD_MS} ms and soon after another leader was
+ * named. That keeps {@link KnownMembers} up to date, and shows at which address a member answers.
+ * It also keeps every connection open: transports connect when something is sent, which takes
+ * longer than an election. For one thread.
  */
 final class StandbyConnections {
     private static final int PERIOD_MS = 2_000;
@@ -23,21 +25,30 @@ final class StandbyConnections {
     private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
 
     private final ClientTransport transport;
-    private final int[] members;
+    private final KnownMembers members;
+    private final long responseNs;
     private final NanoClock clock;
     private final ClientRequest request = ClientRequest.allocated();
+    private final IntHashSet due = new IntHashSet();     // members that are still to be asked
     private int polls;
-    private int next;                    // of the members
     private boolean isBegun;
-    private long dueNs;
+    private boolean isRoundWanted = true;
+    private long roundAtNs;
+    private long lookedNs;
 
-    StandbyConnections(final ClientTransport transport, final long clusterId, final int[] members,
-            final NanoClock clock) {
+    /**
+     * Creates it; nothing is sent before {@link #tend}.
+     *
+     * @param responseNs the silence after which a member's other address is tried
+     */
+    StandbyConnections(final ClientTransport transport, final long clusterId,
+            final KnownMembers members, final long responseNs, final NanoClock clock) {
         this.transport = transport;
-        this.members = members.clone();
+        this.members = members;
+        this.responseNs = responseNs;
         this.clock = clock;
         request.speaker(clusterId, 0, 0);
-        request.kind(ClientRequest.STATUS, 0).correlation(CORRELATION).session(0).seq(0, 0)
+        request.kind(ClientRequest.MEMBERS, 0).correlation(CORRELATION).session(0).seq(0, 0)
                 .body(NOTHING, 0, 0);
     }
 
@@ -46,22 +57,49 @@ final class StandbyConnections {
         return reply.correlation() == CORRELATION;
     }
 
-    /** Asks the next member if that is due. Call it at every poll, once the cluster is known. */
+    /** Asks all members soon, though not while a failover needs the processor. */
+    void askSoon() {
+        isRoundWanted = true;
+    }
+
+    /** Asks the members that are due. Call it after every poll, once the cluster is known. */
     void tend(final long cluster) {
         if (++polls % POLLS_PER_LOOK != 0) {
             return;
         }
         final long nowNs = clock.nanoTime();
-        if (!isBegun) {
-            isBegun = true;
-            dueNs = nowNs + DELAY_NS;
-        }
-        if (nowNs - dueNs >= 0) {
-            request.cluster(cluster, true);
-            if (transport.send(members[next], request, NOTHING, 0, 0)) {
-                next = (next + 1) % members.length;
-                dueNs = next == 0 ? nowNs + PERIOD_NS : dueNs;
+        final long pauseNs = isBegun && nowNs - lookedNs > responseNs / 2 ? nowNs - lookedNs : 0;
+        lookedNs = nowNs;
+        final boolean isRound = beginsRound(nowNs);
+        request.cluster(cluster, true);
+        for (int i = 0; i < members.size(); i++) {
+            final KnownMember member = members.get(i);
+            member.onPause(pauseNs);
+            if (members.tryOtherAddress(member, nowNs, responseNs) || isRound) {
+                due.add(member.id);              // at the next look, when the transport knows
+            } else if (due.contains(member.id)) {
+                ask(member, nowNs);
             }
+        }
+    }
+
+    private boolean beginsRound(final long nowNs) {
+        if (isRoundWanted && (!isBegun || roundAtNs - nowNs > DELAY_NS)) {
+            roundAtNs = nowNs + DELAY_NS;
+        }
+        isBegun = true;
+        isRoundWanted = false;
+        if (nowNs - roundAtNs < 0) {
+            return false;
+        }
+        roundAtNs = nowNs + PERIOD_NS;
+        return true;
+    }
+
+    private void ask(final KnownMember member, final long nowNs) {
+        member.onAsked(nowNs);
+        if (transport.send(member.id, request, NOTHING, 0, 0)) {
+            due.remove(member.id);
         }
     }
 }

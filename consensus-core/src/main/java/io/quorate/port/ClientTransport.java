@@ -1,6 +1,7 @@
 package io.quorate.port;
 
 import io.quorate.wire.Message;
+import java.util.List;
 import org.agrona.DirectBuffer;
 
 /**
@@ -31,6 +32,19 @@ public interface ClientTransport extends Wakeable, AutoCloseable {
      * send it only with the next poll. It does nothing where that costs less.
      */
     default void flush() {
+    }
+
+    /** Whether {@link #members} works. If not, a client stays with the members it was given. */
+    default boolean canChangeMembers() {
+        return false;
+    }
+
+    /**
+     * Sets the members to connect to, in place of the earlier ones. Connections to members whose
+     * address stays are left alone.
+     */
+    default void members(final List<TransportFactory.Peer> members) {
+        // see canChangeMembers
     }
 
     /** Closes all connections. Idempotent. */

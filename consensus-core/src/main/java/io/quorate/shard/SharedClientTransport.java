@@ -22,6 +22,7 @@ final class SharedClientTransport implements TransportFactory, Wakeable {
     private final TransportFactory source;
     private final Long2ObjectHashMap<Group> groupById = new Long2ObjectHashMap<>();
     private final Transport.FrameHandler onFrame = this::onFrame;
+    private final SharedMembers known = new SharedMembers();
     private ClientTransport transport;                   // null before the first group
 
     /** Opens the transport of that factory when the first client connects. */
@@ -45,6 +46,7 @@ final class SharedClientTransport implements TransportFactory, Wakeable {
             transport = source.openClient(settings);
         }
         final Group group = new Group();
+        known.update(group, settings.members(), System.nanoTime());
         groupById.put(settings.clusterId(), group);
         return group;
     }
@@ -104,6 +106,16 @@ final class SharedClientTransport implements TransportFactory, Wakeable {
             final boolean isSent = transport.send(member, message, body, offset, length);
             isRefused |= !isSent;
             return isSent;
+        }
+
+        @Override
+        public boolean canChangeMembers() {
+            return transport.canChangeMembers();
+        }
+
+        @Override
+        public void members(final List<Peer> members) {
+            transport.members(known.update(this, members, System.nanoTime()));
         }
 
         @Override

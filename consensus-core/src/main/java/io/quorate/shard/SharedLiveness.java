@@ -24,6 +24,7 @@ final class SharedLiveness implements LivenessFactory {
     private final List<Member> groups = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isPolled = new AtomicBoolean();
     private final Liveness.LostHandler toAll = this::tellAll;
+    private SharedMembers ofClient;                      // null for the groups of a node
     private volatile Liveness links;                     // null before the first group
 
     /** Opens links of that kind, as the cluster of that id. */
@@ -54,6 +55,7 @@ final class SharedLiveness implements LivenessFactory {
     @Override
     public synchronized Liveness watch(final Settings settings) {
         if (links == null) {
+            ofClient = new SharedMembers();
             begin(source.watch(ofCluster(settings)));
         }
         return join();
@@ -80,13 +82,21 @@ final class SharedLiveness implements LivenessFactory {
             if (groups.isEmpty()) {
                 links.close();
                 links = null;
-            } else {
+            } else if (ofClient == null) {
                 watchAll();
             }
         }
     }
 
-    /** The first group decides on a member's address, as in {@link SharedTransport}. */
+    private synchronized void onPeers(final Member group) {
+        if (ofClient == null) {
+            watchAll();
+        } else {
+            links.peers(ofClient.update(group, group.peers, System.nanoTime()));
+        }
+    }
+
+    /** A node's first group decides on a member's address, as in {@link SharedTransport}. */
     private synchronized void watchAll() {
         final Map<Integer, Peer> all = new TreeMap<>();
         groups.forEach(group -> group.peers.forEach(peer -> all.putIfAbsent(peer.id(), peer)));
@@ -155,7 +165,7 @@ final class SharedLiveness implements LivenessFactory {
         @Override
         public void peers(final List<Peer> next) {
             peers = List.copyOf(next);
-            watchAll();
+            onPeers(this);
         }
 
         @Override

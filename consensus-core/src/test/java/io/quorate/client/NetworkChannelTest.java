@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 class NetworkChannelTest {
     private final Deque<Integer> losses = new ArrayDeque<>();
     private boolean isBack;
-    private final NetworkChannel channel = NetworkChannel.of(new Silence(), new Links(), 7,
-            new int[] {1, 2});
+    private final NetworkChannel channel = new NetworkChannel(new Silence(), new Links(), 7,
+            new KnownMembers(List.of(new Peer(1, ""), new Peer(2, "")), true), 1, () -> 0);
 
     private void lose(final int member) {
         losses.add(member);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.port.ClientTransport;
 import io.quorate.port.Transport;
+import io.quorate.port.TransportFactory.Peer;
 import io.quorate.wire.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,18 +14,18 @@ import org.junit.jupiter.api.Test;
 
 class StandbyConnectionsTest {
     private final List<Integer> asked = new ArrayList<>();
-    private boolean isConnecting;
+    private int connecting;              // the member that accepts no request yet
     private long nowNs;
-    private final StandbyConnections standby =
-            new StandbyConnections(new Members(), 7, new int[] {1, 2, 3}, () -> nowNs);
+    private final StandbyConnections standby = new StandbyConnections(new Members(), 7,
+            new KnownMembers(List.of(new Peer(1, ""), new Peer(2, ""), new Peer(3, "")), true),
+            TimeUnit.SECONDS.toNanos(1), () -> nowNs);
 
     /** Records which members get requests. */
     private final class Members implements ClientTransport {
         @Override
         public boolean send(final int member, final Message message, final DirectBuffer body,
                 final int offset, final int length) {
-            asked.add(member);
-            return !isConnecting;
+            return member != connecting && asked.add(member);
         }
 
         @Override
@@ -61,13 +62,13 @@ class StandbyConnectionsTest {
     }
 
     @Test
-    void aMemberThatAcceptsNoRequestYetIsTriedAgain() {
-        isConnecting = true;
+    void aMemberThatAcceptsNoRequestYetIsTriedAgainAndHoldsUpNoOther() {
+        connecting = 1;
         pass(300);
-        assertEquals(List.of(1), asked.stream().distinct().toList());
-        isConnecting = false;
+        assertEquals(List.of(2, 3), asked);
+        connecting = 0;
         pass(100);
-        assertEquals(List.of(1, 2, 3), asked.stream().distinct().toList());
+        assertEquals(List.of(2, 3, 1), asked);
     }
 
     @Test

@@ -98,7 +98,8 @@ final class ClusterAccess {
      * @throws IllegalStateException if that was not done; the message says why
      */
     <T> T ask(final Function<QuorateClient, CompletableFuture<T>> question) {
-        return ask(cluster.members(), question);
+        return ask(RemoteCluster.connect(cluster.client(shard).callTimeout(timeout),
+                cluster.members()), question);
     }
 
     /**
@@ -127,12 +128,12 @@ final class ClusterAccess {
     /** Asks that member. */
     <T> T askMember(final Peer member,
             final Function<QuorateClient, CompletableFuture<T>> question) {
-        return ask(List.of(member), question);
+        return ask(connect(List.of(member)), question);
     }
 
-    private <T> T ask(final List<Peer> members,
+    private static <T> T ask(final QuorateClient client,
             final Function<QuorateClient, CompletableFuture<T>> question) {
-        try (QuorateClient client = connect(members)) {
+        try (client) {
             return question.apply(client).join();
         } catch (final CompletionException e) {
             if (e.getCause() instanceof ClientException refusal) {
@@ -159,9 +160,10 @@ final class ClusterAccess {
         return MemberAnswer.ofAll(cluster, silence);
     }
 
-    /** A client of those members. */
+    /** A client that asks those members and no others. */
     QuorateClient connect(final List<Peer> members) {
-        return RemoteCluster.connect(cluster.client(shard).callTimeout(timeout), members);
+        return RemoteCluster.connect(cluster.client(shard).callTimeout(timeout).onlyListedMembers(),
+                members);
     }
 
     /** Reads that member's status again and again until the condition holds. */

@@ -87,7 +87,7 @@ public final class RemoteCluster {
     ShardedClient connectTo(final Peer member, final Duration timeout) {
         try {
             return ShardedClient.connect(config, List.of(member),
-                    client -> client.callTimeout(timeout));
+                    client -> client.callTimeout(timeout).onlyListedMembers());
         } catch (final ConfigException e) {
             throw new BadInputException(e.getMessage(), e);
         }

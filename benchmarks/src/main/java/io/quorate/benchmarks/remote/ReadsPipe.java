@@ -40,7 +40,8 @@ final class ReadsPipe implements Pipe, AutoCloseable {
             throw new IllegalArgumentException("member " + member + " is not one of those that "
                     + cluster.file() + " names; 0 is the leader");
         }
-        client = RemoteCluster.connect(cluster.client().responseTimeout(SILENCE).inline(), asked);
+        client = RemoteCluster.connect(
+                cluster.client().responseTimeout(SILENCE).onlyListedMembers().inline(), asked);
         turning = new ClientLoop(client);
         if (member == 0) {                               // who is sent a write goes to the leader
             turning.await(client.submit(KeyValue.delete("bench")));

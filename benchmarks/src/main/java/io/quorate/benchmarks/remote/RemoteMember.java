@@ -28,7 +28,7 @@ public final class RemoteMember implements AutoCloseable {
     public RemoteMember(final RemoteCluster cluster, final Peer member) {
         client = RemoteCluster.connect(cluster.client().inline().callTimeout(TIMEOUT)
                 .responseTimeout(TIMEOUT.dividedBy(2)).pause(Duration.ofMillis(1))
-                .deadTimeout(TIMEOUT, TIMEOUT), List.of(member));
+                .deadTimeout(TIMEOUT, TIMEOUT).onlyListedMembers(), List.of(member));
     }
 
     /**

@@ -188,7 +188,8 @@ final class ProcessCluster implements ScenarioCluster {
             builder.member(id, addresses.get(id - 1));
         }
         wire.options().forEach(builder::option);
-        return builder.transport(wire.transport()).link(wire.link()).connect();
+        // The log may have the names of the relay, which only the members can resolve.
+        return builder.transport(wire.transport()).link(wire.link()).onlyListedMembers().connect();
     }
 
     @Override
@@ -198,7 +199,8 @@ final class ProcessCluster implements ScenarioCluster {
         }
         final NodeConfig cluster =
                 scenario.config(1, directory.path(), id -> addresses.get(id - 1)).build();
-        return ShardClients.of(ShardedClient.connect(cluster, settings), scenario.shards());
+        return ShardClients.of(ShardedClient.connect(cluster,
+                builder -> settings.apply(builder).onlyListedMembers()), scenario.shards());
     }
 
     /**

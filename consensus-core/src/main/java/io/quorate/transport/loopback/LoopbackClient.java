@@ -3,8 +3,11 @@ package io.quorate.transport.loopback;
 import io.quorate.port.ClientTransport;
 import io.quorate.port.Transport.FrameHandler;
 import io.quorate.port.TransportCounters;
+import io.quorate.port.TransportFactory.Peer;
 import io.quorate.wire.Message;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntFunction;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 
@@ -15,24 +18,42 @@ final class LoopbackClient implements ClientTransport {
     private final TransportCounters counters = new TransportCounters();
     private final Int2ObjectHashMap<LoopbackSender> senders = new Int2ObjectHashMap<>();
     private final AtomicReference<LoopbackInbox> registration;
+    private final int self;
+    private final IntFunction<AtomicReference<LoopbackInbox>> requestInbox;
     private final LoopbackInbox inbox;
     private final Runnable onClose;
 
     /**
-     * Creates a client without connections; {@link #connect} adds them.
+     * Creates a client without connections; {@link #members} adds them.
      *
-     * @param onClose run when it closes
+     * @param self         the client's number
+     * @param requestInbox gives the inbox of a member
+     * @param onClose      run when it closes
      */
-    LoopbackClient(final AtomicReference<LoopbackInbox> registration, final LoopbackInbox inbox,
+    LoopbackClient(final int self, final AtomicReference<LoopbackInbox> registration,
+            final IntFunction<AtomicReference<LoopbackInbox>> requestInbox,
             final Runnable onClose) {
+        this.self = self;
         this.registration = registration;
-        this.inbox = inbox;
+        this.requestInbox = requestInbox;
         this.onClose = onClose;
+        inbox = registration.get();
     }
 
-    void connect(final int member, final int self,
-            final AtomicReference<LoopbackInbox> receiver) {
-        senders.put(member, new LoopbackSender(self, receiver, counters, REQUEST_LINK_BYTES));
+    @Override
+    public boolean canChangeMembers() {
+        return true;
+    }
+
+    /** Addresses mean nothing here, and a connection to a member that has left may stay. */
+    @Override
+    public void members(final List<Peer> members) {
+        for (final Peer member : members) {
+            if (!senders.containsKey(member.id())) {
+                senders.put(member.id(), new LoopbackSender(self, requestInbox.apply(member.id()),
+                        counters, REQUEST_LINK_BYTES));
+            }
+        }
     }
 
     @Override

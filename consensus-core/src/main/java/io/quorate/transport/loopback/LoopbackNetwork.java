@@ -69,9 +69,9 @@ public final class LoopbackNetwork {
         final LoopbackInbox inbox = new LoopbackInbox();
         final AtomicReference<LoopbackInbox> registration = new AtomicReference<>(inbox);
         replyInboxes.put(number, registration);
-        final LoopbackClient client =
-                new LoopbackClient(registration, inbox, () -> replyInboxes.remove(number));
-        members.forEach(member -> client.connect(member, number, requestInbox(member)));
+        final LoopbackClient client = new LoopbackClient(number, registration, this::requestInbox,
+                () -> replyInboxes.remove(number));
+        client.members(members.stream().map(id -> new Peer(id, "")).toList());
         return client;
     }
 

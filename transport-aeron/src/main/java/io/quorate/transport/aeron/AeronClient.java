@@ -2,7 +2,9 @@ package io.quorate.transport.aeron;
 
 import io.quorate.port.ClientTransport;
 import io.quorate.port.Transport.FrameHandler;
+import io.quorate.port.TransportFactory.Peer;
 import io.quorate.wire.Message;
+import java.util.List;
 import org.agrona.DirectBuffer;
 
 /**
@@ -13,6 +15,7 @@ import org.agrona.DirectBuffer;
 final class AeronClient implements ClientTransport {
     private final Reopener<ClientConnections> reopener;
     private final int frameCapacity;
+    private List<Peer> members;                  // null while they are those of the settings
     private boolean isClosed;
 
     AeronClient(final Reopener<ClientConnections> reopener) {
@@ -27,7 +30,11 @@ final class AeronClient implements ClientTransport {
         }
         final boolean wasInterrupted = Interrupts.suspend();
         try {
+            final ClientConnections before = reopener.current();
             final ClientConnections open = reopener.renewed();
+            if (open != before && open != null && members != null) {
+                open.members(members);
+            }
             return open == null ? 0 : open.poll(handler, limit);
         } finally {
             Interrupts.restore(wasInterrupted);
@@ -43,6 +50,20 @@ final class AeronClient implements ClientTransport {
             return open == null || open.send(member, message, body, offset, length);
         } finally {
             Interrupts.restore(wasInterrupted);
+        }
+    }
+
+    @Override
+    public boolean canChangeMembers() {
+        return true;
+    }
+
+    @Override
+    public void members(final List<Peer> next) {
+        members = List.copyOf(next);
+        final ClientConnections open = reopener.current();
+        if (open != null && !isClosed) {
+            open.members(members);
         }
     }
 

@@ -35,6 +35,7 @@ final class ClientConnections implements Connections {
     private Throwable thrown;
     private String whyLost;
     private final long openedNs = System.nanoTime();
+    private long namedNs;                        // when the members were set last
     private long tendAtNs = openedNs;
     private long ranNs = openedNs;
     private long lookUpAtNs = openedNs + LOOK_UP_NS;
@@ -56,8 +57,23 @@ final class ClientConnections implements Connections {
             final BiFunction<Peer, String, ClientConnection> toMember) {
         lookups = named;
         newLink = toMember;
-        members.forEach(member -> lookups.expect(member, openedNs));
-        lookups.settle(openedNs, this::link);
+        members(members);
+    }
+
+    /** Implements {@link io.quorate.port.ClientTransport#members}. */
+    void members(final List<Peer> members) {
+        namedNs = System.nanoTime();
+        for (final ClientConnection link : links) {
+            if (!members.contains(link.toMember())) {
+                link.close();
+                linkByMember.remove(link.toMember().id());
+            }
+        }
+        onLinks();
+        lookups.keep(members);
+        members.stream().filter(member -> !linkByMember.containsKey(member.id()))
+                .forEach(member -> lookups.expect(member, namedNs));
+        lookups.settle(namedNs, this::link);
     }
 
     /** Connects a member whose endpoint was looked up, unless it is connected there already. */
@@ -86,7 +102,7 @@ final class ClientConnections implements Connections {
         noticePause(nowNs);
         final ClientConnection link = linkByMember.get(member);
         if (link == null) {
-            return nowNs - openedNs > FIRST_LOOK_UP_NS; // after that it counts as sent, and is lost
+            return nowNs - namedNs > FIRST_LOOK_UP_NS;  // after that it counts as sent, and is lost
         }
         message.seal(length);
         driver.onOffered(member);

@@ -1,0 +1,105 @@
+package io.quorate.client;
+
+/**
+ * A member as a client knows it: at the address that the client was given, at that in the cluster's
+ * log, or at both. If they differ, they are tried in turn while the member does not answer.
+ */
+final class KnownMember {
+    private static final int DOUBLINGS_MAX = 2;
+
+    final int id;
+    private final String given;          // null if only the log names the member
+    private String inLog;                // null while unknown
+    private String address;
+    private boolean hasAnswered;         // at this address, since it was last asked
+    private boolean isAsked;
+    private long askedNs;
+    private int failedTries;
+
+    private KnownMember(final int id, final String given, final String inLog) {
+        this.id = id;
+        this.given = given;
+        this.inLog = inLog;
+        address = given != null ? given : inLog;
+    }
+
+    static KnownMember given(final int id, final String address) {
+        return new KnownMember(id, address, null);
+    }
+
+    static KnownMember learned(final int id, final String address) {
+        return new KnownMember(id, null, address);
+    }
+
+    /** Sets the log's address; returns whether requests go elsewhere from now on. */
+    boolean recordedAt(final String next) {
+        final boolean isOutdated = !address.equals(given) && !address.equals(next);
+        inLog = next;
+        if (isOutdated) {
+            goTo(next);
+        }
+        return isOutdated;
+    }
+
+    /** A request was sent that a running member answers at once. */
+    void onAsked(final long nowNs) {
+        if (!isAsked) {
+            isAsked = true;
+            hasAnswered = false;
+            askedNs = nowNs;
+        }
+    }
+
+    void onAnswer() {
+        isAsked = false;
+        hasAnswered = true;
+        failedTries = 0;
+    }
+
+    /** The client did not run for that long, which says nothing about the member. */
+    void onPause(final long pauseNs) {
+        askedNs += pauseNs;
+    }
+
+    /**
+     * Goes on to the other address if there was no answer in time; returns whether it did. The time
+     * doubles after both were tried, as a connection may be slow to open.
+     */
+    boolean tryOtherAddress(final long nowNs, final long responseNs) {
+        if (!isAsked || !hasChoice()
+                || nowNs - askedNs <= responseNs << Math.min(failedTries / 2, DOUBLINGS_MAX)) {
+            return false;
+        }
+        failedTries++;
+        goTo(address.equals(given) ? inLog : given);
+        return true;
+    }
+
+    private void goTo(final String next) {
+        address = next;
+        isAsked = false;
+        hasAnswered = false;
+    }
+
+    private boolean hasChoice() {
+        return given != null && inLog != null && !inLog.isEmpty() && !given.equals(inLog);
+    }
+
+    /** Whether it has two addresses, and has not answered at the one in use. */
+    boolean isInDoubt() {
+        return !hasAnswered && hasChoice();
+    }
+
+    boolean isGiven() {
+        return given != null;
+    }
+
+    boolean isRecorded() {
+        return inLog != null;
+    }
+
+    /** Where requests go now. */
+    String address() {
+        return address;
+    }
+}

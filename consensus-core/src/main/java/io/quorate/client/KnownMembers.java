@@ -1,0 +1,127 @@
+package io.quorate.client;
+
+import io.quorate.node.Outcome;
+import io.quorate.port.TransportFactory.Peer;
+import io.quorate.raft.Configuration;
+import io.quorate.wire.ClientReply;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The members that a client may ask: those it was given, and the voters that replies name. A member
+ * that it was given is never forgotten. For one thread; it allocates only when members change.
+ */
+final class KnownMembers {
+    private final boolean isLearning;
+    private final List<KnownMember> all = new ArrayList<>();     // by ascending id
+    private long configurationIndex;
+    private boolean hasChanged;
+    private volatile Map<Integer, String> addresses;
+
+    /**
+     * Starts with those members.
+     *
+     * @param isLearning false to stay with them and their addresses
+     */
+    KnownMembers(final List<Peer> given, final boolean isLearning) {
+        this.isLearning = isLearning;
+        given.forEach(member -> add(KnownMember.given(member.id(), member.address())));
+        takeChange();
+    }
+
+    private void add(final KnownMember member) {
+        all.add(member);
+        all.sort(Comparator.comparingInt(known -> known.id));
+        hasChanged = true;
+    }
+
+    /**
+     * Reads the answer to a request for the members. A follower's counts if it is newer than the
+     * last, a leader's if it is another: the last may have been of an entry that was truncated.
+     */
+    void onMembers(final int from, final ClientReply reply) {
+        final boolean isNews = reply.index() > configurationIndex
+                || reply.index() != configurationIndex && reply.leaderId() == from;
+        if (isLearning && isNews && reply.index() > 0
+                && Outcome.ofCode(reply.outcome()) == Outcome.ANSWERED) {
+            configurationIndex = reply.index();
+            follow(Configuration.decode(reply.buffer(), ClientReply.bodyOffset(),
+                    reply.bodyLength()));
+        }
+    }
+
+    private void follow(final Configuration configuration) {
+        hasChanged |= all.removeIf(known -> !known.isGiven()
+                && configuration.member(known.id) == null);
+        for (final Configuration.Member member : configuration.members()) {
+            if (member.isVoter() || find(member.id()) != null) {
+                learn(member.id(), member.address());
+            }
+        }
+    }
+
+    /** Reads the leader's address from a refusal, if nothing else has told it yet. */
+    void onRefusal(final ClientReply reply) {
+        final KnownMember leader = find(reply.leaderId());
+        if (isLearning && reply.leaderId() > 0 && reply.bodyLength() > 0
+                && (leader == null || !leader.isRecorded())) {
+            learn(reply.leaderId(), reply.buffer().getStringWithoutLengthUtf8(
+                    ClientReply.bodyOffset(), reply.bodyLength()));
+        }
+    }
+
+    private void learn(final int id, final String address) {
+        final KnownMember known = find(id);
+        if (known == null) {
+            add(KnownMember.learned(id, address));
+        } else {
+            hasChanged |= known.recordedAt(address);
+        }
+    }
+
+    /** Lets that member try its other address if that is due; returns whether it did. */
+    boolean tryOtherAddress(final KnownMember member, final long nowNs, final long responseNs) {
+        final boolean hasMoved = member.tryOtherAddress(nowNs, responseNs);
+        hasChanged |= hasMoved;
+        return hasMoved;
+    }
+
+    /** Whether members or addresses have changed since the last call; renews {@link #addresses}. */
+    boolean takeChange() {
+        if (!hasChanged) {
+            return false;
+        }
+        hasChanged = false;
+        final Map<Integer, String> now = new TreeMap<>();
+        all.forEach(member -> now.put(member.id, member.address()));
+        addresses = Collections.unmodifiableMap(now);
+        return true;
+    }
+
+    /** The address of each member, by ascending id. Any thread. */
+    Map<Integer, String> addresses() {
+        return addresses;
+    }
+
+    /** The member of that id; null if it is not known. */
+    KnownMember find(final int id) {
+        for (int i = 0; i < all.size(); i++) {
+            if (all.get(i).id == id) {
+                return all.get(i);
+            }
+        }
+        return null;
+    }
+
+    int size() {
+        return all.size();
+    }
+
+    KnownMember get(final int index) {
+        return all.get(index);
+    }
+}
