@@ -108,6 +108,10 @@ class UnknownNameTest {
         final Transport two = open(2);
         awaitHeard(one, 2, two);
         final String told = "member 1 of cluster 5: member.3 = gamma:";
+        Await.until("the look-up, on a thread of its own, to fail", () -> {
+            one.poll(DEAF, 10);
+            return NoAeronErrors.lines().stream().anyMatch(line -> line.startsWith(told));
+        });
         assertEquals(1, NoAeronErrors.lines().stream()
                 .filter(line -> line.startsWith(told)).count());
 
