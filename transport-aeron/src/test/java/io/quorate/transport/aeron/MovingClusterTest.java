@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MovingClusterTest {
     private static final int SHARDS = 3;
 
-    private final long clusterId = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+    private final long clusterId = ThreadLocalRandom.current().nextLong(1, 1L << 40);
     private final List<String> free =
             FreePorts.find(6).stream().map(port -> "127.0.0.1:" + port).toList();
     private final List<String> before = free.subList(0, 3);
