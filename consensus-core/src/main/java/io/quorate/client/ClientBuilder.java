@@ -66,8 +66,8 @@ public final class ClientBuilder {
 
     /**
      * Makes the client ask no other members than those added here, and at no other addresses. By
-     * default it learns of new and moved members from any member that answers. Use it for the status
-     * or the local reads of one member, or where the members' own addresses cannot be reached.
+     * default it learns of new and moved members from any member that answers. Use it for the
+     * status or local reads of one member, or where the log's addresses cannot be reached.
      */
     public ClientBuilder onlyListedMembers() {
         isLearning = false;

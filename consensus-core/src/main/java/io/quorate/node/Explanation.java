@@ -32,7 +32,9 @@ public record Explanation(String node, ClusterHealth cluster, List<Finding> find
         /** Requests are refused, as a circuit breaker has tripped. */
         OVERLOAD,
         /** The node has stopped. */
-        STOPPED;
+        STOPPED,
+        /** A member has a clone, or listens where nobody looks for it. */
+        ADDRESSES;
 
         String label() {
             return name().toLowerCase(Locale.ROOT);

@@ -98,8 +98,7 @@ final class ClusterAccess {
      * @throws IllegalStateException if that was not done; the message says why
      */
     <T> T ask(final Function<QuorateClient, CompletableFuture<T>> question) {
-        return ask(RemoteCluster.connect(cluster.client(shard).callTimeout(timeout),
-                cluster.members()), question);
+        return ask(connectThrough(cluster.members()), question);
     }
 
     /**
@@ -110,7 +109,7 @@ final class ClusterAccess {
             final BiFunction<QuorateClient, MembershipView, CompletableFuture<T>> question) {
         try (LeaderSearch search = search()) {
             final MembershipView view = search.leadersView();
-            return ask(search.answering(), client -> question.apply(client, view));
+            return ask(connectThrough(search.answering()), client -> question.apply(client, view));
         }
     }
 
@@ -158,6 +157,11 @@ final class ClusterAccess {
     /** Asks all members that the file names for the status of all shards, and waits that long. */
     List<MemberAnswer> answers(final Duration silence) {
         return MemberAnswer.ofAll(cluster, silence);
+    }
+
+    /** A client that starts with those members, and learns of the others. */
+    private QuorateClient connectThrough(final List<Peer> members) {
+        return RemoteCluster.connect(cluster.client(shard).callTimeout(timeout), members);
     }
 
     /** A client that asks those members and no others. */

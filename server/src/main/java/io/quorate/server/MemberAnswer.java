@@ -24,7 +24,8 @@ import java.util.stream.IntStream;
  *
  * @param shards  by shard, null where no answer came; empty if the member could not be asked
  * @param problem why it could not be asked; null if it was
- * @param why     its explanation of the first shard that is not green, by that shard; else empty
+ * @param why     its explanation of the first shard that is not green, or else of a clone, by
+ *                shard; empty if there is neither
  */
 record MemberAnswer(Peer member, List<MemberStatus> shards, String problem,
         Map<Integer, Explanation> why) {
@@ -98,7 +99,15 @@ record MemberAnswer(Peer member, List<MemberStatus> shards, String problem,
                 return why == null ? Map.of() : Map.of(shard, why);
             }
         }
-        return Map.of();
+        return shards.get(0) == null ? Map.of() : ofAddresses(client);
+    }
+
+    /** A clone leaves the cluster green. All shards share their addresses, so one is asked. */
+    private static Map<Integer, Explanation> ofAddresses(final ShardedClient client) {
+        final Explanation why = client.shard(0).explain().exceptionally(silence -> null).join();
+        return why != null && why.findings().stream()
+                .anyMatch(finding -> finding.subject() == Explanation.Subject.ADDRESSES)
+                        ? Map.of(0, why) : Map.of();
     }
 
     /** Looks the host up within the timeout. The JVM keeps the answer for the transport. */

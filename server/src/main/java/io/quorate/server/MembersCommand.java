@@ -56,7 +56,8 @@ final class MembersCommand extends Verb {
     }
 
     @Command(name = "move", header = "Tells where a member is reached from now on.",
-            description = "For a member that was brought to another host with its directory.",
+            description = "For a member that was brought to another host with its directory."
+            + " Refused while it still answers at its old address.",
             mixinStandardHelpOptions = true)
     int move(@Parameters(paramLabel = "ID", description = "Who has moved.") final int id,
             @Parameters(paramLabel = "HOST:PORT", description = "Where it is reached now.")

@@ -12,7 +12,7 @@ final class StatusReasons {
     private StatusReasons() {
     }
 
-    /** Prints nothing if all members that answer see everything green. */
+    /** Prints nothing if all members that answer see everything green, and no clone. */
     static void print(final List<MemberAnswer> answers, final int shards, final PrintWriter out) {
         IntStream.range(0, shards)
                 .filter(shard -> answers.stream().anyMatch(at -> at.why().containsKey(shard)))

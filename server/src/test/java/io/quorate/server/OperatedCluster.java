@@ -103,6 +103,28 @@ final class OperatedCluster implements AutoCloseable {
                 + "\ndirectory = " + home.resolve("disk-" + id + "-" + disks.getOrDefault(id, 0))
                 + "\nmax-command = " + maxCommands.getOrDefault(id, "4KiB") + "\n"
                 + String.join("\n", lines));
+        launch(id, file);
+    }
+
+    /**
+     * Copies the directory of a running member, and starts a process on it at a new port, which no
+     * other file names. Returns its address; it is stopped by the negative id.
+     */
+    String startClone(final int id) throws IOException {
+        final Path disk = home.resolve("disk-" + id + "-" + disks.getOrDefault(id, 0));
+        final Path copy = home.resolve("clone-" + id);
+        try (Stream<Path> files = Files.walk(disk)) {
+            for (final Path file : files.toList()) {
+                Files.copy(file, copy.resolve(disk.relativize(file)));
+            }
+        }
+        final String address = "127.0.0.1:" + freePorts.remove();
+        launch(-id, write("clone.properties", Files.readString(home.resolve(id + ".properties"))
+                .replace(address(id), address).replace(disk.toString(), copy.toString())));
+        return address;
+    }
+
+    private void launch(final int id, final Path file) {
         final List<String> command = new ArrayList<>(JvmFlags.list());
         command.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-cp",
@@ -156,11 +178,17 @@ final class OperatedCluster implements AutoCloseable {
 
     /** Runs {@code quorate client} with those words, and requires that it succeeds. */
     void client(final String words) {
+        final String printed = attempt(words + " --timeout 2m");
+        assertTrue(printed.startsWith("0\n"), words + ": " + printed);
+    }
+
+    /** Runs {@code quorate client}; returns a line with the exit code, and what was printed. */
+    String attempt(final String words) {
         final StringWriter printed = new StringWriter();
         final PrintWriter out = new PrintWriter(printed, true);
         final List<String> all = new ArrayList<>(List.of("client", clientFile().toString()));
-        all.addAll(List.of((words + " --timeout 2m").split(" ", -1)));
-        assertEquals(0, Main.run(out, out, all.toArray(String[]::new)), words + ": " + printed);
+        all.addAll(List.of(words.split(" ", -1)));
+        return Main.run(out, out, all.toArray(String[]::new)) + "\n" + printed;
     }
 
     /** What that member says; null if it does not answer. */

@@ -40,7 +40,7 @@ public final class AddressWarnings {
     public Explanation addTo(final Explanation explanation) {
         final List<Explanation.Finding> findings = new ArrayList<>(explanation.findings());
         sentences().forEach(sentence -> findings.add(
-                new Explanation.Finding(Explanation.Subject.MEMBERS, sentence, List.of())));
+                new Explanation.Finding(Explanation.Subject.ADDRESSES, sentence, List.of())));
         return new Explanation(explanation.node(), explanation.cluster(), findings);
     }
 

@@ -54,10 +54,11 @@ final class AddressedCluster {
         private final Deque<byte[]> inbox = new ArrayDeque<>();
         private List<Peer> peers = List.of();
 
-        Host(final int id, final Storage disk, final boolean isJoining, final String... file) {
+        Host(final int id, final String address, final Storage disk, final boolean isJoining,
+                final String... file) {
             this.id = id;
             this.disk = disk;
-            address = file[id - 1];
+            this.address = address;
             final List<Peer> listed = IntStream.rangeClosed(1, file.length)
                     .mapToObj(member -> new Peer(member, file[member - 1])).toList();
             final Configuration founders = Configuration.of(listed.stream()
@@ -157,12 +158,20 @@ final class AddressedCluster {
 
     /** Starts a member with a file that has these addresses for members 1, 2 and so on. */
     Host start(final int id, final Storage disk, final String... file) {
-        return listen(new Host(id, disk, false, file));
+        return listen(new Host(id, file[id - 1], disk, false, file));
     }
 
     /** The same with an empty directory and {@code join = true}. */
     Host join(final int id, final String... file) {
-        return listen(new Host(id, newDisk(), true, file));
+        return listen(new Host(id, file[id - 1], newDisk(), true, file));
+    }
+
+    /**
+     * Starts one of three members without addresses in its file. Like a build of wire version 4, it
+     * follows its log, takes probes for health checks, and reports nothing.
+     */
+    Host startAsOldBuild(final int id, final String address, final Storage disk) {
+        return listen(new Host(id, address, disk, false, "", "", ""));
     }
 
     private Host listen(final Host host) {

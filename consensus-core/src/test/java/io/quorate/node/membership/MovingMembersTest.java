@@ -121,6 +121,20 @@ class MovingMembersTest {
     }
 
     @Test
+    void aMemberOfAnOldBuildIsFoundAtEitherAddressAndMovedByTheCommandAlone() {
+        cluster.start(1, cluster.stop("a:1"), "a:1", "gone:2", "c:2");
+        cluster.startAsOldBuild(2, "b:1", cluster.stop("b:1"));
+        cluster.startAsOldBuild(3, "c:2", cluster.stop("c:1"));
+        cluster.run(10 * TIMEOUT_MAX);
+        cluster.elect("a:1");
+        cluster.run(10 * TIMEOUT_MAX);
+        cluster.awaitAgreement();
+        assertEquals(List.of(OLD), cluster.recorded());
+        assertDone(cluster.change(change -> change.move(3, "c:2")));
+        assertEquals(List.of(), cluster.at("a:1").warnings);
+    }
+
+    @Test
     void anOnlyMemberRecordsItsNewAddressButNoWildcard() {
         final AddressedCluster alone = new AddressedCluster("a:1");
         alone.start(1, alone.stop("a:1"), "a:2");

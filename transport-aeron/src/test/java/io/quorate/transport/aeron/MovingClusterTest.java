@@ -107,7 +107,7 @@ class MovingClusterTest {
         awaitRecorded(after);
     }
 
-    /** No other file is edited, and the client keeps addresses of which none is right in the end. */
+    /** No other file is edited, and in the end none of the client's addresses is right. */
     @Test
     void aClientGoesOnWhileEachMemberMovesInTurn() {
         startAll(before);
