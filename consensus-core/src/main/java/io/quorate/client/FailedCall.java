@@ -17,7 +17,8 @@ record FailedCall(CallKind kind, Reply reply, AskedMembers asked, int target) {
                     : new NobodyAnsweredException(kind, asked);
             case INDETERMINATE -> new InDoubtException(kind, asked);
             case OVERLOADED -> new OverloadedException(reply.overload(), where());
-            case ANSWER_TOO_LONG -> new ReplyTooLongException(reply.index(), where());
+            case ANSWER_TOO_LONG ->
+                new ReplyTooLongException(reply.index(), reply.text(), where());
             case REFUSED -> kind == CallKind.READ || kind == CallKind.CHECK
                     ? new QueryFailedException(Outcome.REFUSED, reply.text() + where())
                     : new NotAllowedException(reply.text() + where());

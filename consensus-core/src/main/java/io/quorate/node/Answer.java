@@ -13,7 +13,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *  |  slot  | leaderId | outcome | replyLength |     index      | the state machine's reply  |
  *  +--------+----------+---------+-------------+----------------+----------------------------+
  * </pre>
- * A flyweight: valid only during the call that hands it over.
+ * A negative {@code replyLength} stands for a reply of as many bytes in {@link LongReplies}. A
+ * flyweight: valid only during the call that hands it over.
  */
 public final class Answer {
     private static final int SLOT = 0;
@@ -24,13 +25,15 @@ public final class Answer {
     private static final int REPLY = 24;
 
     private final UnsafeBuffer reply = new UnsafeBuffer(0, 0);
+    private final LongReplies longReplies;
     private Outcome outcome;
     private int slot;
     private int leaderId;
     private long index;
     private long correlationId;
 
-    Answer() {
+    Answer(final LongReplies longReplies) {
+        this.longReplies = longReplies;
     }
 
     /** Bytes that an answer takes in the ring. */
@@ -58,6 +61,10 @@ public final class Answer {
         outcome = Outcome.ofCode(answers.getInt(at + OUTCOME));
         index = answers.getLong(at + INDEX);
         final int length = answers.getInt(at + REPLY_LENGTH);
+        if (length < 0) {
+            longReplies.read(reply, -length);
+            return at + lengthOf(0);
+        }
         if (length > 0 || reply.capacity() > 0) {
             reply.wrap(answers, at + REPLY, length);
         }

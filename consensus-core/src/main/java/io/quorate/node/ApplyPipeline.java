@@ -39,8 +39,9 @@ final class ApplyPipeline {
         this.requests = requests;
         notices = requests.notices;
         applier = new Applier(storage.log(), stateMachine, requests.sessions, requests.pending,
-                clocks.monotonic(), config.heartbeatNs() / BUDGETS_PER_HEARTBEAT, limits,
-                requests.time);
+                new Applier.Budget(clocks.monotonic(),
+                        config.heartbeatNs() / BUDGETS_PER_HEARTBEAT),
+                limits, requests.time, raft.upgrade()::isInEffectAt);
         committed = new CommittedState(config.clusterId(), storage.log(), requests.sessions,
                 requests.time.records(), applier, stateMachine);
         snapshots = new SnapshotManager(policy, config.clusterId(), storage, raft, applier,

@@ -9,9 +9,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * ease to speed. Any thread may call; calls wait for one another.
  */
 public final class Caller implements AutoCloseable {
-    private static final int WINDOW = 64;   // calls that timed out keep their slot until answered
-    private static final int WINDOW_MIN = 4;
-    private static final int WINDOW_BYTES = 4 << 20;     // of replies, for which room is reserved
+    /** The window of its submitter: calls that timed out keep their slot until answered. */
+    static final int WINDOW = 64;
 
     private static final long OVERLOAD_PARK_NS = 1_000_000;
 
@@ -23,11 +22,6 @@ public final class Caller implements AutoCloseable {
     Caller(final Submitter submitter, final long parkNs) {
         this.submitter = submitter;
         this.parkNs = parkNs;
-    }
-
-    /** How many commands its submitter may have unanswered; fewer if replies may be long. */
-    static int window(final int maxReplyLength) {
-        return Math.max(WINDOW_MIN, Math.min(WINDOW, WINDOW_BYTES / Math.max(1, maxReplyLength)));
     }
 
     /**

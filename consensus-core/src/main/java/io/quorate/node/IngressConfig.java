@@ -20,10 +20,12 @@ import org.agrona.BitUtil;
  * @param isForwarding     whether a member that does not lead forwards writes to its leader
  * @param admission        limits of the circuit breakers
  * @param held             entries that are not executed until the cluster has agreed to skip them
+ * @param oldMaxReply      the longest reply to a command until the cluster is upgraded; 0 to
+ *                         {@code maxReplyLength}
  */
 public record IngressConfig(int maxCommandLength, int maxReplyLength, int ringBytes,
         SessionLimits sessions, long stalenessNs, boolean isForwarding,
-        AdmissionLimits admission, List<Long> held) {
+        AdmissionLimits admission, List<Long> held, int oldMaxReply) {
     private static final int RING_BYTES_MIN = 4096;
     private static final int OWN_REPLY_BYTES = Math.max(MemberStatus.LENGTH,
             Math.max(SessionApplier.OPENED_LENGTH, Overload.LENGTH));
@@ -48,7 +50,19 @@ public record IngressConfig(int maxCommandLength, int maxReplyLength, int ringBy
         if (stalenessNs < 0) {
             throw new IllegalArgumentException("stalenessNs must not be negative: " + stalenessNs);
         }
+        if (oldMaxReply < 0 || oldMaxReply > maxReplyLength) {
+            throw new IllegalArgumentException("oldMaxReply must be 0 to " + maxReplyLength
+                    + ", not " + oldMaxReply);
+        }
         held = List.copyOf(held);
+    }
+
+    /** Creates limits whose longest reply is the same before and after the cluster's upgrade. */
+    public IngressConfig(final int maxCommandLength, final int maxReplyLength, final int ringBytes,
+            final SessionLimits sessions, final long stalenessNs, final boolean isForwarding,
+            final AdmissionLimits admission, final List<Long> held) {
+        this(maxCommandLength, maxReplyLength, ringBytes, sessions, stalenessNs, isForwarding,
+                admission, held, maxReplyLength);
     }
 
     /** Creates limits with no entry held. */
@@ -76,31 +90,42 @@ public record IngressConfig(int maxCommandLength, int maxReplyLength, int ringBy
     /** A copy with other limits of sessions. */
     public IngressConfig with(final SessionLimits limits) {
         return new IngressConfig(maxCommandLength, maxReplyLength, ringBytes, limits, stalenessNs,
-                isForwarding, admission, held);
+                isForwarding, admission, held, oldMaxReply);
     }
 
     /** A copy with another bound for bounded reads, in nanoseconds. */
     public IngressConfig withStaleness(final long boundNs) {
         return new IngressConfig(maxCommandLength, maxReplyLength, ringBytes, sessions, boundNs,
-                isForwarding, admission, held);
+                isForwarding, admission, held, oldMaxReply);
     }
 
     /** A copy that forwards writes to the leader, or refuses them and names the leader. */
     public IngressConfig forwarding(final boolean isOn) {
         return new IngressConfig(maxCommandLength, maxReplyLength, ringBytes, sessions,
-                stalenessNs, isOn, admission, held);
+                stalenessNs, isOn, admission, held, oldMaxReply);
     }
 
     /** A copy with other circuit breakers. */
     public IngressConfig with(final AdmissionLimits limits) {
         return new IngressConfig(maxCommandLength, maxReplyLength, ringBytes, sessions,
-                stalenessNs, isForwarding, limits, held);
+                stalenessNs, isForwarding, limits, held, oldMaxReply);
     }
 
     /** A copy with other entries that are held until the cluster has agreed to skip them. */
     public IngressConfig holding(final List<Long> entries) {
         return new IngressConfig(maxCommandLength, maxReplyLength, ringBytes, sessions,
-                stalenessNs, isForwarding, admission, entries);
+                stalenessNs, isForwarding, admission, entries, oldMaxReply);
+    }
+
+    /** A copy with another longest reply to a command until the cluster is upgraded. */
+    public IngressConfig withOldMaxReply(final int bytes) {
+        return new IngressConfig(maxCommandLength, maxReplyLength, ringBytes, sessions,
+                stalenessNs, isForwarding, admission, held, bytes);
+    }
+
+    /** The longest reply to a command, in a cluster that is upgraded or not. */
+    public int maxCommandReply(final boolean isUpgraded) {
+        return isUpgraded ? maxReplyLength : oldMaxReply;
     }
 
     /** Bytes of the longest payload of an entry that a request becomes. */

@@ -11,16 +11,23 @@ import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
  */
 final class LocalSubmitters implements ReplyChannel {
     private static final int MAX_SEATS = 1 << 16;
+    private static final int PART_OF_HEAP = 4;
 
     private final IngressConfig config;
-    private final LocalReplyBatch batch;
+    private final long unreadBytes;
+    private final LocalReplyBatch batch = new LocalReplyBatch();
     private volatile Submitter[] submitters = {};
     private volatile boolean isStopped;
     private Runnable waker;
 
     LocalSubmitters(final IngressConfig config) {
+        this(config, Runtime.getRuntime().maxMemory() / PART_OF_HEAP);
+    }
+
+    /** @param unreadBytes how many bytes of long replies one submitter may leave unread */
+    LocalSubmitters(final IngressConfig config, final long unreadBytes) {
+        this.unreadBytes = unreadBytes;
         this.config = config;
-        batch = new LocalReplyBatch(config.replyCapacity());
     }
 
     /**
@@ -49,7 +56,8 @@ final class LocalSubmitters implements ReplyChannel {
     /** Any thread: creates a submitter, in the seat of a closed one if possible. */
     synchronized Submitter open(final ManyToOneRingBuffer commands, final int window) {
         final int seat = freeSeat();
-        final Submitter submitter = new Submitter(seat, this, commands, config, window);
+        final Submitter submitter = new Submitter(seat, this, commands, config, window,
+                new LongReplies(unreadBytes));
         final Submitter[] next = Arrays.copyOf(submitters, Math.max(submitters.length, seat + 1));
         next[seat] = submitter;
         submitters = next;

@@ -128,11 +128,12 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
     /**
      * Limits for requests; lengths are bytes. With {@code isForwarding} a member that does not lead
      * forwards writes to its leader. Entries that are {@code held} are not executed until the
-     * cluster has agreed to skip them.
+     * cluster has agreed to skip them. {@code oldMaxReply} is the longest reply to a command until
+     * the cluster is upgraded.
      */
     public record Limits(int maxUncommitted, int maxCommandLength, int maxReplyLength,
             SessionLimits sessions, boolean isForwarding, AdmissionLimits admission,
-            List<Long> held) {
+            List<Long> held, int oldMaxReply) {
         /** Checks that the longest command alone trips no circuit breaker. */
         public Limits {
             for (final Breaker breaker : Breaker.values()) {
@@ -143,6 +144,15 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
                                 + " max-command = " + Units.size(maxCommandLength)
                                 + ", or 0B for off");
             }
+        }
+
+        /** Creates limits whose longest reply is the same before and after the upgrade. */
+        public Limits(final int maxUncommitted, final int maxCommandLength,
+                final int maxReplyLength, final SessionLimits sessions,
+                final boolean isForwarding, final AdmissionLimits admission,
+                final List<Long> held) {
+            this(maxUncommitted, maxCommandLength, maxReplyLength, sessions, isForwarding,
+                    admission, held, maxReplyLength);
         }
 
         /** Creates limits with no entry held. */
@@ -236,7 +246,8 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
     public IngressConfig ingress() {
         return IngressConfig.of(limits.maxCommandLength, limits.maxReplyLength)
                 .with(limits.sessions).forwarding(limits.isForwarding).with(limits.admission)
-                .withStaleness(timing.leading.stalenessNs).holding(limits.held);
+                .withStaleness(timing.leading.stalenessNs).holding(limits.held)
+                .withOldMaxReply(limits.oldMaxReply);
     }
 
     /** Whether a disk probe is used: there is a disk, and a limit for its response time. */

@@ -25,6 +25,8 @@ import java.util.concurrent.TimeUnit;
  * the same checks. One thread at a time.
  */
 public final class NodeConfigBuilder {
+    /** The default of {@code max-reply} for commands in a cluster that is not upgraded. */
+    private static final int OLD_MAX_REPLY = 1024;
     private final Map<String, String> settings = new HashMap<>();
     private final Map<Integer, String> members = new TreeMap<>();
     private final Set<Integer> observers = new HashSet<>();
@@ -288,16 +290,21 @@ public final class NodeConfigBuilder {
     }
 
     private NodeConfig.Limits limits() {
-        return new NodeConfig.Limits(get(Settings.MAX_UNCOMMITTED).intValue(),
-                get(Settings.MAX_COMMAND).intValue(), get(Settings.MAX_REPLY).intValue(),
+        final int maxCommand = get(Settings.MAX_COMMAND).intValue();
+        final boolean isReplySet = settings.containsKey(Settings.MAX_REPLY.key());
+        final int oldMaxReply = isReplySet ? get(Settings.MAX_REPLY).intValue() : OLD_MAX_REPLY;
+        return new NodeConfig.Limits(get(Settings.MAX_UNCOMMITTED).intValue(), maxCommand,
+                isReplySet ? oldMaxReply : Math.max(oldMaxReply, maxCommand),
                 new SessionLimits(get(Settings.SESSIONS).intValue(),
                         get(Settings.SESSION_WINDOW).intValue(),
-                        TimeUnit.NANOSECONDS.toMillis(get(Settings.SESSION_TIMEOUT))),
+                        TimeUnit.NANOSECONDS.toMillis(get(Settings.SESSION_TIMEOUT)),
+                        get(Settings.SESSION_REPLIES).intValue()),
                 get(Settings.WRITES).equals(Settings.FORWARD),
                 new AdmissionLimits(get(Settings.IN_FLIGHT), get(Settings.UNCOMMITTED),
                         get(Settings.BACKLOG), get(Settings.TOTAL),
                         get(Settings.HEAP).intValue()),
-                settings.containsKey(Settings.HOLD.key()) ? get(Settings.HOLD) : List.of());
+                settings.containsKey(Settings.HOLD.key()) ? get(Settings.HOLD) : List.of(),
+                oldMaxReply);
     }
 
     private HealthLimits health() {

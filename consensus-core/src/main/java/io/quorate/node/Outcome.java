@@ -42,7 +42,8 @@ public enum Outcome {
      */
     REFUSED(14),
     /**
-     * Committed and executed, but without a reply, as it was longer than {@code max-reply}.
+     * Committed and executed, but without a reply, as it was longer than {@code max-reply}. If
+     * there was no room for it instead, the reason stands in its place, in words.
      * Submitting the command again would execute it again.
      */
     ANSWER_TOO_LONG(15);

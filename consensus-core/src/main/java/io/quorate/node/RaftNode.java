@@ -42,14 +42,11 @@ public final class RaftNode implements AutoCloseable {
     private final LifeEvents life;
     private final NodeMetrics metrics;
     private final long transferNsMax;
-    private final int callerWindow;
 
     private RaftNode(final NodeAgent agent, final NodeCounters counters, final NodeRunner runner,
-            final LifeEvents life, final NodeMetrics metrics, final long transferNsMax,
-            final int callerWindow) {
+            final LifeEvents life, final NodeMetrics metrics, final long transferNsMax) {
         this.life = life;
         this.metrics = metrics;
-        this.callerWindow = callerWindow;
         this.agent = agent;
         this.counters = counters;
         this.runner = runner;
@@ -163,8 +160,7 @@ public final class RaftNode implements AutoCloseable {
             return new RaftNode(agent, counters, run(agent, events, config, parts, onFailure), life,
                     new NodeMetrics(parts.groupOf(config), config.memberId(), counters,
                             agent.sampler()),
-                    2 * config.timing().electionTimeoutNsMin(),
-                    Caller.window(config.limits().maxReplyLength()));
+                    2 * config.timing().electionTimeoutNsMin());
         } catch (final RuntimeException | Error e) {
             CloseHelper.quietCloseAll(links, counters, storage);
             if (e instanceof IllegalStateException) {
@@ -221,8 +217,9 @@ public final class RaftNode implements AutoCloseable {
     /**
      * Creates a submitter, for one thread at a time.
      *
-     * @param window how many of its commands may be unanswered at a time; at least 1. Memory for
-     *               all their replies, at three times the longest reply, is reserved
+     * @param window how many of its commands may be unanswered at a time; at least 1. It reserves
+     *               up to 6 KiB for each, and less beyond 32 MiB in all; room for long replies is
+     *               taken as they come
      */
     public Submitter submitter(final int window) {
         return agent.submitter(window);
@@ -237,7 +234,7 @@ public final class RaftNode implements AutoCloseable {
             throw new IllegalStateException("nobody would run this node while its caller waits;"
                     + " use a submitter, or launch it with threading = thread-per-node");
         }
-        return new Caller(agent.submitter(callerWindow), CALLER_PARK_NS);
+        return new Caller(agent.submitter(Caller.WINDOW), CALLER_PARK_NS);
     }
 
     /** Requests a snapshot of the applied state as soon as possible. */

@@ -24,11 +24,17 @@ import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
  *   poll   ◄── │   answers to this one      │ ◄── node's thread
  * </pre>
  * The number of unanswered commands is limited to a window, and there is room for all their
- * answers. So no answer is lost, and the node never waits for a slow submitter. It allocates
- * nothing. One thread at a time may use it.
+ * answers. So no answer is lost, and the node never waits for a slow submitter. Room for long
+ * replies is taken as they come, up to a quarter of the largest heap for those that are unread.
+ * Beyond that a command is {@link Outcome#ANSWER_TOO_LONG} and a read {@link Outcome#REFUSED}, with
+ * the reason in words. A steady load allocates nothing. One thread at a time may use it.
  */
 public final class Submitter implements AutoCloseable {
     private static final int MAX_RING_BYTES = 1 << 30;
+    /** The ring takes replies of up to 1 KiB; fewer bytes if it would grow beyond this size. */
+    private static final int USUAL_RING_BYTES = 32 << 20;
+    private static final int RING_REPLY_MAX = 1024;
+    private static final int RING_REPLY_MIN = 128;
     private static final int ANSWERS = 1;
 
     private final int seat;
@@ -38,7 +44,9 @@ public final class Submitter implements AutoCloseable {
     private final Runnable waker;               // wakes the node's thread; null if not needed
     private final int maxCommandLength;
     private final ControlledMessageHandler onAnswers = this::onAnswers;
-    private final Answer answer = new Answer();
+    private final int ringReplyLength;          // longer replies are in longReplies
+    private final LongReplies longReplies;
+    private final Answer answer;
     private final long[] correlationIds;        // of unanswered commands, by slot
     private final boolean[] isTaken;
     private final int[] freeSlots;
@@ -51,13 +59,16 @@ public final class Submitter implements AutoCloseable {
     private volatile boolean isClosed;
 
     Submitter(final int seat, final LocalSubmitters submitters, final ManyToOneRingBuffer commands,
-            final IngressConfig config, final int window) {
+            final IngressConfig config, final int window, final LongReplies longReplies) {
         this.seat = seat;
+        this.longReplies = longReplies;
+        answer = new Answer(longReplies);
         this.submitters = submitters;
         this.commands = commands;
         waker = submitters.waker();
         maxCommandLength = config.maxCommandLength();
-        answers = new OneToOneRingBuffer(ring(window, config.replyCapacity()));
+        ringReplyLength = Math.min(config.replyCapacity(), ringReplyLengthOf(window));
+        answers = new OneToOneRingBuffer(ring(window, ringReplyLength));
         correlationIds = new long[window];
         isTaken = new boolean[window];
         freeSlots = new int[window];
@@ -65,6 +76,12 @@ public final class Submitter implements AutoCloseable {
         for (int slot = window - 1; slot >= 0; slot--) {
             freeSlots[free++] = slot;
         }
+    }
+
+    private static int ringReplyLengthOf(final int window) {
+        final int record = USUAL_RING_BYTES / 3 / Math.max(1, window) & -Long.BYTES;
+        final int reply = record - RecordDescriptor.HEADER_LENGTH - Answer.lengthOf(0);
+        return Math.max(RING_REPLY_MIN, Math.min(RING_REPLY_MAX, reply));
     }
 
     /**
@@ -278,6 +295,16 @@ public final class Submitter implements AutoCloseable {
         final int bytes = charges[slot];
         charges[slot] = 0;
         return bytes;
+    }
+
+    /** Bytes of the longest reply that travels in the ring. */
+    int ringReplyLength() {
+        return ringReplyLength;
+    }
+
+    /** Node's thread: copies a longer reply, before its answer; false if there is no room. */
+    boolean keepLong(final DirectBuffer reply, final int length) {
+        return longReplies.write(reply, length);
     }
 
     /** Node's thread: bytes of the longest batch of answers. */

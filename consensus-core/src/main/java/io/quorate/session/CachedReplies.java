@@ -20,6 +20,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * {@code next} is the session's next reply, {@code more} the block with the rest of this one.
  * Blocks are allocated in pages of 1 MiB, which are never freed: in a steady state nothing is
  * allocated.
+ *
+ * <p>A reply is <em>long</em> if it needs more than one block. The caller frees long replies as
+ * soon as their client has them, so {@link #longBytes} is the same before and after a snapshot.
  */
 final class CachedReplies {
     static final int NONE = 0;
@@ -36,6 +39,7 @@ final class CachedReplies {
     private UnsafeBuffer[] pages = {};
     private int[] heads;                 // by the session's slot in the registry
     private int[] tails;
+    private long longBytes;
     private int free = NONE;
     private int used = 1;                // the number of blocks ever used; block 0 stands for none
 
@@ -68,7 +72,7 @@ final class CachedReplies {
 
     /**
      * A block for a new reply: that of the session's oldest reply if its number is below
-     * {@code below}, else a free one.
+     * {@code below}, else a free one. Such a reply is never long.
      */
     private int blockOf(final int slot, final long below) {
         final int head = heads[slot];
@@ -78,7 +82,6 @@ final class CachedReplies {
         final UnsafeBuffer page = page(head);
         final int at = at(head);
         heads[slot] = page.getInt(at + NEXT);
-        release(page.getInt(at + MORE));
         page.putLong(at + NEXT, 0);
         return head;
     }
@@ -117,6 +120,7 @@ final class CachedReplies {
         page.putInt(at + LENGTH, length);
         if (length > 0) {
             copyIn(block, reply, offset, length);
+            longBytes += isLong(length) ? length : 0;
         }
         if (heads[slot] == NONE) {
             heads[slot] = block;
@@ -151,6 +155,8 @@ final class CachedReplies {
     void freeBelow(final int slot, final long seq) {
         while (heads[slot] != NONE && seq(heads[slot]) < seq) {
             final int next = getInt(heads[slot], NEXT);
+            final int length = length(heads[slot]);
+            longBytes -= isLong(length) ? length : 0;
             release(heads[slot]);
             heads[slot] = next;
         }
@@ -216,6 +222,15 @@ final class CachedReplies {
             block = getInt(block, MORE);
             from = MORE_DATA;
         }
+    }
+
+    static boolean isLong(final int length) {
+        return length > BLOCK - DATA;
+    }
+
+    /** The sum of the lengths of the long replies. */
+    long longBytes() {
+        return longBytes;
     }
 
     /** The memory used, in bytes. */

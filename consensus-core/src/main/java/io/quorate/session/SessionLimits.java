@@ -7,8 +7,12 @@ package io.quorate.session;
  * @param maxSessions the maximum number of open sessions; 1 to 2^24
  * @param window      the maximum number of unanswered commands of a session; 1 to 65536
  * @param timeoutMs   the silence after which a session expires, in milliseconds; at least 1
+ * @param replyBytes  how many bytes of replies all sessions together keep for repeated commands; 1
+ *                    to 2^30. Replies of up to 32 bytes do not count, and are always kept
  */
-public record SessionLimits(int maxSessions, int window, long timeoutMs) {
+public record SessionLimits(int maxSessions, int window, long timeoutMs, int replyBytes) {
+    private static final int REPLY_BYTES = 64 << 20;
+    private static final int REPLY_BYTES_MAX = 1 << 30;
     private static final int SESSIONS_MAX = 1 << 24;
     private static final int WINDOW_MAX = 1 << 16;
 
@@ -19,6 +23,15 @@ public record SessionLimits(int maxSessions, int window, long timeoutMs) {
                     + ", a window 1 to " + WINDOW_MAX + ", a timeout 1 ms or more, not "
                     + maxSessions + ", " + window + ", " + timeoutMs);
         }
+        if (replyBytes < 1 || replyBytes > REPLY_BYTES_MAX) {
+            throw new IllegalArgumentException("sessions must keep 1 to " + REPLY_BYTES_MAX
+                    + " bytes of replies, not " + replyBytes);
+        }
+    }
+
+    /** Creates limits with 64 MiB of replies. */
+    public SessionLimits(final int maxSessions, final int window, final long timeoutMs) {
+        this(maxSessions, window, timeoutMs, REPLY_BYTES);
     }
 
     static boolean areSound(final int maxSessions, final int window, final long timeoutMs) {

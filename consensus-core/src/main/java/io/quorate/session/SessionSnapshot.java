@@ -14,6 +14,7 @@ import org.agrona.MutableDirectBuffer;
  *  0        4        8                16               24               32               40
  *  +--------+--------+----------------+----------------+----------------+----------------+
  *  | HEAD   |  max   | window |maxReply|    nowMs      |   timeoutMs    |
+ *  | KEPT   | bytes  |
  *  | SKIPPED|   0    |     index      |
  *  | SESSION|   0    |       id       |    heardMs     |     first      |     newest     |
  *  | ANSWER | length |      seq       |     index      |  bytes ...
@@ -21,7 +22,8 @@ import org.agrona.MutableDirectBuffer;
  * </pre>
  * {@code maxReply} is stored plus 1, and 0 for none. {@code first} is the session's first
  * outstanding number, {@code newest} the last executed. The {@code length} of a reply that was too
- * long to keep is -1, that of a skipped command -2. A record contains whole items. The copy of
+ * long to keep is -1, that of a skipped command -2, that of one without room -3. {@code KEPT} is
+ * there once the log has limited the bytes of replies. A record contains whole items. The copy of
  * 10,000 sessions with ten replies each has about 6 MB and takes about as many milliseconds.
  */
 final class SessionSnapshot implements SnapshotView {
@@ -29,11 +31,13 @@ final class SessionSnapshot implements SnapshotView {
     static final int SESSION = 2;
     static final int ANSWER = 3;
     static final int SKIPPED = 4;
+    static final int KEPT_BYTES = 18;
     static final int LENGTH = 4;
     static final int ANSWER_LENGTH = 24;
     private static final int HEAD_LENGTH = 32;
     private static final int SESSION_LENGTH = 40;
     private static final int SKIPPED_LENGTH = 16;
+    private static final int KEPT_BYTES_LENGTH = 8;
     private static final int RECORD_BYTES = 64 << 10;
 
     private final ExpandableDirectByteBuffer copy = new ExpandableDirectByteBuffer(4096);
@@ -71,6 +75,7 @@ final class SessionSnapshot implements SnapshotView {
             case HEAD -> HEAD_LENGTH;
             case SESSION -> SESSION_LENGTH;
             case SKIPPED -> SKIPPED_LENGTH;
+            case KEPT_BYTES -> KEPT_BYTES_LENGTH;
             default -> ANSWER_LENGTH + Math.max(0, image.getInt(item + LENGTH, LITTLE_ENDIAN));
         };
     }
@@ -86,6 +91,16 @@ final class SessionSnapshot implements SnapshotView {
         target.putLong(16, nowMs, LITTLE_ENDIAN);
         target.putLong(24, limits.timeoutMs(), LITTLE_ENDIAN);
         return HEAD_LENGTH;
+    }
+
+    /** Writes nothing for 0, which stands for no limit: old builds do not know the item. */
+    static int writeKeptBytes(final int bytes, final MutableDirectBuffer target, final int at) {
+        if (bytes == 0) {
+            return at;
+        }
+        target.putInt(at, KEPT_BYTES, LITTLE_ENDIAN);
+        target.putInt(at + 4, bytes, LITTLE_ENDIAN);
+        return at + KEPT_BYTES_LENGTH;
     }
 
     static int writeSkipped(final long[] skipped, final MutableDirectBuffer target,
@@ -142,6 +157,10 @@ final class SessionSnapshot implements SnapshotView {
     /** The longest reply that is kept; less than 0 if the log has not set it. */
     static int maxReply(final DirectBuffer image, final int item) {
         return image.getInt(item + 12, LITTLE_ENDIAN) - 1;
+    }
+
+    static int keptBytes(final DirectBuffer image, final int item) {
+        return image.getInt(item + 4, LITTLE_ENDIAN);
     }
 
     static long nowMs(final DirectBuffer image, final int item) {

@@ -26,6 +26,9 @@ import org.agrona.MutableDirectBuffer;
  * session's next one. Unused room is returned to all sessions with a keep-alive, or every
  * {@value #COMMANDS_PER_CLEARANCE} commands.
  *
+ * <p>Replies of more than 32 bytes are kept up to a limit for all sessions together. One that finds
+ * no room is still sent to the client that waits for it; only a repetition goes without it.
+ *
  * <p>Only one thread may use it. It needs 64 bytes for each session of its initial limit, and 64
  * bytes for each kept reply of up to 32 bytes. It allocates only for more sessions or replies than
  * ever before.
@@ -36,6 +39,8 @@ public final class SessionTable implements SnapshotPart {
     public static final int TOO_LONG = -1;
     /** Kept in place of the reply to a command that the cluster decided to skip. */
     public static final int SKIPPED = -2;
+    /** Kept in place of a reply for which {@link #limitKeptBytes} left no room. */
+    public static final int NOT_KEPT = -3;
     private static final int COMMANDS_PER_CLEARANCE = 1024;
 
     private final SessionRegistry sessions;
@@ -45,6 +50,7 @@ public final class SessionTable implements SnapshotPart {
     private int window;
     private long timeoutMs;
     private int maxReply = SessionEntry.NO_MAX_REPLY;
+    private int keptBytesMax;            // 0 for no limit
     private long[] skipped = {};         // indexes, in rising order
     private int slot;                    // of the session whose entry was applied last
     private long seq;                    // of the command that was applied last
@@ -85,11 +91,11 @@ public final class SessionTable implements SnapshotPart {
         sessions.touch(slot, nowMs);
         sessions.firstOutstanding(slot, Math.max(sessions.firstOutstanding(slot),
                 SessionEntry.firstOutstanding(payload, at)));
-        if (type == EntryType.SESSION_COMMAND) {
-            return classify(SessionEntry.seq(payload, at));
+        final boolean isCommand = type == EntryType.SESSION_COMMAND;
+        if (!isCommand || replies.longBytes() > 0) {
+            replies.freeBelow(slot, sessions.firstOutstanding(slot));
         }
-        replies.freeBelow(slot, sessions.firstOutstanding(slot));
-        return Verdict.DONE;
+        return isCommand ? classify(SessionEntry.seq(payload, at)) : Verdict.DONE;
     }
 
     /** Applies the next command in the same frame as the last one. */
@@ -114,6 +120,19 @@ public final class SessionTable implements SnapshotPart {
      */
     public void limitReplies(final int longest) {
         maxReply = longest;
+    }
+
+    /**
+     * Sets how many bytes of replies all sessions keep; any number if 0. The value comes from the
+     * log. Replies that are kept already stay.
+     */
+    public void limitKeptBytes(final int bytes) {
+        keptBytesMax = bytes;
+    }
+
+    /** Bytes of the kept replies that count for {@link #limitKeptBytes}. */
+    public long keptBytes() {
+        return replies.longBytes();
     }
 
     /** The longest reply that is kept; less than 0 if the log has not set it. */
@@ -170,19 +189,24 @@ public final class SessionTable implements SnapshotPart {
 
     /**
      * After {@link Verdict#EXECUTE}: keeps the reply of the executed command, or
-     * {@link #TOO_LONG} in its place.
+     * {@link #TOO_LONG} or {@link #NOT_KEPT} in its place.
      *
-     * @return the length of the kept reply, or {@link #TOO_LONG}
+     * @return the length of the reply for the client that waits, or {@link #TOO_LONG}
      */
     public int keepReply(final long index, final DirectBuffer reply, final int replyLength) {
         final int length = maxReply >= 0 && replyLength > maxReply ? TOO_LONG : replyLength;
         final long settled = sessions.firstOutstanding(slot);
         sessions.lastExecuted(slot, seq);
-        replies.append(slot, seq, settled, index, reply, 0, length);
+        replies.append(slot, seq, settled, index, reply, 0, hasRoom(length) ? length : NOT_KEPT);
         if (seq % COMMANDS_PER_CLEARANCE == 0) {
             replies.freeBelow(slot, settled);
         }
         return length;
+    }
+
+    private boolean hasRoom(final int length) {
+        return !CachedReplies.isLong(length) || keptBytesMax == 0
+                || replies.longBytes() + length <= keptBytesMax;
     }
 
     /**
@@ -202,8 +226,8 @@ public final class SessionTable implements SnapshotPart {
     }
 
     /**
-     * After {@link Verdict#REPEAT}: copies the kept reply, and returns its length or
-     * {@link #TOO_LONG}.
+     * After {@link Verdict#REPEAT}: copies the kept reply, and returns its length or what was kept
+     * in its place.
      */
     public int repeat(final MutableDirectBuffer reply) {
         replies.copyTo(repeatedReply, reply, 0);
@@ -246,8 +270,9 @@ public final class SessionTable implements SnapshotPart {
     public int encode(final MutableDirectBuffer target) {
         final int head = SessionSnapshot.writeHead(target,
                 new SessionLimits(maxSessions, window, timeoutMs), maxReply, nowMs);
+        final int limit = SessionSnapshot.writeKeptBytes(keptBytesMax, target, head);
         return SessionSnapshot.writeSessions(sessions, replies, target,
-                SessionSnapshot.writeSkipped(skipped, target, head));
+                SessionSnapshot.writeSkipped(skipped, target, limit));
     }
 
     @Override
@@ -257,6 +282,7 @@ public final class SessionTable implements SnapshotPart {
         }
         nowMs = Long.MIN_VALUE;
         maxReply = SessionEntry.NO_MAX_REPLY;
+        keptBytesMax = 0;
         skipped = new long[0];
     }
 
@@ -271,6 +297,8 @@ public final class SessionTable implements SnapshotPart {
                 }
                 case SessionSnapshot.ANSWER ->
                     SessionSnapshot.readAnswer(replies, slot, record, at);
+                case SessionSnapshot.KEPT_BYTES ->
+                    keptBytesMax = SessionSnapshot.keptBytes(record, at);
                 case SessionSnapshot.SKIPPED -> skipped(SessionSnapshot.skipped(record, at));
                 default -> throw new IllegalStateException("a snapshot of sessions has an item of"
                         + " unknown kind " + SessionSnapshot.kindAt(record, at));

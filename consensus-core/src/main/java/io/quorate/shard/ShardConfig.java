@@ -11,6 +11,7 @@ import io.quorate.node.config.HeldEntry;
 import io.quorate.port.StorageFactory;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
+import io.quorate.session.SessionLimits;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -112,11 +113,16 @@ public final class ShardConfig {
         final int uncommitted = Math.min(limits.maxUncommitted(),
                 Math.max(limits.maxUncommitted() / shards, UNCOMMITTED_MIN));
         return new NodeConfig.Limits(uncommitted, limits.maxCommandLength(),
-                limits.maxReplyLength(), limits.sessions(), limits.isForwarding(),
+                limits.maxReplyLength(), sessions(limits.sessions(), shards), limits.isForwarding(),
                 new AdmissionLimits(share(all.inFlightBytes(), shards),
                         share(all.uncommittedBytes(), shards), share(all.backlogBytes(), shards),
                         share(all.totalBytes(), shards), all.heapPercent()),
-                HeldEntry.ofShard(limits.held(), shard));
+                HeldEntry.ofShard(limits.held(), shard), limits.oldMaxReply());
+    }
+
+    private static SessionLimits sessions(final SessionLimits all, final int shards) {
+        return new SessionLimits(all.maxSessions(), all.window(), all.timeoutMs(),
+                (int) share(all.replyBytes(), shards));
     }
 
     /** Returns 0, which is off, for 0. */

@@ -19,7 +19,7 @@ import org.agrona.MutableDirectBuffer;
  *                                                     +--------+--------+---------------+
  *                                    the limits from  |  max   | window |   timeoutMs   |
  *                                    this entry on    +--------+--------+---------------+ 56
- *                                                     |maxReply|   0    |
+ *                                                     |maxReply|  kept  |
  *                                                     +--------+--------+
  * </pre>
  * The limits are in the log so that members with different settings decide alike. All methods are
@@ -42,6 +42,7 @@ public final class SessionEntry {
     private static final int WINDOW = 36;
     private static final int TIMEOUT_MS = 40;
     private static final int MAX_REPLY = 48;             // one more than it is; 0 stands for none
+    private static final int KEPT_BYTES = 52;            // 0 before the upgrade: no limit
 
     private SessionEntry() {
     }
@@ -76,6 +77,17 @@ public final class SessionEntry {
     public static void writeMaxReply(final MutableDirectBuffer target, final int at,
             final int maxReply) {
         target.putLong(at + MAX_REPLY, maxReply + 1L, LITTLE_ENDIAN);
+    }
+
+    /** Writes how many bytes of replies all sessions keep. Call it after {@link #writeMaxReply}. */
+    public static void writeKeptBytes(final MutableDirectBuffer target, final int at,
+            final int bytes) {
+        target.putInt(at + KEPT_BYTES, bytes, LITTLE_ENDIAN);
+    }
+
+    /** How many bytes of replies all sessions keep; 0 for any number. */
+    public static int keptBytes(final DirectBuffer payload, final int at, final int length) {
+        return length < OPEN_LENGTH ? 0 : payload.getInt(at + KEPT_BYTES, LITTLE_ENDIAN);
     }
 
     /** Writes the stamp, just before the entry is appended. */

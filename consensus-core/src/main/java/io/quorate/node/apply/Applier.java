@@ -13,6 +13,7 @@ import io.quorate.wire.CommandRun;
 import io.quorate.wire.EntryFrame;
 import io.quorate.wire.EntryType;
 import io.quorate.wire.SessionEntry;
+import java.util.function.LongPredicate;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -33,6 +34,8 @@ public final class Applier {
     private final NanoClock clock;
     private final long budgetNs;
     private final ReplyBuffer reply;
+    private final IngressConfig limits;
+    private final LongPredicate isUpgradedAt;
     private final int maxReplyLength;
     private final SessionTable table;
     private final HeldEntries held;
@@ -56,9 +59,15 @@ public final class Applier {
     private long leaderTerm;             // of the last leader's first entry that is applied
     private boolean isAnnounced;         // the state machine knows time and members
 
+    /** How long one cycle may apply entries, by that clock. */
+    public record Budget(NanoClock clock, long ns) {
+    }
+
     public Applier(final LogStorage log, final StateMachine stateMachine, final SessionTable table,
-            final PendingCommands pending, final NanoClock clock, final long budgetNs,
-            final IngressConfig limits, final LogTime time) {
+            final PendingCommands pending, final Budget budget,
+            final IngressConfig limits, final LogTime time, final LongPredicate isUpgradedAt) {
+        this.limits = limits;
+        this.isUpgradedAt = isUpgradedAt;
         this.log = log;
         this.time = time;
         isTimed = time.isNeeded();
@@ -66,14 +75,15 @@ public final class Applier {
         batches = stateMachine.ability(BatchListener.class);
         this.stateMachine = stateMachine;
         this.pending = pending;
-        this.clock = clock;
-        this.budgetNs = budgetNs;
+        clock = budget.clock();
+        budgetNs = budget.ns();
         maxReplyLength = limits.maxReplyLength();
         reply = new ReplyBuffer(maxReplyLength, limits.replyCapacity());
         this.table = table;
         held = new HeldEntries(log, table, limits.held());
         sessions = new SessionApplier(table, this::feed, reply);
         appliedIndex = log.firstIndex() - 1;
+        limitReplies();
     }
 
     /**
@@ -96,7 +106,8 @@ public final class Applier {
      * on all members.
      */
     private void limitReplies() {
-        reply.limit(table.maxReply() < 0 ? maxReplyLength : table.maxReply());
+        reply.limit(table.maxReply() >= 0 ? table.maxReply()
+                : limits.maxCommandReply(isUpgradedAt.test(appliedIndex)));
     }
 
     /** Applies entries up to {@code commitIndex}, as far as the time budget allows. */
@@ -196,8 +207,11 @@ public final class Applier {
                     sessions.reply(), replied);
         } else {
             switch (type) {
-                case EntryType.NO_OP -> leaderTerm = term;
                 case EntryType.DATE -> applyDate(index, payload, length);
+                case EntryType.NO_OP -> {
+                    leaderTerm = term;
+                    limitReplies();                      // it may be the upgrade
+                }
                 case EntryType.SKIP -> held.onDecision(index, run, payload);
                 case EntryType.CONFIGURATION -> members.onConfiguration(run, payload, length);
                 default -> {

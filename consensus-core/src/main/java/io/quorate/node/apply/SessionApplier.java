@@ -41,7 +41,7 @@ public final class SessionApplier {
     /**
      * Applies an entry. {@link #outcome} and {@link #answerIndex} tell its result.
      *
-     * @return the length of the reply, or {@link SessionTable#TOO_LONG}
+     * @return the length of the reply, or what the table keeps in its place
      */
     public int apply(final long index, final int type, final DirectBuffer payload, final int at,
             final int length) {
@@ -51,6 +51,7 @@ public final class SessionApplier {
         }
         if (type == EntryType.SESSION_OPEN) {
             table.limitReplies(SessionEntry.maxReply(payload, at, length));
+            table.limitKeptBytes(SessionEntry.keptBytes(payload, at, length));
         }
         return conclude(table.apply(index, type, payload, at), index, payload,
                 at + SessionEntry.HEAD_LENGTH, length - SessionEntry.HEAD_LENGTH);

@@ -108,11 +108,11 @@ public final class Settings {
             "65536", "Entries that a leader accepts beyond those that are committed and applied.");
     public static final Setting<Long> MAX_COMMAND = Setting.size("max-command", "1B", "1MiB",
             "256KiB", "The longest command.");
-    public static final Setting<Long> MAX_REPLY = Setting.size("max-reply", "0B", "1MiB", "1KiB",
+    public static final Setting<Long> MAX_REPLY = Setting.size("max-reply", "0B", "1MiB", null,
             "The longest reply of the state machine. A command with a longer one is executed and"
                     + " answered without it, a query is refused. For sessions the leader's setting"
-                    + " holds for all members. A submitter reserves that much for each command of"
-                    + " its window, three times.");
+                    + " holds for all members. By default as long as max-command, and 1KiB or more;"
+                    + " for commands 1KiB until the cluster is upgraded.");
     public static final Setting<Long> SNAPSHOT_ENTRIES = Setting.number("snapshot.entries", 0,
             Long.MAX_VALUE, "1000000", "A snapshot is taken when that many entries were applied"
                     + " since the last one; 0 is off. Only if the state machine supports"
@@ -164,6 +164,11 @@ public final class Settings {
     public static final Setting<Long> SESSION_WINDOW = Setting.number("session.window", 1, 1 << 16,
             "1024", "Commands of a session that may be unanswered at a time; the leader's setting"
                     + " holds for all members.");
+    public static final Setting<Long> SESSION_REPLIES = Setting.size("session.replies", "1KiB",
+            "1GiB", "64MiB", "Bytes of replies that all sessions together keep until their clients"
+                    + " have them; replies of up to 32 bytes do not count. A reply beyond it is"
+                    + " sent, but cannot be sent again. The leader's setting holds for all members,"
+                    + " once the cluster is upgraded.");
     public static final Setting<Long> HEALTH_DISK = Setting.duration("health.disk", "0", "10min",
             null, "The age of the oldest entry that is not durable on its disk, above which a"
                     + " node becomes unhealthy after a while: a leader transfers leadership, and"
@@ -198,7 +203,7 @@ public final class Settings {
             STALENESS, PREFERENCE_HOLD, STORAGE, DURABILITY, SEGMENT,
             TRANSPORT, THREADING, IDLE, WINDOW, WINDOW_BYTES, MAX_UNCOMMITTED, MAX_COMMAND,
             MAX_REPLY, IN_FLIGHT, UNCOMMITTED, BACKLOG, TOTAL, HEAP, WRITES,
-            SESSIONS, SESSION_TIMEOUT, SESSION_WINDOW, SNAPSHOT_ENTRIES,
+            SESSIONS, SESSION_TIMEOUT, SESSION_WINDOW, SESSION_REPLIES, SNAPSHOT_ENTRIES,
             SNAPSHOT_BYTES, SNAPSHOT_INTERVAL, SNAPSHOT_KEEP, HOLD, HEALTH_DISK,
             HEALTH_PROBE, HEALTH_APPLY, HEALTH_LOOP, HEALTH_QUIET, HEALTH_STAND_AFTER, SEED);
 

@@ -51,7 +51,7 @@ public final class PendingReads {
     private final MessageConsumer onRefused = this::onRefused;
     private final ReadGate gate = new ReadGate();
     private final int maxReplyLength;
-    private ReplyBuffer reply;
+    private ReplyBuffer reply;                           // null until a query needs it
     private long appliedIndex;
     private boolean isWhole;                             // false while a snapshot is restored
     private long reign;
@@ -73,7 +73,6 @@ public final class PendingReads {
                 MESSAGES_PER_RING * (limits.maxCommandLength() + HEAD_LENGTH)));
         waiting = new ExpandableRingBuffer(QUEUE_BYTES, capacity, true);
         maxReplyLength = limits.maxReplyLength();
-        reply = new ReplyBuffer(maxReplyLength, 0);
     }
 
     /**
@@ -186,6 +185,9 @@ public final class PendingReads {
 
     private void answer(final long token, final DirectBuffer query, final int offset,
             final int length) {
+        if (reply == null) {
+            reply = new ReplyBuffer(maxReplyLength, 0);
+        }
         final int replied;
         try {
             replied = stateMachine.query(query, offset, length, reply);
@@ -206,7 +208,7 @@ public final class PendingReads {
 
     private void fail(final long token, final DirectBuffer why) {
         if (reply.hasGrown()) {
-            reply = new ReplyBuffer(maxReplyLength, 0);
+            reply = null;
         }
         send(token, Outcome.REFUSED, 0, why, why.capacity());
     }

@@ -5,6 +5,7 @@ import io.quorate.node.counters.CounterValues;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
 import io.quorate.session.SessionTable;
+import java.nio.charset.StandardCharsets;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -22,6 +23,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class PendingCommands {
     private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
+    private static final DirectBuffer NOT_KEPT = new UnsafeBuffer(("its reply was lost and not"
+            + " kept, as sessions held all of session.replies; raise that")
+            .getBytes(StandardCharsets.UTF_8));
 
     private final Raft raft;
     private final ResponseRouter router;
@@ -88,8 +92,8 @@ public final class PendingCommands {
      * @param answerIndex the index at which its command was executed, which is lower for a
      *                    repetition
      * @param reply       holds the state machine's reply, from 0 on
-     * @param length      of the reply, {@link SessionTable#TOO_LONG} or
-     *                    {@link SessionTable#SKIPPED}
+     * @param length      of the reply, {@link SessionTable#TOO_LONG},
+     *                    {@link SessionTable#NOT_KEPT} or {@link SessionTable#SKIPPED}
      */
     public void applied(final long index, final long term, final Outcome outcome,
             final long answerIndex, final DirectBuffer reply, final int length) {
@@ -105,6 +109,8 @@ public final class PendingCommands {
                 answer(token, outcome, answerIndex, reply, length);
             } else if (length == SessionTable.TOO_LONG) {
                 answer(token, Outcome.ANSWER_TOO_LONG, answerIndex, NOTHING, 0);
+            } else if (length == SessionTable.NOT_KEPT) {
+                answer(token, Outcome.ANSWER_TOO_LONG, answerIndex, NOT_KEPT, NOT_KEPT.capacity());
             } else {
                 answer(token, Outcome.UNSUPPORTED, 0, NOTHING, 0);
             }

@@ -18,7 +18,8 @@ public final class RemoteReplyBatch {
     private final ClientReplies message;
     private final HeldReplies held;
     private final int limit;
-    private final UnsafeBuffer body;
+    private final int capacityMax;
+    private final UnsafeBuffer body;             // grows with the first reply beyond the limit
     private long client;
     private int count;
     private int length;
@@ -39,8 +40,8 @@ public final class RemoteReplyBatch {
         this.counters = counters;
         this.message = message;
         limit = Math.min(transport.frameCapacity(), BYTES_MAX) - message.fixedLength();
-        body = new UnsafeBuffer(BufferUtil.allocateDirectAligned(
-                Math.max(limit, ClientReplies.lengthOf(maxReplyLength)), Long.BYTES));
+        capacityMax = ClientReplies.lengthOf(maxReplyLength);
+        body = new UnsafeBuffer(BufferUtil.allocateDirectAligned(Math.max(0, limit), Long.BYTES));
     }
 
     /** Adds a reply. */
@@ -49,6 +50,7 @@ public final class RemoteReplyBatch {
             final long index, final DirectBuffer reply, final int replyLength) {
         if (to != client || length + ClientReplies.lengthOf(replyLength) > limit) {
             flush();
+            makeRoom(ClientReplies.lengthOf(replyLength));
         }
         client = to;
         if (count > 0 && ClientReplies.isNext(body, record, outcome.code(), leaderId, correlation,
@@ -60,6 +62,13 @@ public final class RemoteReplyBatch {
                     index, reply, replyLength);
         }
         count++;
+    }
+
+    private void makeRoom(final int bytes) {
+        if (bytes > body.capacity()) {
+            body.wrap(BufferUtil.allocateDirectAligned(
+                    Math.max(bytes, Math.min(2 * bytes, capacityMax)), Long.BYTES));
+        }
     }
 
     /**

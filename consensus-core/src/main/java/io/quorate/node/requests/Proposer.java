@@ -19,7 +19,7 @@ public final class Proposer {
     private final Raft raft;
     private final PendingCommands pending;
     private final SessionLimits limits;
-    private final int maxReplyLength;
+    private final IngressConfig ingress;
     private final LogClock clock;
     private final AdmissionControl admission;
     private final CommandBatch batch;
@@ -37,7 +37,7 @@ public final class Proposer {
         this.raft = raft;
         this.pending = pending;
         this.limits = limits.sessions();
-        maxReplyLength = limits.maxReplyLength();
+        ingress = limits;
         this.clock = clock;
         this.batch = batch;
     }
@@ -129,7 +129,9 @@ public final class Proposer {
         if (type == EntryType.SESSION_OPEN) {
             SessionEntry.writeLimits(record, entry, limits.maxSessions(), limits.window(),
                     limits.timeoutMs());
-            SessionEntry.writeMaxReply(record, entry, maxReplyLength);
+            final boolean isUpgraded = raft.upgrade().isInLog();
+            SessionEntry.writeMaxReply(record, entry, ingress.maxCommandReply(isUpgraded));
+            SessionEntry.writeKeptBytes(record, entry, isUpgraded ? limits.replyBytes() : 0);
         }
         return raft.propose(type, record, entry, length - (entry - at));
     }
