@@ -41,8 +41,9 @@ public interface TransportFactory {
      * @param members all members, including this one
      * @param options the keys of the node's configuration that begin with {@code transport.},
      *                without that prefix; an unknown key is refused by name
-     * @param longestBody length of the longest body that will be sent, in bytes, at most {@link
-     *                    #BODY_MAX}; buffers need not be longer
+     * @param longestBody length of the longest body by this member's own limits, in bytes. An entry
+     *                    that another member has accepted may be longer, up to {@link #BODY_MAX}:
+     *                    make room for it when it comes
      */
     record Settings(String name, long clusterId, int self, List<Peer> members,
             Map<String, String> options, int longestBody) {

@@ -9,6 +9,7 @@ import io.quorate.port.TransportCounters;
 import io.quorate.wire.Message;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
+import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
 
@@ -22,6 +23,7 @@ import org.agrona.ErrorHandler;
  */
 final class PeerPublication {
     private static final long NO_REQUEST = Aeron.NULL_VALUE;
+    private static final int MESSAGES_PER_TERM = 8;      // Aeron's limit for the longest message
     // Aeron's setup frame is lost if it was sent before the peer had subscribed. If it was sent
     // this recently, it may still arrive.
     private static final long SETUP_MIN_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -196,11 +198,25 @@ final class PeerPublication {
         }
         final DirectBuffer header = message.buffer();
         final int headerLength = message.fixedLength();
+        if (headerLength + length > open.maxMessageLength()) {
+            return lengthenTerms(headerLength + length);
+        }
         long position = open.offer(header, 0, headerLength, body, offset, length);
         if (position == Publication.ADMIN_ACTION) {
             position = open.offer(header, 0, headerLength, body, offset, length);
         }
         return position > 0 || onRefusal(position);
+    }
+
+    /**
+     * Replaces the publication by one that takes a message of that length, and refuses the message
+     * for now. It carries an entry that a member with a higher {@code max-command} has accepted.
+     */
+    private boolean lengthenTerms(final int messageLength) {
+        channel.termLength(BitUtil.findNextPositivePowerOfTwo(MESSAGES_PER_TERM * messageLength));
+        isConnectingBack = true;
+        reconnect(System.nanoTime());
+        return refused();
     }
 
     private boolean onRefusal(final long refusal) {
