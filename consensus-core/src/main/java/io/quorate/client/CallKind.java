@@ -13,6 +13,7 @@ enum CallKind {
     CHANGE(ClientRequest.CHANGE, "change of members"),
     TRANSFER(ClientRequest.TRANSFER, "transfer of leadership"),
     FOUND(ClientRequest.FOUND, "order to found the cluster"),
+    UPGRADE(ClientRequest.UPGRADE, "upgrade"),
     SKIP(ClientRequest.SKIP, "skip of an entry");
 
     /** The kind of its {@link ClientRequest}. */
@@ -30,6 +31,7 @@ enum CallKind {
             case COMMAND -> "read the state before you submit it again";
             case CHANGE -> "look at the members before you ask again";
             case TRANSFER, FOUND, SKIP -> "look at the members' status before you ask again";
+            case UPGRADE -> "ask again, which does no harm";
             case READ, CHECK, STATUS, MEMBERS, SNAPSHOT -> null;
         };
     }

@@ -15,6 +15,7 @@ import io.quorate.node.Outcome;
 import io.quorate.node.RaftNode;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
+import io.quorate.node.UpgradeState;
 import io.quorate.node.health.ExplanationCodec;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MembershipChange;
@@ -253,6 +254,20 @@ public final class QuorateClient implements AutoCloseable {
     public CompletableFuture<Reply> found() {
         // The order is never resent, so a request that is finds the member first.
         return status().thenCompose(status -> future(CallKind.FOUND, 0, NOTHING));
+    }
+
+    /**
+     * Upgrades the cluster, as {@link RaftNode#upgrade} does: <b>no member can go back to an old
+     * build afterwards.</b> It does nothing if the cluster is upgraded already. The call fails with
+     * a {@link NotAllowedException} that names each member that runs an old build or is down.
+     */
+    public CompletableFuture<Reply> upgrade() {
+        // An old build would not answer the request, so its status tells first.
+        return status().thenCompose(status -> status.upgrade() != UpgradeState.OLD_BUILD
+                ? future(CallKind.UPGRADE, 0, NOTHING)
+                : CompletableFuture.failedFuture(new NotAllowedException("the cluster was not"
+                        + " upgraded: member " + status.id() + " runs an old build; start every"
+                        + " member with the new build, or remove it, and ask again")));
     }
 
     /**

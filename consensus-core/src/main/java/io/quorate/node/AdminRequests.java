@@ -21,8 +21,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Carries out administrative requests: status, members, change of members, transfer of leadership,
- * snapshot, skip of an entry, founding. Each is answered once it is done, and none is forwarded. It
- * allocates.
+ * snapshot, skip of an entry, founding, upgrade. Each is answered once it is done, and none is
+ * forwarded. It allocates.
  */
 final class AdminRequests {
     private final int self;
@@ -75,6 +75,8 @@ final class AdminRequests {
             case ClientRequest.FOUND -> pipeline.founding.ask(refusal -> answer(token,
                     refusal == null ? Outcome.ANSWERED : Outcome.REFUSED,
                     refusal == null ? "" : refusal));
+            case ClientRequest.UPGRADE -> pipeline.upgrades.ask((outcome, reason) ->
+                    answer(token, outcome, outcome == Outcome.REFUSED ? reason : ""));
             default -> answer(token, Outcome.UNSUPPORTED, "");
         }
     }

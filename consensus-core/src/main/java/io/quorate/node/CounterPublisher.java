@@ -55,6 +55,7 @@ final class CounterPublisher {
         counters.set(NodeCounter.INACTIVE_PEERS, raft.condition().inactivePeers());
         counters.set(NodeCounter.CONFIGURATION_INDEX, raft.configurationIndex());
         counters.set(NodeCounter.CLUSTER, ClusterHealth.of(raft).ordinal());
+        counters.set(NodeCounter.UPGRADED, raft.upgrade().isInEffectAt(raft.commitIndex()) ? 1 : 0);
         publishHealth(health);
         counters.set(NodeCounter.READS_WAITING, pipeline.reads.waiting());
         counters.set(NodeCounter.SESSIONS, pipeline.sessions.size());

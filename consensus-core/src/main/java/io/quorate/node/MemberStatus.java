@@ -17,7 +17,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  *  |  id   | role  | seat  |leader | health|cluster|     term      |
  *  +-------+-------+-------+-------+-------+-------+---------------+
  *  |first, last, durable, commit, applied, snapshot, configuration |
- *  +---------------------------------------------------------------+ 88
+ *  +-------+-------------------------------------------------------+
+ *  |upgrade| 92; the status of an old build ends before it
+ *  +-------+
  * </pre>
  *
  * @param id        the member
@@ -29,9 +31,16 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param cluster   the health of its cluster
  * @param term      the newest term that it knows
  * @param positions the positions in its log
+ * @param upgrade   whether it runs an old build, and whether its cluster is upgraded
  */
 public record MemberStatus(int id, Role role, MemberRole seat, int leaderId, Health health,
-        ClusterHealth cluster, long term, Positions positions) {
+        ClusterHealth cluster, long term, Positions positions, UpgradeState upgrade) {
+    /** Creates the status of a member that runs an old build. */
+    public MemberStatus(final int id, final Role role, final MemberRole seat, final int leaderId,
+            final Health health, final ClusterHealth cluster, final long term,
+            final Positions positions) {
+        this(id, role, seat, leaderId, health, cluster, term, positions, UpgradeState.OLD_BUILD);
+    }
 
     /**
      * Positions in a member's log.
@@ -48,7 +57,7 @@ public record MemberStatus(int id, Role role, MemberRole seat, int leaderId, Hea
             long snapshot, long configuration) {
     }
 
-    static final int LENGTH = 88;
+    static final int LENGTH = 92;
     private static final int ID = 0;
     private static final int ROLE = 4;
     private static final int SEAT = 8;
@@ -57,6 +66,7 @@ public record MemberStatus(int id, Role role, MemberRole seat, int leaderId, Hea
     private static final int CLUSTER = 20;
     private static final int TERM = 24;
     private static final int POSITIONS = 32;
+    private static final int UPGRADED = 88;
     private static final Role[] ROLES = Role.values();
     private static final MemberRole[] SEATS = MemberRole.values();
     private static final Health[] HEALTHS = Health.values();
@@ -74,6 +84,7 @@ public record MemberStatus(int id, Role role, MemberRole seat, int leaderId, Hea
         putInt(target, LEADER, counters.get(NodeCounter.LEADER));
         putInt(target, HEALTH, counters.get(NodeCounter.HEALTH));
         putInt(target, CLUSTER, counters.get(NodeCounter.CLUSTER));
+        putInt(target, UPGRADED, counters.get(NodeCounter.UPGRADED));
         target.putLong(TERM, counters.get(NodeCounter.TERM), LITTLE_ENDIAN);
         for (int i = 0; i < COUNTERS.length; i++) {
             target.putLong(POSITIONS + i * Long.BYTES, counters.get(COUNTERS[i]), LITTLE_ENDIAN);
@@ -100,6 +111,7 @@ public record MemberStatus(int id, Role role, MemberRole seat, int leaderId, Hea
             case APPLIED_INDEX -> positions.applied;
             case SNAPSHOT_INDEX -> positions.snapshot;
             case CONFIGURATION_INDEX -> positions.configuration;
+            case UPGRADED -> upgrade == UpgradeState.UPGRADED ? 1 : 0;
             default -> 0;
         };
     }
@@ -111,9 +123,9 @@ public record MemberStatus(int id, Role role, MemberRole seat, int leaderId, Hea
      */
     public static MemberStatus of(final byte[] bytes) {
         final DirectBuffer body = new UnsafeBuffer(bytes);
-        if (bytes.length < LENGTH) {
-            throw new IllegalArgumentException("a member's status has " + LENGTH + " bytes, not "
-                    + bytes.length);
+        if (bytes.length < UPGRADED) {
+            throw new IllegalArgumentException("a member's status has " + UPGRADED
+                    + " bytes or more, not " + bytes.length);
         }
         final long[] at = new long[COUNTERS.length];
         for (int i = 0; i < at.length; i++) {
@@ -123,7 +135,15 @@ public record MemberStatus(int id, Role role, MemberRole seat, int leaderId, Hea
                 oneOf(SEATS, body, SEAT), body.getInt(LEADER, LITTLE_ENDIAN),
                 oneOf(HEALTHS, body, HEALTH), oneOf(CLUSTERS, body, CLUSTER),
                 body.getLong(TERM, LITTLE_ENDIAN),
-                new Positions(at[0], at[1], at[2], at[3], at[4], at[5], at[6]));
+                new Positions(at[0], at[1], at[2], at[3], at[4], at[5], at[6]), upgradeIn(body));
+    }
+
+    private static UpgradeState upgradeIn(final DirectBuffer body) {
+        if (body.capacity() < UPGRADED + Integer.BYTES) {
+            return UpgradeState.OLD_BUILD;
+        }
+        return body.getInt(UPGRADED, LITTLE_ENDIAN) == 0 ? UpgradeState.NOT_UPGRADED
+                : UpgradeState.UPGRADED;
     }
 
     private static <E> E oneOf(final E[] all, final DirectBuffer body, final int at) {

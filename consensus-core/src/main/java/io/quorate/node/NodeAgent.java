@@ -267,6 +267,7 @@ public final class NodeAgent implements Agent {
         membershipRequests.stop();
         transferRequests.stop();
         pipeline.founding.stop();
+        pipeline.upgrades.stop();
         counters.values().set(NodeCounter.STOPPED, 1);
         counters.publish();
     }
@@ -318,6 +319,11 @@ public final class NodeAgent implements Agent {
     /** Any thread: see {@link RaftNode#found}. */
     public CompletableFuture<Void> found() {
         return pipeline.founding.ask();
+    }
+
+    /** Any thread: see {@link RaftNode#upgrade}. */
+    public CompletableFuture<Void> upgrade() {
+        return pipeline.upgrades.ask();
     }
 
     /** Any thread: see {@link RaftNode#transfer}. */

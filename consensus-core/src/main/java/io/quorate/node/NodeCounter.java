@@ -136,6 +136,8 @@ public enum NodeCounter {
     TOTAL_BYTES("breaker total: used, bytes"),
     /** {@link Breaker#TOTAL}: refused requests. */
     TOTAL_TRIPS("breaker total: trips"),
+    /** 1 once it knows that the cluster's upgrade is committed. */
+    UPGRADED("upgraded"),
     /** Commands that the state machine has executed since the process started. */
     EXECUTED("executed: commands");
 

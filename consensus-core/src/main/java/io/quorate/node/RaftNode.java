@@ -5,6 +5,7 @@ import io.quorate.JvmFlags;
 import io.quorate.Uninterrupted;
 import io.quorate.node.config.HeldEntry;
 import io.quorate.node.config.ShardCount;
+import io.quorate.node.config.TransportName;
 import io.quorate.node.events.LifeEvents;
 import io.quorate.node.events.NodeEventLogger;
 import io.quorate.port.Durability;
@@ -100,6 +101,9 @@ public final class RaftNode implements AutoCloseable {
     private static RaftNode open(final NodeConfig config, final StateMachine stateMachine,
             final NodeParts parts, final ErrorHandler onFailure) {
         requireOneGroup(config);
+        if (keepsTransport(config)) {
+            TransportName.require(config.disk().directory(), config.wire().transport());
+        }
         final StorageFactory storages = parts.storageOf(config);
         JvmFlags.requireCore(storages.jdkPackages());
         final TransportFactory transports = parts.transportOf(config);
@@ -118,6 +122,11 @@ public final class RaftNode implements AutoCloseable {
         }
     }
 
+    /** Whether the member has peers, and a directory that can remember how it reaches them. */
+    private static boolean keepsTransport(final NodeConfig config) {
+        return config.members().size() > 1 && config.disk().holdsMember();
+    }
+
     private static void requireOneGroup(final NodeConfig config) {
         if (config.shards() != 1) {
             throw new ConfigException("shards = " + config.shards() + " asks for as many groups;"
@@ -133,6 +142,9 @@ public final class RaftNode implements AutoCloseable {
         Liveness links = Liveness.NONE;
         NodeCounters counters = null;
         try {
+            if (keepsTransport(config)) {
+                TransportName.store(config.disk().directory(), config.wire().transport());
+            }
             counters = NodeCounters.of(config.disk().directory(),
                     config.disk().durability() == Durability.MEMORY);
             final NodeAgent agent = new NodeAgent(config.raft(), config.ingress(),
@@ -279,6 +291,19 @@ public final class RaftNode implements AutoCloseable {
      */
     public CompletableFuture<Void> found() {
         return agent.found();
+    }
+
+    /**
+     * Upgrades a cluster that an old build has founded, if this node leads: from one entry on it
+     * writes the new formats, and <b>no member can go back to an old build</b>. New clusters are
+     * upgraded from their first entry. {@link NodeCounter#UPGRADED} tells whether a cluster is.
+     *
+     * @return completed by the node's thread once the upgrade is committed, at once if it is
+     *         already; or exceptionally, with a message that names the leader, or each member that
+     *         runs an old build or does not answer. An inline node must be run meanwhile
+     */
+    public CompletableFuture<Void> upgrade() {
+        return agent.upgrade();
     }
 
     /** The role of this node; after it has stopped, its last role. */

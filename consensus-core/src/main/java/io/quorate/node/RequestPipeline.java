@@ -9,6 +9,7 @@ import io.quorate.node.apply.SkipRequests;
 import io.quorate.node.counters.CounterValues;
 import io.quorate.node.events.Notices;
 import io.quorate.node.membership.FoundingRequests;
+import io.quorate.node.membership.UpgradeRequests;
 import io.quorate.node.reads.PendingReads;
 import io.quorate.node.replies.HeldReplies;
 import io.quorate.node.replies.PendingCommands;
@@ -61,6 +62,7 @@ final class RequestPipeline {
     final PendingReads reads;
     final SkipRequests skips;
     final FoundingRequests founding;
+    final UpgradeRequests upgrades;
     final Proposer proposer;
     final LogTime time;
     final DateKeeper date;
@@ -101,6 +103,7 @@ final class RequestPipeline {
         proposer = new Proposer(raft, pending, limits, clock, admission,
                 new CommandBatch(raft, storage.log().maxPayloadLength()), timeEntries);
         founding = new FoundingRequests(config.self(), raft);
+        upgrades = new UpgradeRequests(raft);
         skips = new SkipRequests(raft, storage.log(), pending);
         reads = new PendingReads(raft, stateMachine, router, counters, clocks, limits,
                 config.electionTimeoutNsMin());
@@ -136,6 +139,6 @@ final class RequestPipeline {
      */
     int settle(final long nowNs) {
         clock.settle(nowNs);
-        return pending.settle() + forwarded.settle(nowNs) + skips.settle();
+        return pending.settle() + forwarded.settle(nowNs) + skips.settle() + upgrades.settle();
     }
 }

@@ -67,6 +67,13 @@ public final class Upgrade {
                 .map(Configuration.Member::id).filter(this::isOldBuild).toList();
     }
 
+    /** A member as messages name it: with its address, if it has one. */
+    public String name(final int memberId) {
+        final Configuration.Member member = membership.current().member(memberId);
+        return "member " + memberId
+                + (member == null || member.address().isEmpty() ? "" : " at " + member.address());
+    }
+
     /** For tests: a cluster that this member founds is not upgraded. Call it before any cycle. */
     public void foundWithoutUpgrade() {
         foundsUpgraded = false;

@@ -43,7 +43,7 @@ public final class UpgradeAttempt {
         round = parts.lease.rounds().newest() + 1;
     }
 
-    /** Takes the next step. Call it in each duty cycle, where commands are proposed. */
+    /** Takes the next step. Call it in each duty cycle. */
     public State poll() {
         if (upgrade.isInEffectAt(state.commitIndex())) {
             return State.DONE;
@@ -92,11 +92,7 @@ public final class UpgradeAttempt {
     }
 
     private String named(final List<Integer> ids) {
-        return ids.stream().map(id -> {
-            final Configuration.Member member = state.configuration().member(id);
-            return "member " + id + (member == null || member.address().isEmpty() ? ""
-                    : " at " + member.address());
-        }).collect(Collectors.joining(" and "));
+        return ids.stream().map(upgrade::name).collect(Collectors.joining(" and "));
     }
 
     /** Why the attempt was refused, with the members that stand in the way and what to do. */

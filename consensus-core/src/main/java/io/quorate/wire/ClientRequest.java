@@ -51,6 +51,8 @@ public final class ClientRequest extends Message {
      * skip the timers that expire with it, too.
      */
     public static final int SKIP = 13;
+    /** Upgrades the cluster to the new formats. Members of an old build do not answer it. */
+    public static final int UPGRADE = 14;
     /** Founds the cluster without the listed members that do not answer. */
     public static final int FOUND = 20;
 
@@ -77,7 +79,7 @@ public final class ClientRequest extends Message {
 
     /** Whether the body is intact and all fields are possible. Check it before any other use. */
     public boolean isSound() {
-        return kind() >= OPEN_SESSION && (kind() <= SKIP || kind() == FOUND) && level() >= 0
+        return kind() >= OPEN_SESSION && (kind() <= UPGRADE || kind() == FOUND) && level() >= 0
                 && session() >= 0 && seq() >= 0 && firstOutstanding() >= 0
                 && buffer().getInt(BODY_CRC, LITTLE_ENDIAN)
                         == Crc32c.of(buffer(), LENGTH_FIXED, bodyLength())

@@ -14,11 +14,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -71,28 +74,28 @@ public abstract class GoldenContract {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "d93fde2")
+    @ValueSource(strings = {"d93fde2", "0e15c26a"})
     void aMemberThatWasStoppedHasAllItsKeys(final String commit) throws IOException {
         unpack(commit, "fsync-stopped");
         assertWholeTwice(Durability.FSYNC);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "d93fde2")
+    @ValueSource(strings = {"d93fde2", "0e15c26a"})
     void aMemberThatWasKilledHasAllItsKeys(final String commit) throws IOException {
         unpack(commit, "fsync-killed");
         assertWholeTwice(Durability.FSYNC);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "d93fde2")
+    @ValueSource(strings = {"d93fde2", "0e15c26a"})
     void aSnapshotAndTheLogBehindItMakeAllKeys(final String commit) throws IOException {
         unpack(commit, "snapshot");
         assertWholeTwice(Durability.FSYNC);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "d93fde2")
+    @ValueSource(strings = {"d93fde2", "0e15c26a"})
     void theSessionsOfClientsAreThere(final String commit) throws IOException {
         unpack(commit, "sessions");
         try (GoldenMember member = GoldenMember.launch(config(1, 1, Durability.FSYNC))) {
@@ -103,7 +106,7 @@ public abstract class GoldenContract {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "d93fde2")
+    @ValueSource(strings = {"d93fde2", "0e15c26a"})
     void aChangeOfMembersThatWasUnderWayIsEnded(final String commit) throws IOException {
         unpack(commit, "change");
         try (GoldenMember member = GoldenMember.launch(config(1, 2, Durability.FSYNC))) {
@@ -116,12 +119,50 @@ public abstract class GoldenContract {
         }
     }
 
-    /** That build left no mark of a clean stop: nobody can tell a stopped one from a killed one. */
+    @Test
+    void whatWasLeftToThePageCacheOpensAfterARestartOfTheHostIfItWasStopped() throws IOException {
+        unpack("0e15c26a", "page-cache-stopped");
+        SimulatedHostRestart.of(directory.resolve("member-1"));
+        assertWholeTwice(Durability.PAGE_CACHE);
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"page-cache-stopped", "page-cache-killed"})
+    @ValueSource(strings = {"d93fde2", "0e15c26a"})
+    void anOldDirectoryKeepsItsVersionUntilTheUpgradeWhichASnapshotRemembers(final String commit)
+            throws IOException {
+        unpack(commit, "snapshot");
+        try (GoldenMember member = GoldenMember.launch(config(1, 1, Durability.FSYNC))) {
+            member.put(1, 1);
+            assertEquals(0, member.node().counters().get(NodeCounter.UPGRADED));
+            assertEquals(4, hardStateVersion());
+            final CompletableFuture<Void> upgraded = member.node().upgrade();
+            member.runUntil(upgraded::isDone);
+            upgraded.join();
+            assertEquals(5, hardStateVersion());
+
+            final long upgradeIndex = member.node().counters().get(NodeCounter.COMMIT_INDEX);
+            member.put(1, GoldenMember.KEYS);
+            member.node().takeSnapshot();
+            member.runUntil(() ->
+                    member.node().counters().get(NodeCounter.FIRST_INDEX) > upgradeIndex + 1);
+        }
+        try (GoldenMember member = GoldenMember.launch(config(1, 1, Durability.FSYNC))) {
+            assertEquals(1, member.node().counters().get(NodeCounter.UPGRADED));
+            assertEquals(GoldenMember.value(1), member.get(1));
+        }
+    }
+
+    private int hardStateVersion() throws IOException {
+        return Files.readAllBytes(directory.resolve("member-1/hard-state"))[7];
+    }
+
+    /** Commit d93fde2 left no mark of a clean stop: a stopped member looks like a killed one. */
+    @ParameterizedTest
+    @CsvSource({"d93fde2, page-cache-stopped", "d93fde2, page-cache-killed",
+        "0e15c26a, page-cache-killed"})
     void whatWasLeftToThePageCacheOpensAfterARestartOfTheHostByTheExplicitCommand(
-            final String state) throws IOException {
-        unpack("d93fde2", state);
+            final String commit, final String state) throws IOException {
+        unpack(commit, state);
         SimulatedHostRestart.of(directory.resolve("member-1"));
         final NodeConfig config = config(1, 1, Durability.PAGE_CACHE);
         final StorageException refusal =

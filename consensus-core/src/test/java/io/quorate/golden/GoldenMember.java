@@ -48,7 +48,7 @@ final class GoldenMember implements AutoCloseable {
         final NodeConfigBuilder config = NodeConfig.builder().cluster(CLUSTER).self(id)
                 .storage(storage, durability).directory(directory).transport("loopback")
                 .threading(Threading.INLINE).heartbeat(Duration.ofMillis(50))
-                .electionTimeout(Duration.ofSeconds(1), Duration.ofSeconds(2))
+                .electionTimeout(Duration.ofMillis(200), Duration.ofMillis(300))
                 .set("segment", "64KiB").set("max-command", "4KiB").set("snapshot.keep", "0")
                 .set("session.timeout", "1440min");
         for (int member = 1; member <= listed; member++) {

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Writes one directory for {@link GoldenContract}, with whatever build is on the class path. To
- * keep the format of a build, run {@code write.sh} beside this file's resources in its checkout.
+ * keep the format of a build, run {@code .ci/golden COMMIT}.
  */
 public final class GoldenWriter {
     /** Longer than what a leader sends at once: commit d93fde2 takes nothing above a segment. */
@@ -71,15 +71,18 @@ public final class GoldenWriter {
             final Path directory) {
         member.put(1, GoldenMember.KEYS);
         final RaftNode first = member.node();
-        member.join(GoldenMember.config(2, 2, storage, Durability.FSYNC,
+        final RaftNode second = member.join(GoldenMember.config(2, 2, storage, Durability.FSYNC,
                 directory.resolve("member-2")).join(true)
                 .set("segment", LONG).build());
         member.runUntil(() -> first.membership().configuration().member(1).identity() != 0);
         while (!first.membership().configuration().isJoint()) {
             final CompletableFuture<ChangeAnswer> answer =
                     first.change(withSecondVoter(first.membership()));
-            member.runUntil(() -> answer.isDone()        // refused: the leader is new, or slow
-                    || first.membership().configuration().isJoint());
+            // It is refused if the leader is new, or slow.
+            while (!answer.isDone() && !first.membership().configuration().isJoint()) {
+                second.doWork();                         // first, so that it never gets the entry
+                first.doWork();
+            }
         }
         while (counter(first, NodeCounter.DURABLE_INDEX) < counter(first,
                 NodeCounter.LAST_INDEX)) {

@@ -17,7 +17,7 @@ import picocli.CommandLine.ScopeType;
 
 /** {@code quorate client}: sends commands, reads and operator requests to a running cluster. */
 @Command(name = "client", subcommands = {StatusCommand.class, MembersCommand.class,
-    FoundCommand.class},
+    FoundCommand.class, UpgradeCommand.class},
         header = "Puts, gets, and looks after the members of a running cluster.",
         synopsisHeading = "%nUsage: ",
         customSynopsis = "quorate client FILE ACTION [WORD...] [--timeout TIME]",
@@ -45,13 +45,14 @@ public final class ClientCommand extends Verb {
     private Path file;
 
     @Option(names = "--timeout", paramLabel = "TIME", scope = ScopeType.INHERIT,
-            description = "How long to try: status 1s, members 1m, all else 10s unless given.")
+            description = "How long to try: status 1s, members and upgrade 1m, else 10s.")
     private String timeout;
 
     @Override
     public Integer call() {
         throw new BadInputException("say what to do: get, put, cas, delete, status, members,"
-                + " found, transfer, snapshot or skip; \"quorate client --help\" tells more");
+                + " found, upgrade, transfer, snapshot or skip; \"quorate client --help\" tells"
+                + " more");
     }
 
     /** The cluster of FILE, with {@code --timeout}, or this timeout if none was given. */

@@ -37,6 +37,7 @@ final class StatusCommand extends Verb {
         final int code = cluster.shards() == 1 ? show(answers)
                 : new ShardTable(cluster.shards(), answers).print(out());
         StatusReasons.print(answers, cluster.shards(), out());
+        UpgradeCommand.advice(cluster.shards(), answers).ifPresent(out()::println);
         answers.stream().map(MemberAnswer::problem).filter(Objects::nonNull)
                 .forEach(problem -> spec.commandLine().getErr().println("quorate: " + problem));
         return code;

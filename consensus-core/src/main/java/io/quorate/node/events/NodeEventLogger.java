@@ -33,6 +33,7 @@ public final class NodeEventLogger {
     private final CounterEvents counterEvents;
     private final MemberEvents members;
     private final TroubleEvents troubles;
+    private final UpgradeEvents upgrade;
     private long nextNs;
     private int cycles;
     private boolean isReceiving;         // a snapshot, at any time since the last look
@@ -61,6 +62,7 @@ public final class NodeEventLogger {
         counterEvents = new CounterEvents(counters, nowNs, explanation, log);
         members = new MemberEvents(membership.get(), log);
         troubles = new TroubleEvents(config.self(), raft, log);
+        upgrade = new UpgradeEvents(raft, log);
         nextNs = nowNs;
     }
 
@@ -97,6 +99,7 @@ public final class NodeEventLogger {
     private void report(final long nowNs) {
         leadership.report(nowNs);
         troubles.report(nowNs);
+        upgrade.report();
         counterEvents.report(nowNs, raft.role() == Role.LEADER, isReceiving);
         isReceiving = raft.compaction().isReceiving();
         members.report(membership.get(), counters.applyAsLong(NodeCounter.COMMIT_INDEX));

@@ -121,6 +121,13 @@ public final class MembershipRequests {
     /** Names the members that were to become voters and did not catch up. */
     private String remedy(final MembershipChange change) {
         final Configuration now = raft.configuration();
+        for (final int id : raft.upgrade().oldBuilds()) {
+            if (raft.upgrade().isInLog() && now.member(id).after() == MemberRole.LEARNER) {
+                return raft.upgrade().name(id) + " runs an old build, and the cluster is upgraded;"
+                        + " it stays listed as a learner, without a vote: start it with the new"
+                        + " build and ask again, or remove it";
+            }
+        }
         final String learners = change.members().stream()
                 .filter(wanted -> wanted.role() == MemberRole.VOTER
                         && now.member(wanted.id()) != null

@@ -29,7 +29,9 @@ public final class SimulatedHostRestart {
             final int length = bytes[at + VERSION] == 3 ? 104 : HardState.LENGTH;
             final UnsafeBuffer state = new UnsafeBuffer(bytes, at, length);
             state.putLong(BOOT_ID, ~state.getLong(BOOT_ID));
-            state.putInt(CRC, Crc32c.of(state, CRC + 4, length - CRC - 4), LITTLE_ENDIAN);
+            final int crc = Crc32c.of(state, CRC + 4, length - CRC - 4);
+            state.putInt(CRC, bytes[at + VERSION] == HardState.UPGRADED_VERSION ? ~crc : crc,
+                    LITTLE_ENDIAN);
         }
         Files.write(file, bytes);
     }

@@ -1,0 +1,11 @@
+package io.quorate.node;
+
+/** How far one member is in the upgrade of its cluster; see docs/COMPATIBILITY.md. */
+public enum UpgradeState {
+    /** It runs a build that reads only the old formats. */
+    OLD_BUILD,
+    /** It reads the new formats, and knows of no committed upgrade. */
+    NOT_UPGRADED,
+    /** It knows that the upgrade is committed. */
+    UPGRADED
+}

@@ -1,0 +1,67 @@
+package io.quorate.server;
+
+import io.quorate.client.QuorateClient;
+import io.quorate.node.MemberStatus;
+import io.quorate.node.UpgradeState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ParentCommand;
+
+/** {@code quorate client FILE upgrade}: lets the cluster write the formats of this build. */
+@Command(name = "upgrade",
+        header = "Lets the cluster write the new formats, once all members run the new build.",
+        synopsisHeading = "%nUsage: ",
+        description = """
+
+        A cluster that an old build has founded keeps the old formats, so that each member can
+        go back to that build. After this command none can. It is refused, and changes nothing,
+        while any member runs an old build or is down. It does nothing if the cluster is
+        upgraded already, as every cluster is that this build has founded.
+        """)
+final class UpgradeCommand extends Verb {
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    @ParentCommand
+    private ClientCommand client;
+
+    @Override
+    public Integer call() {
+        final ClusterAccess cluster = client.cluster(TIMEOUT);
+        // The clients of all shards use one media driver, which ends with the last of them.
+        final QuorateClient keepsDriver = cluster.connect(cluster.members(0));
+        try (keepsDriver) {
+            cluster.eachShard(out(), shard -> {
+                shard.askLeader((leader, members) -> leader.upgrade());
+                return cluster.shards() == 1 ? "the cluster is upgraded" : "upgraded";
+            });
+        }
+        return ExitCode.OK;
+    }
+
+    /** What {@code status} says of old builds and of an upgrade that is still to be made. */
+    static Optional<String> advice(final int shards, final List<MemberAnswer> answers) {
+        final String old = answers.stream()
+                .filter(answer -> answer.shards().stream().filter(Objects::nonNull)
+                        .anyMatch(status -> status.upgrade() == UpgradeState.OLD_BUILD))
+                .map(answer -> "member " + answer.member().id()).collect(Collectors.joining(", "));
+        if (!old.isEmpty()) {
+            return Optional.of("an old build runs on " + old);
+        }
+        final boolean isDue = IntStream.range(0, shards).anyMatch(shard ->
+                answers.stream().anyMatch(answer -> leadsWithoutUpgrade(answer.of(shard))));
+        return Optional.of("the cluster is not upgraded, so members can go back to the old build;"
+                + " \"quorate client FILE upgrade\" ends that").filter(advice -> isDue);
+    }
+
+    /** A leader that has committed nothing yet does not tell. */
+    private static boolean leadsWithoutUpgrade(final MemberStatus status) {
+        return status != null && status.leaderId() == status.id()
+                && status.positions().commit() > 0
+                && status.upgrade() == UpgradeState.NOT_UPGRADED;
+    }
+}

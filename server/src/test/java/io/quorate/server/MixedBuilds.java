@@ -1,0 +1,146 @@
+package io.quorate.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.JvmFlags;
+import io.quorate.node.FreePorts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+
+/** Members as processes, each of today's build or of a released one, on the same files. */
+final class MixedBuilds implements AutoCloseable {
+    /** The members that found the cluster; one more may join. */
+    static final int FOUNDERS = 3;
+
+    /** Which build a process runs. */
+    enum Build {
+        RELEASED,
+        TODAY
+    }
+
+    /** Starts and restarts must be quick, and the machine has few processors. */
+    private static final List<String> LIGHT =
+            List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m");
+    private static final long TIMEOUT_S = 60;
+
+    private final Path released;
+    private final Path directory;
+    private final long clusterId = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+    private final List<Integer> ports = FreePorts.find(FOUNDERS + 1);
+    private final Map<Integer, Process> members = new HashMap<>();
+
+    /** Writes the members' files; {@code released} is what {@code .ci/released} has printed. */
+    MixedBuilds(final Path released, final Path directory) throws IOException {
+        this.released = released;
+        this.directory = directory;
+        for (int id = 1; id <= FOUNDERS + 1; id++) {
+            Files.writeString(file(id), settings(id));
+        }
+    }
+
+    /** Snapshots are frequent and the log is short, so that each build restores the other's. */
+    private String settings(final int self) {
+        final StringBuilder text = new StringBuilder("""
+                storage = mapped
+                segment = 64KiB
+                max-command = 4KiB
+                snapshot.entries = 200
+                snapshot.keep = 0
+                election-timeout = 1s..2s
+                """);
+        text.append("cluster.id = " + clusterId + "\nmember.id = " + self + "\n");
+        text.append("directory = " + directory.resolve("member-" + self) + "\n");
+        text.append(self <= FOUNDERS ? "bootstrap = true\n" : "join = true\n");
+        for (int id = 1; id <= Math.max(FOUNDERS, self); id++) {
+            text.append("member." + id + " = " + address(id) + "\n");
+        }
+        return text.toString();
+    }
+
+    Path file(final int id) {
+        return directory.resolve(id + ".properties");
+    }
+
+    String address(final int id) {
+        return "127.0.0.1:" + ports.get(id - 1);
+    }
+
+    /** What the newest process of a member has printed so far. */
+    String output(final int id) {
+        return read(directory.resolve(id + ".out"));
+    }
+
+    private static String read(final Path file) {
+        try {
+            return Files.readString(file);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Starts a member, and does not wait for it. */
+    void start(final int id, final Build build) throws IOException {
+        members.put(id, launch(build, directory.resolve(id + ".out"), "node", file(id).toString()));
+    }
+
+    /** Stops a member as a service manager does. */
+    void stop(final int id) throws InterruptedException {
+        members.get(id).destroy();
+        assertEquals(ExitCode.OK, exitCode(members.remove(id)), output(id));
+    }
+
+    /** Runs the released build to its end; returns the exit code, then what it has printed. */
+    String runReleased(final String... arguments) throws IOException, InterruptedException {
+        final Path output = directory.resolve("released.out");
+        final Process process = launch(Build.RELEASED, output, arguments);
+        return exitCode(process) + " " + read(output).strip();
+    }
+
+    private static int exitCode(final Process process) throws InterruptedException {
+        try {
+            assertTrue(process.waitFor(TIMEOUT_S, TimeUnit.SECONDS), "a process does not end");
+            return process.exitValue();
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    private Process launch(final Build build, final Path output, final String... arguments)
+            throws IOException {
+        final List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(LIGHT);
+        if (build == Build.RELEASED) {
+            command.addAll(List.of("@" + released.resolve("lib/jvm.flags"), "-jar",
+                    released.resolve("lib/quorate-server.jar").toString()));
+        } else {
+            command.addAll(JvmFlags.list());
+            command.addAll(List.of("-cp", System.getProperty("java.class.path"),
+                    Main.class.getName()));
+        }
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command).redirectErrorStream(true)
+                .redirectOutput(output.toFile()).start();
+    }
+
+    /** Fails with its output if a member that was not stopped has ended. */
+    void requireAlive() {
+        members.forEach((id, process) ->
+                assertTrue(process.isAlive(), () -> "member " + id + " has ended: " + output(id)));
+    }
+
+    @Override
+    public void close() {
+        members.values().forEach(Process::destroyForcibly);
+        members.values().forEach(process -> process.onExit().join());
+    }
+}
