@@ -110,6 +110,10 @@ public enum Fault {
     PRIORITIES(0.25),
     /** Members had different timeouts, detectors and limits. */
     MIXED_SETTINGS(0.3),
+    /** Members had different limits in their files, and other ones after each start. */
+    MIXED_LIMITS(0.3),
+    /** A cluster of old builds got new ones, member by member and back, and was upgraded. */
+    UPGRADE(0.25),
     /** A majority was lost for good, and an operator made the others a cluster. */
     RECOVERY(0.2),
     /** A member, or all at once, started again at another address. */

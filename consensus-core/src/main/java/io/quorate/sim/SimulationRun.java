@@ -28,6 +28,7 @@ import io.quorate.sim.faults.MembershipChurn;
 import io.quorate.sim.faults.Nemesis;
 import io.quorate.sim.faults.ProcessPauses;
 import io.quorate.sim.faults.RestoredDisks;
+import io.quorate.sim.faults.RollingUpgrade;
 import io.quorate.sim.faults.WallClockSteps;
 import io.quorate.sim.network.SimulatedLiveness;
 import io.quorate.sim.settings.MemberSettings;
@@ -63,6 +64,7 @@ final class SimulationRun {
     private final DiskReplacements losses;
     private final RestoredDisks copies;
     private final AddressChanges moves;
+    private final RollingUpgrade upgrade;
     private final SeededRandom healing;
     private final Workload workload;
     private long checkNs;
@@ -120,6 +122,7 @@ final class SimulationRun {
         losses = new DiskReplacements(sim);
         copies = new RestoredDisks(sim, losses);
         moves = new AddressChanges(sim);
+        upgrade = new RollingUpgrade(sim);
     }
 
     private RunParameters parameters(final SeededRandom random) {
@@ -173,6 +176,7 @@ final class SimulationRun {
         losses.begin();
         copies.begin();
         moves.begin();
+        upgrade.begin();
         final long endNs = simulation.minutes * 60L * RunParameters.SECONDS;
         boolean goesOn = true;
         while (goesOn) {
@@ -189,6 +193,7 @@ final class SimulationRun {
         clockSteps.end();
         copies.end();
         moves.end();
+        upgrade.end();
         new LivenessChecker(sim, healing, load, answers, losses, sessions).run(moves);
         sessions.check();
         final long beganNs = System.nanoTime();

@@ -27,6 +27,7 @@ public final class InvariantChecker {
     private final HandoverChecker handOvers;
     private final TransferChecker transfers;
     private final DateChecker dates;
+    private final UpgradeChecker upgrades;
     private ReplyChecker answers;
 
     public InvariantChecker(final SimulationContext sim) {
@@ -41,6 +42,7 @@ public final class InvariantChecker {
         handOvers = new HandoverChecker(sim, this);
         transfers = new TransferChecker(sim, this);
         dates = new DateChecker(sim);
+        upgrades = new UpgradeChecker(sim, this);
         progression = new MonotonicityChecker(sim, this);
     }
 
@@ -76,6 +78,7 @@ public final class InvariantChecker {
     /** A node appends an entry after one of that term. */
     public void onAppend(final SimulatedNode node, final Entry entry, final long termBefore) {
         logs.onAppend(node, entry, termBefore);
+        upgrades.onAppend(node, entry);
         if (entry.type() == EntryType.COMMAND) {
             answers.onAppend(entry.chunk().getLong(entry.commandOffset()));
         }
@@ -154,6 +157,7 @@ public final class InvariantChecker {
             onLeader(node, node.raft().term());
         }
         commitment.afterCycle(node);
+        upgrades.afterCycle(node);
         contact.afterCycle(node);
         handOvers.afterCycle(node);
         transfers.afterCycle(node);

@@ -23,10 +23,12 @@ public final class AgentFactory {
     /** The node's agent in the life that begins; what it publishes goes to these counters. */
     public NodeAgent next(final SimulatedNode node, final RaftConfig config, final Storage storage,
             final SimulatedTransport wire, final NodeCounters counters) {
-        final NodeAgent next = new NodeAgent(config, sim.ingress,
+        final NodeAgent next = new NodeAgent(sim.limits.draw(config), sim.limits.draw(node),
                 sim.settings.snapshots(node.id()), plant.storage(node, storage),
-                plant.transport(node, wire), plant.stateMachine(node, machines.next(node)),
+                plant.transport(node, sim.builds.start(node, wire)),
+                plant.stateMachine(node, machines.next(node)),
                 plant.clocks(node, node.crashPoints().clocks(node.clock().both())), counters);
+        sim.builds.onStarted(node, next);
         next.watchHealth(sim.health);
         next.watchDisk(sim.probes.of(node));
         next.watchProcesses(sim.links.of(node));

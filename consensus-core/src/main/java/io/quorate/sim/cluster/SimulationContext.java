@@ -20,6 +20,7 @@ import io.quorate.sim.faults.SlowRestores;
 import io.quorate.sim.network.SimulatedLiveness;
 import io.quorate.sim.network.SimulatedNetwork;
 import io.quorate.sim.settings.FaultSwitches;
+import io.quorate.sim.settings.MemberLimits;
 import io.quorate.sim.settings.MemberSettings;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
@@ -48,6 +49,10 @@ public final class SimulationContext {
     public final LongOutages outages;
     /** What each member is started with. */
     public final MemberSettings settings;
+    /** The limits in each member's file. */
+    public final MemberLimits limits;
+    /** Which processes are old builds. */
+    public final SimulatedBuilds builds = new SimulatedBuilds();
     /** By which processes watch each other. */
     public SimulatedLiveness links;
     /** By which nodes ask their disks. */
@@ -88,6 +93,7 @@ public final class SimulationContext {
         slowRestores = new SlowRestores(this);
         outages = new LongOutages(this);
         settings = new MemberSettings(this);
+        limits = new MemberLimits(this);
         network = new SimulatedNetwork(this, random.fork());
     }
 

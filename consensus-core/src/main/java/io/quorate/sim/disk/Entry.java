@@ -3,6 +3,7 @@ package io.quorate.sim.disk;
 import io.quorate.raft.Configuration;
 import io.quorate.wire.CommandRun;
 import io.quorate.wire.EntryFrame;
+import io.quorate.wire.UpgradeEntry;
 import org.agrona.DirectBuffer;
 
 /**
@@ -58,6 +59,12 @@ public record Entry(long index, long term, int crc, int nth, DirectBuffer chunk,
 
     public int type() {
         return EntryFrame.type(chunk, offset);
+    }
+
+    /** Whether it is the entry with which the new formats begin. */
+    public boolean isUpgrade() {
+        return UpgradeEntry.isOne(type(), chunk, offset + EntryFrame.HEADER_LENGTH,
+                EntryFrame.payloadLength(chunk, offset));
     }
 
     /** The members that it names, if it is of that type. */

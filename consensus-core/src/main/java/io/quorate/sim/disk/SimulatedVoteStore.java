@@ -8,10 +8,11 @@ import java.util.Deque;
 /** The vote file (term and vote) as one process sees it, on a disk that lags behind. */
 public final class SimulatedVoteStore implements VoteStore {
     /** What is stored at once. */
-    public record HardState(long term, int votedFor, long promiseNs, int logHolder) {
-        /** Of a member that has heard of no log. */
+    public record HardState(long term, int votedFor, long promiseNs, int logHolder,
+            boolean isUpgraded) {
+        /** Of a member that has heard of no log, and of no upgrade. */
         public HardState(final long term, final int votedFor, final long promiseNs) {
-            this(term, votedFor, promiseNs, NOBODY);
+            this(term, votedFor, promiseNs, NOBODY, false);
         }
     }
 
@@ -65,7 +66,7 @@ public final class SimulatedVoteStore implements VoteStore {
             disk.misused("term " + term + ", vote " + votedFor + " and promise " + promiseNs
                     + " were stored after " + live);
         }
-        write(new HardState(term, votedFor, promiseNs, live.logHolder()));
+        write(new HardState(term, votedFor, promiseNs, live.logHolder(), live.isUpgraded()));
     }
 
     private void write(final HardState next) {
@@ -87,7 +88,18 @@ public final class SimulatedVoteStore implements VoteStore {
     @Override
     public void storeLogHolder(final int memberId) {
         disk.touch();
-        write(new HardState(live.term(), live.votedFor(), live.promiseNs(), memberId));
+        write(new HardState(live.term(), live.votedFor(), live.promiseNs(), memberId,
+                live.isUpgraded()));
+    }
+
+    @Override
+    public boolean markUpgraded() {
+        disk.touch();
+        if (!live.isUpgraded()) {
+            write(new HardState(live.term(), live.votedFor(), live.promiseNs(), live.logHolder(),
+                    true));
+        }
+        return image.isUpgraded();
     }
 
     @Override

@@ -1,0 +1,66 @@
+package io.quorate.sim.settings;
+
+import io.quorate.node.IngressConfig;
+import io.quorate.raft.RaftConfig;
+import io.quorate.session.SessionLimits;
+import io.quorate.sim.Fault;
+import io.quorate.sim.cluster.SimulatedNode;
+import io.quorate.sim.cluster.SimulationContext;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The limits in each member's file. In a run with {@link Fault#MIXED_LIMITS} they differ between
+ * members, and an operator raises or lowers them before each start. Limits that the checkers rely
+ * on are never above those of the run.
+ */
+public final class MemberLimits {
+    private static final int COMMAND_MIN = 64;           // every query of a workload fits
+    private static final int SESSION_WINDOW_MIN = 3;     // what the simulated clients use
+
+    private final SimulationContext sim;
+    private final boolean isMixed;
+    private final SeededRandom random;
+    private final Map<Integer, IngressConfig> drawn = new HashMap<>();     // by id
+
+    public MemberLimits(final SimulationContext sim) {
+        this.sim = sim;
+        isMixed = sim.faults.has(Fault.MIXED_LIMITS);
+        random = sim.faults.random(Fault.MIXED_LIMITS);
+    }
+
+    /** The limits for requests of a process that starts. */
+    public IngressConfig draw(final SimulatedNode node) {
+        final IngressConfig usual = sim.ingress;
+        if (!isMixed) {
+            return usual;
+        }
+        final int longest = random.chance(0.5) ? usual.maxCommandLength()
+                : (int) random.logUniform(COMMAND_MIN, usual.maxCommandLength());
+        final IngressConfig own =
+                new IngressConfig(longest, usual.maxReplyLength(), usual.ringBytes())
+                        .withStaleness(usual.stalenessNs()).with(sessions(usual.sessions()))
+                        .forwarding(random.chance(0.7))
+                        .with(RandomAdmissionLimits.draw(random, longest));
+        sim.coverage.count(Fault.MIXED_LIMITS);
+        drawn.put(node.id(), own);
+        return own;
+    }
+
+    private SessionLimits sessions(final SessionLimits usual) {
+        return new SessionLimits(usual.maxSessions() + random.below(3) - 1,
+                SESSION_WINDOW_MIN + random.below(8),
+                random.between(usual.timeoutMs() / 2, usual.timeoutMs()));
+    }
+
+    /** The Raft settings of a process that starts, with its own windows. */
+    public RaftConfig draw(final RaftConfig usual) {
+        return !isMixed ? usual : usual.withLimits(1 << random.below(7),
+                (int) random.logUniform(64, 1 << 16), (int) random.logUniform(4, 2000));
+    }
+
+    /** What {@link #draw(SimulatedNode)} has given the member's present process. */
+    public IngressConfig of(final SimulatedNode node) {
+        return drawn.getOrDefault(node.id(), sim.ingress);
+    }
+}
