@@ -1,59 +1,55 @@
 package counter;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.quorate.client.ClientBuilder;
-import io.quorate.client.QuorateClient;
+import io.quorate.node.ClusterConfig;
 import io.quorate.node.NodeConfig;
-import io.quorate.node.NodeConfigBuilder;
 import io.quorate.node.RaftNode;
-import io.quorate.port.SnapshotView;
-import io.quorate.port.StateMachine;
+import io.quorate.typed.Codec;
+import io.quorate.typed.Command;
+import io.quorate.typed.Query;
+import io.quorate.typed.RefusedException;
+import io.quorate.typed.TypedClient;
+import io.quorate.typed.TypedStateMachine;
 import java.nio.file.Path;
-import org.agrona.DirectBuffer;
-import org.agrona.MutableDirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
+import java.util.Arrays;
+import java.util.concurrent.CompletionException;
 
 /** One member of a cluster that counts. Arguments: its number, then the address of each member. */
-public final class Counter implements StateMachine {
+public final class Counter extends TypedStateMachine {
+    record Add(long amount) implements Command<Long> {}
+
+    record Get() implements Query<Long> {}
+
     private long count;
 
-    @Override
-    public int apply(long index, DirectBuffer command, int offset, int length,
-            MutableDirectBuffer reply) {
-        return reply.putLongAscii(0, ++count);
+    Counter() {
+        super(Codec.records());
+        onCommand(Add.class, this::apply);
+        onQuery(Get.class, get -> count);
+        onSnapshot(Long.class, () -> count, saved -> count = saved);
     }
 
-    @Override
-    public SnapshotView snapshot() {
-        UnsafeBuffer copy = new UnsafeBuffer(new byte[Long.BYTES]);
-        copy.putLong(0, count);
-        return SnapshotView.of(copy);
-    }
-
-    @Override
-    public void beginRestore() {
-        count = 0;
-    }
-
-    @Override
-    public void restore(DirectBuffer record, int offset, int length) {
-        count = record.getLong(offset);
+    private long apply(Add add) {
+        if (add.amount() < 0) {
+            throw new RefusedException("this counter only counts up");
+        }
+        count += add.amount();
+        return count;
     }
 
     public static void main(String[] args) throws InterruptedException {
-        NodeConfigBuilder config = NodeConfig.builder().cluster(1).self(Integer.parseInt(args[0]))
-                .directory(Path.of("data", args[0])).bootstrap(true).set("detector.link", "tcp");
-        ClientBuilder members = QuorateClient.builder(1).link("tcp");
-        for (int id = 1; id < args.length; id++) {
-            config.member(id, args[id]);
-            members.member(id, args[id]);
-        }
-        try (RaftNode node = RaftNode.launch(config.build(), new Counter());
-                QuorateClient client = members.connect()) {
+        ClusterConfig cluster = ClusterConfig.of(1, Arrays.copyOfRange(args, 1, args.length))
+                .storage("mapped");
+        NodeConfig config = cluster.node(Integer.parseInt(args[0]))
+                .directory(Path.of("data", args[0])).bootstrap(true).build();
+        try (RaftNode node = RaftNode.launch(config, new Counter());
+                TypedClient client = TypedClient.connect(cluster, Codec.records())) {
             while (node.isRunning()) {
-                String count = client.submit("add one".getBytes(UTF_8)).join().text();
-                System.out.println(count + ", led by member " + node.leaderId());
+                try {
+                    long count = client.submit(new Add(1)).join();
+                    System.out.println(count + ", led by member " + node.leaderId());
+                } catch (CompletionException e) {        // such as no leader for 30 s
+                    System.out.println(e.getCause().getMessage());
+                }
                 Thread.sleep(500);
             }
         }

@@ -4,18 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.kv.KeyValueMachine;
+import io.quorate.node.ClusterConfig;
 import io.quorate.node.ClusterHealth;
 import io.quorate.node.NodeConfig;
-import io.quorate.node.NodeConfigBuilder;
 import io.quorate.node.RaftNode;
 import io.quorate.node.ReadLevel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 
@@ -70,15 +70,11 @@ public final class HttpService {
     }
 
     public static void main(String[] args) throws IOException {
-        NodeConfigBuilder config = NodeConfig.builder().cluster(2).self(Integer.parseInt(args[0]))
-                .directory(Path.of("data", args[0])).bootstrap(true).set("detector.link", "tcp");
-        ClientBuilder members = QuorateClient.builder(2).link("tcp");
-        for (int id = 1; id < args.length - 1; id++) {
-            config.member(id, args[id + 1]);
-            members.member(id, args[id + 1]);
-        }
-        RaftNode node = RaftNode.launch(config.build(), new KeyValueMachine());
-        QuorateClient client = members.connect();
+        ClusterConfig cluster = ClusterConfig.of(2, Arrays.copyOfRange(args, 2, args.length));
+        NodeConfig config = cluster.node(Integer.parseInt(args[0]))
+                .directory(Path.of("data", args[0])).bootstrap(true).build();
+        RaftNode node = RaftNode.launch(config, new KeyValueMachine());
+        QuorateClient client = QuorateClient.connect(cluster);
         HttpService service = new HttpService(node, client);
         HttpServer server = HttpServer.create(
                 new InetSocketAddress("127.0.0.1", Integer.parseInt(args[1])), 0);

@@ -1,0 +1,61 @@
+package jobs;
+
+import io.quorate.node.ClusterConfig;
+import io.quorate.node.RaftNode;
+import io.quorate.typed.Codec;
+import io.quorate.typed.TypedClient;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+import jobs.Jobs.Done;
+import jobs.Jobs.Lease;
+import jobs.Jobs.Put;
+import jobs.Jobs.Take;
+
+/**
+ * A member, a producer or a worker of the queue.
+ * <pre>
+ *   java -jar target/jobs.jar member ID   ADDRESS...     runs until it is stopped
+ *   java -jar target/jobs.jar put    TEXT ADDRESS...
+ *   java -jar target/jobs.jar work   NAME ADDRESS...     ends when no job is free
+ * </pre>
+ */
+public final class Main {
+    private static final long LEASE_MS = 30_000;
+
+    public static void main(String[] args) {
+        if (args.length < 3 || !args[0].matches("member|put|work")) {
+            System.err.println("arguments: member ID, put TEXT or work NAME; then all addresses");
+            System.exit(2);
+        }
+        ClusterConfig cluster = ClusterConfig.of(5, Arrays.copyOfRange(args, 2, args.length))
+                .storage("mapped");
+        if (args[0].equals("member")) {
+            runMember(cluster, Integer.parseInt(args[1]));
+            return;
+        }
+        try (TypedClient client = TypedClient.connect(cluster, Codec.records())) {
+            if (args[0].equals("put")) {
+                System.out.println("job " + client.submit(new Put(args[1])).join());
+            } else {
+                work(client, args[1]);
+            }
+        }
+    }
+
+    private static void runMember(ClusterConfig cluster, int id) {
+        Path home = Path.of("data", Integer.toString(id));
+        RaftNode node = RaftNode.launch(
+                cluster.node(id).directory(home.resolve("raft")).bootstrap(true).build(),
+                new JobQueue(home.resolve("jobs")));
+        Runtime.getRuntime().addShutdownHook(new Thread(node::close));   // closes the database, too
+    }
+
+    private static void work(TypedClient client, String name) {
+        Optional<Lease> lease;
+        while ((lease = client.submit(new Take(name, LEASE_MS)).join()).isPresent()) {
+            System.out.println(name + " does: " + lease.get().text());
+            client.submit(new Done(lease.get())).join();
+        }
+    }
+}
