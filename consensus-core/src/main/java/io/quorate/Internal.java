@@ -7,11 +7,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a public type, or a whole package, that only Quorate's own modules should use. It may
- * change in any release. {@code docs/API.md} lists what is meant for others.
+ * Marks a public type, a method, or a whole package that only Quorate's own modules should use. It
+ * may change in any release. {@code docs/API.md} lists what is meant for others.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)
-@Target({ElementType.PACKAGE, ElementType.TYPE})
+@Target({ElementType.PACKAGE, ElementType.TYPE, ElementType.METHOD})
 public @interface Internal {
 }

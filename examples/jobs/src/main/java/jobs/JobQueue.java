@@ -29,8 +29,12 @@ import org.agrona.concurrent.UnsafeBuffer;
  * restart replays only what that lacks. A lease is a timer in the log, so it ends at the same place
  * on all members, whichever of them leads.
  */
-final class JobQueue extends TypedStateMachine implements TimedStateMachine, TimerStateMachine,
-        PersistentStateMachine, CloseableStateMachine {
+final class JobQueue extends TypedStateMachine
+        implements
+            TimedStateMachine,
+            TimerStateMachine,
+            PersistentStateMachine,
+            CloseableStateMachine {
     private static final int TEXT_MAX = 200;             // a lease fits max-reply, 1 KiB
     private static final long LEASE_MS_MAX = 86_400_000;
 

@@ -1,5 +1,6 @@
 package io.quorate.detector;
 
+import io.quorate.Internal;
 import java.util.SplittableRandom;
 
 /**
@@ -18,6 +19,7 @@ public record Detection(DetectorSettings detector, ElectionSettings election) {
      * Creates the schedule of elections. If the detector does not suspect at random times, members
      * also wait for a random part of the heartbeat interval, so that they do not split the vote.
      */
+    @Internal
     public ElectionSchedule schedule(final long heartbeatNs, final long timeoutNsMin,
             final long timeoutNsMax, final SplittableRandom random) {
         return election.schedule(timeoutNsMin, timeoutNsMax,

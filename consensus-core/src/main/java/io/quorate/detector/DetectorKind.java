@@ -6,13 +6,13 @@ import java.util.stream.Collectors;
 
 /** The available failure detectors, with their names in files and on the command line. */
 public enum DetectorKind {
-    /** {@link ElectionTimeout}. */
+    /** No message from the leader for the election timeout. */
     ELECTION_TIMEOUT("election-timeout"),
-    /** {@link LeaderCheck}, and {@link FollowerCheck} on the leader's side. */
+    /** Failed checks of the leader, which also checks its followers. */
     LEADER_CHECK("leader-check"),
-    /** {@link PhiAccrual}. */
+    /** A silence that is too unlikely after the heartbeats so far. */
     PHI("phi"),
-    /** {@link RttAdaptive}. */
+    /** A silence that is too long for the round trip. */
     RTT("rtt");
 
     private final String label;

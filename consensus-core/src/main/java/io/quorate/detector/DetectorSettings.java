@@ -1,5 +1,6 @@
 package io.quorate.detector;
 
+import io.quorate.Internal;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -53,6 +54,7 @@ public record DetectorSettings(List<DetectorKind> kinds, long checkIntervalNs, l
     }
 
     /** Creates the check of one follower. */
+    @Internal
     public FollowerCheck followerCheck(final long nowNs) {
         return new FollowerCheck(checkIntervalNs, checkTimeoutNs, checkRetries, nowNs);
     }
@@ -65,6 +67,7 @@ public record DetectorSettings(List<DetectorKind> kinds, long checkIntervalNs, l
      * @param timeoutNsMax the longest election timeout
      * @param nowNs        when watching starts
      */
+    @Internal
     public FailureDetector detector(final long heartbeatNs, final long timeoutNsMin,
             final long timeoutNsMax, final SplittableRandom random, final long nowNs) {
         final FailureDetector[] detectors = kinds.stream().map(kind -> switch (kind) {

@@ -1,5 +1,6 @@
 package io.quorate.detector;
 
+import io.quorate.Internal;
 import java.util.SplittableRandom;
 
 /**
@@ -63,6 +64,7 @@ public record ElectionSettings(Kind kind, long initialNs, long backOffNs, long m
      * @param spreadNs the longest delay of Raft's schedule after suspicion; 0 if the detector
      *                 already suspects at random times
      */
+    @Internal
     public ElectionSchedule schedule(final long minNs, final long maxNs, final long spreadNs,
             final SplittableRandom random) {
         return kind == Kind.RANDOM ? new RandomTimeouts(minNs, maxNs, spreadNs, random)

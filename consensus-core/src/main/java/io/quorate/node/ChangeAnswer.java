@@ -1,14 +1,13 @@
 package io.quorate.node;
 
 import io.quorate.raft.ChangeState;
-import io.quorate.raft.Raft;
 import io.quorate.raft.Refusal;
 
 /**
  * The outcome of a change of members.
  *
- * @param code     the index of the configuration that it began with, or a negative refusal:
- *                 {@code Raft.NOT_LEADER}, {@code Raft.BACK_PRESSURED} or one of {@link Refusal}
+ * @param code     the index of the configuration that it began with, or a negative constant of
+ *                 {@link Refusal}
  * @param state    how it ended; {@link ChangeState#NONE} if it was refused
  * @param leaderId the leader as far as it is known; 0 if there is none
  * @param remedy   what is left to do, in words; empty if nothing is
@@ -28,7 +27,7 @@ public record ChangeAnswer(long code, ChangeState state, int leaderId, String re
         } else if (code == Refusal.STALE_CONFIGURATION) {
             return "the members have changed since they were read; read them again";
         }
-        return code == Raft.BACK_PRESSURED ? "the leader is not ready yet; ask again" : "";
+        return code == Refusal.BACK_PRESSURED ? "the leader is not ready yet; ask again" : "";
     }
 
     /** Whether the change has taken effect. */

@@ -1,6 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.Idle;
+import io.quorate.Internal;
 import io.quorate.detector.Detection;
 import io.quorate.node.config.ConfigFileReader;
 import io.quorate.node.config.DirectoryParser;
@@ -48,14 +49,14 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
     /**
      * How a leader serves reads and keeps leadership.
      *
-     * @param leasePercent     see {@link RaftConfig}
+     * @param leasePercent     the leader's lease as a percentage of the promise, 1 to 99
      * @param stalenessNs      see {@link IngressConfig}
-     * @param preferenceHoldNs see {@link RaftConfig}
+     * @param preferenceHoldNs how long a preferred member must keep up before it is made leader
      */
     public record Leading(int leasePercent, long stalenessNs, long preferenceHoldNs) {
     }
 
-    /** Heartbeats and election timeouts; see {@link RaftConfig}. */
+    /** Heartbeats and election timeouts, in nanoseconds; see docs/CONFIGURATION.md. */
     public record Timing(long heartbeatNs, long electionTimeoutNsMin, long electionTimeoutNsMax,
             long promiseNs, Leading leading, Detection detection) {
         /** Checks that heartbeats are more frequent than election timeouts. */
@@ -233,6 +234,7 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
     }
 
     /** The part of this configuration that the Raft core needs. */
+    @Internal
     public RaftConfig raft() {
         return RaftConfig.of(clusterId, memberId, roles.of(members, memberId), timing.heartbeatNs,
                 timing.electionTimeoutNsMin, timing.electionTimeoutNsMax, seed)

@@ -18,7 +18,7 @@ public final class Recovery {
 
     /**
      * Makes the survivors the only voters, in the log of one of them, which must be stopped.
-     * {@link LastResort} tells what that may cost, and docs/OPERATIONS.md when to do it. Losses in
+     * docs/OPERATIONS.md tells what that may cost, and when to do it. Losses in
      * that log are accepted, as by {@link #acceptLoss}.
      *
      * @return the new configuration

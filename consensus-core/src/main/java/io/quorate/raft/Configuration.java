@@ -32,7 +32,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * An identity is 0 until the member has reported it. From then on, messages of that member count
  * only if they come from the same storage: a member that has lost its disk can't vote twice.
  *
- * <p>The {@link ClusterIdentity} belongs to the log: configurations with the same members are equal
+ * <p>The cluster's identity belongs to the log: configurations with the same members are equal
  * whatever it is.
  */
 public final class Configuration {
@@ -248,7 +248,7 @@ public final class Configuration {
         return new Configuration(members, isForced, identity, isCommitted);
     }
 
-    /** The random number of the cluster; {@link ClusterIdentity#UNKNOWN} in older logs. */
+    /** The random number of the cluster; 0 in older logs. */
     long clusterIdentity() {
         return clusterIdentity;
     }

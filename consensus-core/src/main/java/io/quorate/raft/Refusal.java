@@ -2,6 +2,10 @@ package io.quorate.raft;
 
 /** Why a leader refuses a change of members or a transfer: negative codes with names. */
 public final class Refusal {
+    /** The member that was asked does not lead. */
+    public static final long NOT_LEADER = Raft.NOT_LEADER;
+    /** The leader is not ready yet; ask again. */
+    public static final long BACK_PRESSURED = Raft.BACK_PRESSURED;
     /** Another change of members is under way. */
     public static final long CHANGE_IN_FLIGHT = -3;
     /** The change was made from an older configuration; read the newest one and try again. */
@@ -25,8 +29,8 @@ public final class Refusal {
     /** The name of a code. */
     public static String name(final long code) {
         return switch ((int) code) {
-            case (int) Raft.NOT_LEADER -> "NOT_LEADER";
-            case (int) Raft.BACK_PRESSURED -> "BACK_PRESSURED";
+            case (int) NOT_LEADER -> "NOT_LEADER";
+            case (int) BACK_PRESSURED -> "BACK_PRESSURED";
             case (int) CHANGE_IN_FLIGHT -> "CHANGE_IN_FLIGHT";
             case (int) STALE_CONFIGURATION -> "STALE_CONFIGURATION";
             case (int) QUORUM_LOST -> "QUORUM_LOST";

@@ -1,6 +1,5 @@
 package io.quorate.shard;
 
-import io.quorate.Internal;
 import io.quorate.node.ConfigException;
 
 /**
@@ -10,7 +9,6 @@ import io.quorate.node.ConfigException;
  * <p>The shard of a key is its 64-bit FNV-1a hash, with its bits mixed by the finalizer of
  * MurmurHash3, without the sign, modulo the number of shards.
  */
-@Internal
 public final class ShardMap {
     private static final long FNV_OFFSET = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;

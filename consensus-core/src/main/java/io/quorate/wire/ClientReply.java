@@ -7,7 +7,7 @@ import org.agrona.MutableDirectBuffer;
 
 /**
  * The reply to a {@link ClientRequest}. A leader sends it to the member that forwarded the request;
- * a client gets it as part of {@link ClientReplies}.
+ * a client gets it as part of a message with several replies.
  * <pre>
  *  0                40               48       52       56               64               72
  *  +----------------+----------------+--------+--------+----------------+----------------+
@@ -43,20 +43,20 @@ public final class ClientReply extends Message {
                 == Crc32c.of(buffer(), LENGTH_FIXED, bodyLength());
     }
 
-    /** Whether the fields of a record in {@link ClientReplies} are possible. */
+    /** Whether the fields of a record in a message of replies are possible. */
     static boolean isSound(final DirectBuffer records, final int at) {
         return records.getInt(at, LITTLE_ENDIAN) > 0
                 && records.getInt(at + LEADER_ID - OUTCOME, LITTLE_ENDIAN) >= 0;
     }
 
-    /** Whether a record in {@link ClientReplies} has that outcome and leader. */
+    /** Whether a record in a message of replies has that outcome and leader. */
     static boolean isSame(final DirectBuffer records, final int at, final int outcome,
             final int leaderId) {
         return records.getInt(at, LITTLE_ENDIAN) == outcome
                 && records.getInt(at + LEADER_ID - OUTCOME, LITTLE_ENDIAN) == leaderId;
     }
 
-    /** Writes the first fields of a record in {@link ClientReplies}. */
+    /** Writes the first fields of a record in a message of replies. */
     static void write(final MutableDirectBuffer records, final int at, final int outcome,
             final int leaderId, final long correlation, final long index) {
         records.putInt(at, outcome, LITTLE_ENDIAN);

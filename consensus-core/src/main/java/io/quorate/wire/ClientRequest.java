@@ -44,7 +44,7 @@ public final class ClientRequest extends Message {
     public static final int CONNECT = 10;
     /** Asks for the members of the cluster. */
     public static final int MEMBERS = 11;
-    /** Executes the commands of a {@link CommandRun}, one after the other. */
+    /** Executes the several commands in its body, one after the other. */
     public static final int COMMANDS = 12;
     /**
      * Skips the execution of an entry on all members; the body is its index, and one more byte to

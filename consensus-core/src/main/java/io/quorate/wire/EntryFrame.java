@@ -21,7 +21,7 @@ import org.agrona.MutableDirectBuffer;
  * taken for that one. Terms are below 2<sup>40</sup>.
  *
  * <p>Commands that a leader appends together share a frame, with one header and checksum. The
- * payload is then a {@link CommandRun}, after the session header if they belong to a session, and
+ * payload is then a run of commands, after the session header if they belong to a session, and
  * {@code more} is the number of entries after the first. Each has its own index; all of them are
  * stored or none. All methods are static and thread safe.
  */
@@ -125,7 +125,7 @@ public final class EntryFrame {
         return buffer.getLong(at + TERM, LITTLE_ENDIAN) & TERM_MASK;
     }
 
-    /** The type, one of {@link EntryType}. */
+    /** The type, which a storage keeps as it is. */
     public static int type(final DirectBuffer buffer, final int at) {
         return buffer.getByte(at + TYPE) & 0xFF;
     }

@@ -105,7 +105,7 @@ public abstract class Message {
                 ? Verdict.SOUND : Verdict.WRONG_CLUSTER;
     }
 
-    /** The type of a frame that passed {@link #check}; one of {@link MessageType}. */
+    /** The type of a frame that passed {@link #check}. */
     public static int typeOf(final DirectBuffer frame, final int offset) {
         return frame.getByte(offset + TYPE);
     }
@@ -178,7 +178,7 @@ public abstract class Message {
         return buffer.capacity() - fixedLength;
     }
 
-    /** The type, one of {@link MessageType}. */
+    /** The type, which a transport passes on as it is. */
     public final int type() {
         return type;
     }
