@@ -12,14 +12,15 @@
 #
 #   1. client ... members remove 3                 (member 3 is the pod quorate-2)
 #   2. put join = true in the place of bootstrap = false, and apply
-#   3. delete the pod's PersistentVolumeClaim, member-quorate-2, and the pod
+#   3. kubectl delete pvc member-quorate-2 --wait=false; kubectl delete pod quorate-2
 #   4. client ... members add 3 quorate-2:9001
 #   5. put bootstrap = false back, and apply
 #
-# ADDRESSES: a member looks the others' names up once, when it starts, and ends if one is unknown.
-# But a pod's address is known late, and is another one after each update. So each member has a
-# Service of the very name of its pod, with an address that is there first and stays; in its own pod
-# the same name means the pod itself, by /etc/hosts, and there it listens.
+# ADDRESSES: a pod's address is known late, and is another one after each update. So each member has
+# a Service of the very name of its pod, with an address that is there first and stays; in its own
+# pod the same name means the pod itself, by /etc/hosts, and there it listens. If a node forgets its
+# UDP flows, as kube-proxy before 1.32 makes it do at each restart, the members connect again from
+# new ports within seconds.
 #
 # Number of members: replicas and the lines member.N go together; a member more is asked for as in
 # docs/OPERATIONS.md, not by kubectl scale.
@@ -236,8 +237,8 @@ spec:
         - name: cluster
           configMap:
             name: quorate
-        # The media driver's buffers: 195 MiB for two other members, 51 MiB for each client. Where
-        # less than 512 MiB are free, it would take /tmp instead. A container has 64 MiB by itself.
+        # The media driver's buffers: docs/OPERATIONS.md, "Memory for the network", sums them. With
+        # less than 512 MiB free it would take /tmp instead. A container has 64 MiB by itself.
         - name: shm
           emptyDir:
             medium: Memory

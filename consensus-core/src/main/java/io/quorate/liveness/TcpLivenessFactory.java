@@ -1,10 +1,13 @@
 package io.quorate.liveness;
 
+import io.quorate.LoopbackNames;
 import io.quorate.port.Liveness;
 import io.quorate.port.LivenessFactory;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 
 /** Opens links over TCP, at the port of each member's own address. */
 public final class TcpLivenessFactory implements LivenessFactory {
@@ -28,8 +31,21 @@ public final class TcpLivenessFactory implements LivenessFactory {
             throw new TransportException("detector.link = tcp needs addresses; give each member"
                     + " host:port, or set detector.link = none");
         }
-        return TcpLiveness.open(settings.clusterId(), settings.self(), incarnation, address,
-                isUnshared);
+        return TcpLiveness.open(settings.clusterId(), settings.self(), incarnation,
+                listenAddress(address, settings), isUnshared);
+    }
+
+    /** All addresses of this host, if its name means loopback here and another one elsewhere. */
+    private static String listenAddress(final String address, final Settings settings) {
+        final String host = LoopbackNames.hostOf(address);
+        try {
+            final InetAddress found = InetAddress.getByName(host);
+            return found.equals(LoopbackNames.forMembers(host, found, settings.members(),
+                    InetAddress::getByName)) ? address
+                            : "0.0.0.0" + address.substring(host.length());
+        } catch (final UnknownHostException unknown) {
+            return address;                      // listening fails, and says why
+        }
     }
 
     @Override

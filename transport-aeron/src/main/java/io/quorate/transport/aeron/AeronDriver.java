@@ -50,6 +50,7 @@ public final class AeronDriver implements AutoCloseable {
     private final Closeable lock;                        // locks an embedded driver's directory
     private final ClientFlowControl clientFlowControl;   // null if external
     private final StreamMemory streamMemory;             // null if external
+    private final SendSockets sendSockets = new SendSockets();
     private final Set<String> members = ConcurrentHashMap.newKeySet();
     private final int[] pending = new int[RECEIVERS];   // datagrams not yet received, by receiver
     // Whether a thread runs the driver now.
@@ -283,6 +284,11 @@ public final class AeronDriver implements AutoCloseable {
     /** Lets the thread that runs an invoked driver wait for the driver's sockets. */
     DriverSelector selector() {
         return selector;
+    }
+
+    /** Chooses the sockets from which this driver's transports send. */
+    SendSockets sendSockets() {
+        return sendSockets;
     }
 
     /** How often an invoked driver was run. */

@@ -8,6 +8,7 @@ import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.FragmentHandler;
+import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.Message;
@@ -23,6 +24,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * It connects when the client first sends, and again after the member was lost. The first message,
  * {@link ClientRequest#CONNECT}, carries the address for replies and is repeated until the member
  * has connected back.
+ *
+ * <p>While it does not connect it tries new sockets, and looks whether this host has another
+ * address by now.
  */
 final class ClientConnection {
     private static final long NO_REQUEST = Aeron.NULL_VALUE;
@@ -30,15 +34,20 @@ final class ClientConnection {
     private static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(500);
     // How long replies may come to requests on a publication that was replaced by a longer one.
     private static final long LATE_ANSWERS_NS = TimeUnit.SECONDS.toNanos(10);
+    // How long a member that receives requests may take to connect back.
+    private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(2);
     private static final int MESSAGES_PER_TERM = 8;
 
     private final Aeron aeron;
     private final Target target;
     private final ErrorHandler errors;
-    private final Subscription replies;
+    private final SendSockets sockets;
+    private final ReplyPorts ports;
     private final FragmentAssembler assembler;
     private final ClientRequest connect = ClientRequest.allocated();
-    private final UnsafeBuffer endpoint;
+    private final UnsafeBuffer endpoint = new UnsafeBuffer(0, 0);
+    private ReplyPorts.Replies port;
+    private Subscription replies;
     private ExclusivePublication publication;
     private ExclusivePublication former;   // replaced by a longer one, open for late replies
     private int termLength = StreamIds.CLIENT_TERM;
@@ -50,6 +59,11 @@ final class ClientConnection {
     private boolean wasReached;      // whether requests arrived then, though no replies
     private boolean hasSent;
     private boolean isConnectSent;   // whether CONNECT was sent on this publication
+    private boolean hasConnected;    // whether this publication ever was connected
+    private long socket;             // its tag
+    private boolean isUnanswered;    // requests arrive, and the member has not connected back
+    private long unansweredSinceNs;
+    private int silences;            // how often in a row that has lasted too long
 
     /**
      * The address at which a member receives requests.
@@ -64,24 +78,28 @@ final class ClientConnection {
     }
 
     /**
-     * Creates it; the first {@link #send} connects.
+     * Subscribes to the member's replies; the first {@link #send} connects.
      *
-     * @param replies  receives the replies of this member only
-     * @param endpoint the address of that subscription, for the member
-     * @param errors   receives the driver's errors; the connection is tried again later
+     * @param driver receives the driver's errors; the connection is tried again later
      */
-    ClientConnection(final Aeron aeron, final Target target, final Subscription replies,
-            final String endpoint, final long clusterId, final FragmentHandler onFrame,
-            final ErrorHandler errors) {
-        this.aeron = aeron;
+    ClientConnection(final DriverConnection driver, final Target target, final ReplyPorts ports,
+            final long clusterId, final FragmentHandler onFrame) {
+        aeron = driver.aeron();
+        errors = driver.errors();
+        sockets = driver.driver().sendSockets();
         this.target = target;
-        this.errors = errors;
-        this.replies = replies;
-        this.endpoint = new UnsafeBuffer(endpoint.getBytes(StandardCharsets.US_ASCII));
+        this.ports = ports;
         assembler = new FragmentAssembler(new MessagePieces.Assembler(onFrame));
         connect.speaker(clusterId, 0, 0);
+        listen();
+    }
+
+    private void listen() {
+        port = ports.open(target.member());
+        replies = port.subscription();
+        endpoint.wrap(port.endpoint().getBytes(StandardCharsets.US_ASCII));
         connect.kind(ClientRequest.CONNECT, 0).correlation(replies.streamId())
-                .body(this.endpoint, 0, this.endpoint.capacity());
+                .body(endpoint, 0, endpoint.capacity());
     }
 
     Peer toMember() {
@@ -189,26 +207,83 @@ final class ClientConnection {
         if (registrationId != NO_REQUEST) {
             awaitDriver();
         }
-        if (publication != null && publication.isConnected()) {
-            if (!isConnectSent
-                    || !replies.isConnected() && nowNs - connectSentNs > CONNECT_RETRY_NS) {
-                connectSentNs = nowNs;
-                connect.seal(endpoint.capacity());
-                isConnectSent |= publication.offer(connect.buffer(), 0, connect.fixedLength(),
-                        endpoint, 0, endpoint.capacity()) > 0;
-            }
-            return isConnectSent && replies.isConnected();
+        if (isConnected()) {
+            hasConnected = true;
+            return ensureAnswered(nowNs);
         }
-        if (registrationId == NO_REQUEST
-                && (!hasSent || nowNs - requestedNs > 2 * TIMEOUT_NS)) {
+        if (registrationId == NO_REQUEST && !hasSent) {
+            connect(nowNs);
+        } else if (registrationId == NO_REQUEST && nowNs - requestedNs > 2 * TIMEOUT_NS) {
+            final boolean hasMoved = ports.hasMoved(target.member(), port);
+            if (hasMoved) {
+                listenAnew();
+            }
+            if (hasMoved || !hasConnected) {
+                sockets.abandon(target.channel(), socket);
+            }
             connect(nowNs);
         }
         return false;
     }
 
+    /** Whether the member has connected back; asks it to until it has. */
+    private boolean ensureAnswered(final long nowNs) {
+        if (!isConnectSent || !replies.isConnected() && nowNs - connectSentNs > CONNECT_RETRY_NS) {
+            connectSentNs = nowNs;
+            connect.seal(endpoint.capacity());
+            isConnectSent |= publication.offer(connect.buffer(), 0, connect.fixedLength(), endpoint,
+                    0, endpoint.capacity()) > 0;
+        }
+        if (replies.isConnected()) {
+            isUnanswered = false;
+            silences = 0;
+            return isConnectSent;
+        }
+        if (!isUnanswered) {
+            isUnanswered = true;
+            unansweredSinceNs = nowNs;
+        } else if (nowNs - unansweredSinceNs > SILENCE_NS) {
+            unansweredSinceNs = nowNs;
+            onSilence(nowNs);
+        }
+        return false;
+    }
+
+    /**
+     * Requests arrive, but no replies. Tries another port, which gives the member another socket,
+     * too. It does so only once: each new publication takes memory at a member that is stalled.
+     */
+    private void onSilence(final long nowNs) {
+        silences++;
+        if (silences == 1 || ports.hasMoved(target.member(), port)) {
+            ports.abandon(port);
+            listenAnew();
+            connect(nowNs);
+        } else if (silences == 2 && !port.endpoint().isEmpty()) {
+            AeronErrors.warn("member " + target.member().id() + " at " + target.endpoint()
+                    + " receives this client's requests, but no reply arrives at UDP "
+                    + port.endpoint() + ", where the client listens; see that the member can reach"
+                    + " that address, without a firewall or an address translation in between");
+        }
+    }
+
+    /** Replaces the subscription; keeps the old one if that fails. */
+    private void listenAnew() {
+        final Subscription old = replies;
+        try {
+            listen();
+            old.close();
+        } catch (final TransportException | AeronException refused) {
+            errors.onError(refused);
+        }
+    }
+
     private void connect(final long nowNs) {
         hasSent = true;
         isConnectSent = false;
+        hasConnected = false;
+        isUnanswered = false;
+        socket = sockets.select(target.channel());
         requestedNs = nowNs;
         if (publication != null) {
             publication.close();

@@ -1,6 +1,7 @@
 package io.quorate.transport.aeron;
 
 import io.aeron.Aeron;
+import io.aeron.ChannelUriStringBuilder;
 import io.aeron.ControlledFragmentAssembler;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
@@ -52,6 +53,7 @@ final class ClientEndpoint {
     private final ArrayDeque<ReplyPublication> toClose = new ArrayDeque<>();
     private final List<ReplyPublication> sendingPieces = new ArrayList<>();
     private final Subscription subscription;
+    private final Subscription onLoopback;               // null if that is the same, or needless
     private ClientHandler handler;
     private Throwable thrown;
 
@@ -78,9 +80,14 @@ final class ClientEndpoint {
         this.mtu = mtu;
         this.counters = counters;
         this.errors = errors;
-        subscription = aeron.addSubscription(endpoints.channel(self).build(),
-                StreamIds.streamId(clusterId, 0, self, StreamIds.CLIENTS), image -> {},
-                this::onGone);
+        final int streamId = StreamIds.streamId(clusterId, 0, self, StreamIds.CLIENTS);
+        subscription = listen(endpoints.channel(self), streamId);
+        onLoopback = endpoints.loopbackEndpoint() == null ? null
+                : listen(endpoints.channel(self).endpoint(endpoints.loopbackEndpoint()), streamId);
+    }
+
+    private Subscription listen(final ChannelUriStringBuilder channel, final int streamId) {
+        return aeron.addSubscription(channel.build(), streamId, image -> {}, this::onGone);
     }
 
     /** Removes a client. Aeron allows no close in its callbacks, so {@link #poll} closes. */
@@ -110,7 +117,8 @@ final class ClientEndpoint {
         closeGone();
         handler = clientHandler;
         final int pieces = sendingPieces.isEmpty() ? 0 : sendPieces();
-        final int frames = pieces + subscription.controlledPoll(assembler, limit);
+        final int frames = pieces + subscription.controlledPoll(assembler, limit)
+                + (onLoopback == null ? 0 : onLoopback.controlledPoll(assembler, limit));
         if (thrown != null) {
             LangUtil.rethrowUnchecked(thrown);
         }

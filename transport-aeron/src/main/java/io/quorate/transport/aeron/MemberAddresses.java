@@ -2,6 +2,7 @@ package io.quorate.transport.aeron;
 
 import io.aeron.ChannelUriStringBuilder;
 import io.aeron.CommonContext;
+import io.quorate.LoopbackNames;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
@@ -9,9 +10,12 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * The addresses of all members. Host names are looked up before a connection is opened, so that the
@@ -20,11 +24,15 @@ import java.util.Map;
  */
 final class MemberAddresses {
     private static final int PORT_MAX = 65_535;
+    private static final Pattern LINK_LOCAL = Pattern.compile("(?i)\\[?fe[89ab][0-9a-f]:.*:.*");
 
     private final String transport;
     private final boolean isUdp;
     private final NameService names;
     private final Map<Integer, String> byMember = new HashMap<>();
+    private final List<Peer> neighbours;         // none for a client, which may use loopback
+    private Peer self;                           // null for a client
+    private String loopbackEndpoint;
 
     /** Looks up the IP address of a host, which may take seconds. */
     @FunctionalInterface
@@ -46,10 +54,11 @@ final class MemberAddresses {
         this.names = names;
         transport = settings.name();
         isUdp = transport.equals(AeronTransportFactory.UDP);
+        neighbours = settings.self() == 0 ? List.of() : settings.members();
         for (final Peer member : settings.members()) {
-            requirePort(member);
+            requireValid(member);
             if (member.id() == settings.self()) {
-                put(member, lookUp(member));
+                findSelf(member);
             }
         }
         if (settings.self() != 0 && byMember.isEmpty()) {
@@ -57,6 +66,31 @@ final class MemberAddresses {
                     + settings.members().stream().map(Peer::id).toList()
                     + "; add member." + settings.self() + " = host:port");
         }
+    }
+
+    private void findSelf(final Peer member) {
+        self = member;
+        if (!isUdp) {
+            put(member, transport);
+            return;
+        }
+        final InetAddress found = resolve(member);
+        put(member, endpoint(member, found));
+        final String named = format(found, portOf(member));
+        loopbackEndpoint = named.equals(byMember.get(member.id())) ? null : named;
+    }
+
+    /** The member that uses these addresses. */
+    Peer self() {
+        return self;
+    }
+
+    /**
+     * What the member's own name means to clients on its host, if that is a loopback address and
+     * the member listens elsewhere for its peers; else null.
+     */
+    String loopbackEndpoint() {
+        return loopbackEndpoint;
     }
 
     /** Sets the address of a member that is new or has moved. */
@@ -70,7 +104,7 @@ final class MemberAddresses {
      * @throws TransportException if the address is not valid or the host is unknown
      */
     String lookUp(final Peer member) {
-        return isUdp ? endpoint(member) : transport;
+        return isUdp ? endpoint(member, resolve(member)) : transport;
     }
 
     /** Whether a member's address is an IP address, which needs no look-up. */
@@ -111,11 +145,9 @@ final class MemberAddresses {
         final String to = byMember.get(member.id());
         final int colon = to.lastIndexOf(':');
         try (DatagramSocket socket = new DatagramSocket()) {
-            socket.connect(InetAddress.getByName(to.substring(0, colon).replaceAll("[\\[\\]]", "")),
-                    Integer.parseInt(to.substring(colon + 1)));
-            final InetAddress local = socket.getLocalAddress();
-            return (local instanceof Inet6Address ? "[" + local.getHostAddress() + "]"
-                    : local.getHostAddress()) + ":0";
+            socket.connect(new InetSocketAddress(to.substring(0, colon),
+                    Integer.parseInt(to.substring(colon + 1))));
+            return format(socket.getLocalAddress(), 0);
         } catch (final IOException noWay) {
             throw new TransportException("member." + member.id() + " = " + to
                     + " cannot be reached from this host: " + noWay.getMessage(), noWay);
@@ -127,19 +159,31 @@ final class MemberAddresses {
         return "member." + member + " = " + byMember.get(member);
     }
 
-    private String endpoint(final Peer member) {
-        final int port = portOf(member);
-        final String address = member.address();
-        final InetAddress host = resolve(member, address.substring(0, address.lastIndexOf(':')));
+    private String endpoint(final Peer member, final InetAddress found) {
+        return format(LoopbackNames.forMembers(LoopbackNames.hostOf(member.address()), found,
+                neighbours, names::find), portOf(member));
+    }
+
+    private static String format(final InetAddress host, final int port) {
         return (host instanceof Inet6Address
                 ? "[" + host.getHostAddress() + "]"
                 : host.getHostAddress()) + ":" + port;
     }
 
-    private void requirePort(final Peer member) {
+    private void requireValid(final Peer member) {
         if (isUdp) {
             portOf(member);
+            if (LINK_LOCAL.matcher(member.address()).matches()) {
+                throw linkLocal(member);
+            }
         }
+    }
+
+    /** Its interface has another name on each host, and Aeron drops it. */
+    private static TransportException linkLocal(final Peer member) {
+        return new TransportException("member." + member.id() + " = " + member.address()
+                + " is a link-local IPv6 address, over which members cannot connect; give a global"
+                + " or unique local one, such as [fd00::7]:9100");
     }
 
     private static int portOf(final Peer member) {
@@ -162,9 +206,14 @@ final class MemberAddresses {
         return port >= 1 && port <= PORT_MAX ? port : -1;
     }
 
-    private InetAddress resolve(final Peer member, final String host) {
+    private InetAddress resolve(final Peer member) {
+        requireValid(member);
         try {
-            return names.find(host);
+            final InetAddress found = names.find(LoopbackNames.hostOf(member.address()));
+            if (found instanceof Inet6Address && found.isLinkLocalAddress()) {
+                throw linkLocal(member);
+            }
+            return found;
         } catch (final UnknownHostException unknown) {
             throw new TransportException("member." + member.id() + " = " + member.address()
                     + " names a host that cannot be resolved; correct it, or see to the name"

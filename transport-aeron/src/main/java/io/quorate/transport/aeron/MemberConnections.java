@@ -38,6 +38,7 @@ final class MemberConnections implements Connections {
     private BiConsumer<PeerConnection, String> publishAt;
     private PeerLookups lookups;
     private ClientEndpoint clients;
+    private ListenWatch listenWatch;
     private FrameHandler handler;
     private Throwable thrown;
     private String whyLost;
@@ -141,6 +142,11 @@ final class MemberConnections implements Connections {
         clients = endpoint;
     }
 
+    /** Sets what notices that the member is not reached where it listens. */
+    void watchBy(final ListenWatch watch) {
+        listenWatch = watch;
+    }
+
     int pollClients(final ClientHandler clientHandler, final int limit) {
         return clients.poll(clientHandler, limit);
     }
@@ -176,7 +182,8 @@ final class MemberConnections implements Connections {
             return;
         }
         tendAtNs = nowNs + TEND_NS;
-        whyLost = connection.whyLost();
+        final String whyMoved = listenWatch.whyMoved();
+        whyLost = whyMoved == null ? connection.whyLost() : whyMoved;
         if (isLost()) {
             return;
         }
@@ -185,6 +192,7 @@ final class MemberConnections implements Connections {
         if (nowNs - lookUpAtNs >= 0) {
             lookUpAtNs = nowNs + LOOK_UP_NS;
             lookUpLost(nowNs);
+            listenWatch.look(links);
         }
         if (lookups.underWay() > 0) {
             lookups.settle(nowNs, this::link);

@@ -124,6 +124,8 @@ final class PeerConnection {
             connectBack(nowNs);
         }
         final boolean isReceiving = isReceiving();
+        controlPublication.tendSocket(nowNs, true);
+        bulkPublication.tendSocket(nowNs, isReceiving);   // too much memory for a peer that is gone
         final boolean isControlUnderWay = controlPublication.tend(nowNs, isReceiving);
         return bulkPublication.tend(nowNs, isReceiving) || isControlUnderWay;
     }
@@ -144,7 +146,8 @@ final class PeerConnection {
         return controlPublication.isConnected();
     }
 
-    private boolean isReceiving() {
+    /** Whether this member receives from the peer. */
+    boolean isReceiving() {
         return control.isConnected() || bulk.isConnected();
     }
 }

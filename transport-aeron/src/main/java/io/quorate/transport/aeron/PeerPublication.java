@@ -15,7 +15,7 @@ import org.agrona.ErrorHandler;
 
 /**
  * Sends one lane to one peer. It replaces its Aeron publication when the peer has restarted or no
- * longer receives.
+ * longer receives. If it stays unconnected for seconds, it replaces the socket, too.
  *
  * <p>A message that cannot arrive counts as sent, so that no sender waits for a peer that is gone.
  * If the publication is full, {@link #offer} refuses for now. It also refuses entries while it
@@ -30,6 +30,9 @@ final class PeerPublication {
     // Aeron repeats the setup frame every 100 ms: wait for that, and longer for distant peers.
     private static final long TIMEOUT_MIN_NS = TimeUnit.MILLISECONDS.toNanos(150);
     private static final long TIMEOUT_MAX_NS = TimeUnit.SECONDS.toNanos(1);
+    // How long a socket may fail to connect; this doubles with each new one.
+    private static final long SOCKET_TIMEOUT_MIN_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long SOCKET_TIMEOUT_MAX_NS = TimeUnit.SECONDS.toNanos(8);
 
     private final Aeron aeron;
     private final ChannelUriStringBuilder channel;
@@ -37,28 +40,33 @@ final class PeerPublication {
     private final IntSupplier sessions;
     private final TransportCounters counters;
     private final ErrorHandler errors;
+    private final SendSockets sockets;
     private ExclusivePublication publication;
     private long registrationId = NO_REQUEST;
     private long requestedNs;
     private long timeoutNs = TIMEOUT_MIN_NS;
     private long setupNs = SETUP_MIN_NS;
     private boolean isConnectingBack;           // the peer sends, but does not receive yet
+    private long socket;                        // its tag
+    private long socketTimeoutNs = SOCKET_TIMEOUT_MIN_NS;
+    private boolean isUnconnected;
+    private long unconnectedSinceNs;            // on this socket
 
     /**
      * Creates it without a publication; {@link #connect} adds one.
      *
+     * @param driver   receives its errors; the publication is added again later
      * @param sessions gives each publication a session id that was not used on this stream
-     * @param errors   receives the driver's errors; the publication is added again later
      */
-    PeerPublication(final Aeron aeron, final ChannelUriStringBuilder channel, final int streamId,
-            final IntSupplier sessions, final TransportCounters counters,
-            final ErrorHandler errors) {
-        this.aeron = aeron;
+    PeerPublication(final DriverConnection driver, final ChannelUriStringBuilder channel,
+            final int streamId, final IntSupplier sessions, final TransportCounters counters) {
+        aeron = driver.aeron();
+        errors = driver.errors();
+        sockets = driver.driver().sendSockets();
         this.channel = channel;
         this.streamId = streamId;
         this.sessions = sessions;
         this.counters = counters;
-        this.errors = errors;
     }
 
     /** Adds the first publication and waits for the driver; throws if that refuses. */
@@ -109,6 +117,7 @@ final class PeerPublication {
     }
 
     private String nextSession() {
+        socket = sockets.select(channel);
         return channel.sessionId(sessions.getAsInt()).build();
     }
 
@@ -146,6 +155,27 @@ final class PeerPublication {
             reconnect(nowNs);
         }
         return isConnectingBack || registrationId != NO_REQUEST;
+    }
+
+    /**
+     * Replaces the socket if no publication has connected over it for a while, as after an address
+     * translation has forgotten its flow. Call it some times a second.
+     *
+     * @param isWorthTrying false where a new publication would be made in vain
+     */
+    void tendSocket(final long nowNs, final boolean isWorthTrying) {
+        if (isConnected()) {
+            isUnconnected = false;
+            socketTimeoutNs = SOCKET_TIMEOUT_MIN_NS;
+        } else if (!isUnconnected || !isWorthTrying) {
+            isUnconnected = true;
+            unconnectedSinceNs = nowNs;
+        } else if (registrationId == NO_REQUEST && nowNs - unconnectedSinceNs > socketTimeoutNs) {
+            unconnectedSinceNs = nowNs;
+            socketTimeoutNs = Math.min(2 * socketTimeoutNs, SOCKET_TIMEOUT_MAX_NS);
+            sockets.abandon(channel, socket);
+            reconnect(nowNs);
+        }
     }
 
     /** Whether there is no open publication. */

@@ -113,6 +113,13 @@ final class TransportStartup {
         links.forEach(link -> listen(link, opened::onFrame));
         links.forEach(this::publish);
         opened.clients(clientEndpoint());
+        opened.watchBy(new ListenWatch(endpoints.self(), endpoints, AeronErrors::warn));
+        if (endpoints.loopbackEndpoint() != null) {
+            System.getLogger(getClass().getPackageName()).log(System.Logger.Level.INFO, name + ": "
+                    + endpoints.self().address() + " means " + endpoints.loopbackEndpoint()
+                    + " on this host, which other hosts cannot reach; it listens at "
+                    + endpoints.channel(settings.self()).endpoint() + ", too");
+        }
         opened.links(links.toArray(PeerConnection[]::new), lookups,
                 (peer, endpoint) -> link(peer, endpoint, opened), this::publishAt);
         return opened;
@@ -213,8 +220,8 @@ final class TransportStartup {
                 .termLength(termLength);
         final int streamId =
                 StreamIds.streamId(settings.clusterId(), settings.self(), link.peer(), lane);
-        return new PeerPublication(connection.aeron(), channel, streamId,
-                () -> nextSession(streamId), counters, connection.errors());
+        return new PeerPublication(connection, channel, streamId, () -> nextSession(streamId),
+                counters);
     }
 
     /** The next session id on that stream, also after a peer was removed and added again. */

@@ -63,6 +63,11 @@ final class UdpRelay implements AutoCloseable {
         broken.addAll(flows.keySet());
     }
 
+    /** Whether a port has sent whose flow is not broken. */
+    boolean hasWorkingFlow() {
+        return !broken.containsAll(flows.keySet());
+    }
+
     /** How often the target has asked for lost datagrams. */
     int naks() {
         return naks;
