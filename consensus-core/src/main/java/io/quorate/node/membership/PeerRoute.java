@@ -166,12 +166,20 @@ final class PeerRoute {
                 ? 3 * ticksPerTry : ticksPerTry;
     }
 
-    /** Whether it is in doubt which process answers at the present address. */
+    /**
+     * Whether it is in doubt which process answers at the present address. A peer with one address
+     * that is down is left alone: it probes this member when it starts.
+     */
     boolean needsProbe() {
+        if (address.isEmpty()) {
+            return false;
+        }
         final PeerProcess answering = processes.answering();
-        return !address.isEmpty() && (answering == null || processes.other() != null
-                || processes.rival() != null || hasChoice()
-                        && (answering.silentTicks() > 0 || unconfirmedTicks >= TICKS_PER_TRY));
+        if (processes.other() != null || processes.rival() != null) {
+            return true;
+        }
+        return answering == null ? hasChoice() || ageTicks <= 3 * TICKS_PER_TRY
+                : hasChoice() && (answering.silentTicks() > 0 || unconfirmedTicks >= TICKS_PER_TRY);
     }
 
     /** That process has sent a probe. One that is ignored does not displace another's. */

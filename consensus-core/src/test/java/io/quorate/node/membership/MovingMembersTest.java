@@ -148,8 +148,8 @@ class MovingMembersTest {
     @Test
     void followersOfASettledClusterSendNothingButRepliesToHeartbeats() {
         cluster.elect("a:1");
+        final Host follower = cluster.start(2, cluster.stop("b:1"), "a:1", "b:1", "c:1", "gone:4");
         cluster.run(5 * TIMEOUT_MAX);
-        final Host follower = cluster.at("b:1");
         final int surplus = follower.sent - follower.received;
         final int received = follower.received;
         cluster.run(10 * TIMEOUT_MAX);
