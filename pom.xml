@@ -65,6 +65,7 @@
     <!-- Tests with @Tag("long") run with -Plong only. -->
     <excluded.tags>long</excluded.tags>
     <quorate.long>false</quorate.long>
+    <test.jvms>2</test.jvms>
 
     <!-- "mvn verify" looks at the format; "mvn -Pfix" mends it. -->
     <format.phase>verify</format.phase>
@@ -383,6 +384,8 @@
           <version>${surefire.version}</version>
           <configuration>
             <argLine>${jvm.flags}</argLine>
+            <!-- Many tests wait for timeouts and disks: a second JVM works meanwhile. -->
+            <forkCount>${test.jvms}</forkCount>
             <excludedGroups>${excluded.tags}</excludedGroups>
             <systemPropertyVariables>
               <quorate.long>${quorate.long}</quorate.long>
@@ -527,38 +530,6 @@
             <exclude>**/jmh_generated/**</exclude>
           </excludes>
         </configuration>
-      </plugin>
-      <plugin>
-        <artifactId>maven-checkstyle-plugin</artifactId>
-        <version>${checkstyle-plugin.version}</version>
-        <inherited>false</inherited>
-        <dependencies>
-          <dependency>
-            <groupId>com.puppycrawl.tools</groupId>
-            <artifactId>checkstyle</artifactId>
-            <version>${checkstyle.version}</version>
-          </dependency>
-        </dependencies>
-        <executions>
-          <execution>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-            <configuration>
-              <skip>${skipTests}</skip>
-              <configLocation>${project.basedir}/.ci/checkstyle.xml</configLocation>
-              <sourceDirectories>
-                <sourceDirectory>${project.basedir}</sourceDirectory>
-              </sourceDirectories>
-              <includes>*/src/**/*.java,benchmarks/peers/src/**/*.java,benchmarks/studies/src/**/*.java</includes>
-              <includeTestSourceDirectory>false</includeTestSourceDirectory>
-              <includeResources>false</includeResources>
-              <includeTestResources>false</includeTestResources>
-              <violationSeverity>warning</violationSeverity>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

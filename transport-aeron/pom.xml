@@ -70,14 +70,30 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <excludedGroups>own-jvm,${excluded.tags}</excludedGroups>
+            </configuration>
+          </execution>
           <!--
-            A JVM for each class of tests: whether the compiler keeps the iterators of the driver's
-            pollers off the heap depends on what else those pollers went through in that JVM, such
-            as ports that nobody listens at any more.
+            Whether the compiler keeps the iterators of the driver's pollers off the heap depends on
+            what else those pollers went through in that JVM, such as ports that nobody listens at.
           -->
-          <reuseForks>false</reuseForks>
-        </configuration>
+          <execution>
+            <id>own-jvm</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <groups>own-jvm</groups>
+              <reuseForks>false</reuseForks>
+              <reportNameSuffix>own-jvm</reportNameSuffix>
+              <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>

@@ -14,7 +14,7 @@
   <artifactId>format</artifactId>
   <packaging>pom</packaging>
   <name>Quorate format</name>
-  <description>Looks at the format of every Java source; with -Pfix, mends it.</description>
+  <description>Formatter and linter of every Java source; -Pfix mends the format.</description>
 
   <dependencies>
     <dependency>
@@ -51,6 +51,37 @@
                 <argument>${format.mode}</argument>
                 <argument>${maven.multiModuleProjectDirectory}</argument>
               </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-checkstyle-plugin</artifactId>
+        <version>${checkstyle-plugin.version}</version>
+        <dependencies>
+          <dependency>
+            <groupId>com.puppycrawl.tools</groupId>
+            <artifactId>checkstyle</artifactId>
+            <version>${checkstyle.version}</version>
+          </dependency>
+        </dependencies>
+        <executions>
+          <execution>
+            <phase>verify</phase>
+            <goals>
+              <goal>check</goal>
+            </goals>
+            <configuration>
+              <skip>${skipTests}</skip>
+              <configLocation>${maven.multiModuleProjectDirectory}/.ci/checkstyle.xml</configLocation>
+              <sourceDirectories>
+                <sourceDirectory>${maven.multiModuleProjectDirectory}</sourceDirectory>
+              </sourceDirectories>
+              <includes>*/src/**/*.java,benchmarks/peers/src/**/*.java,benchmarks/studies/src/**/*.java</includes>
+              <includeTestSourceDirectory>false</includeTestSourceDirectory>
+              <includeResources>false</includeResources>
+              <includeTestResources>false</includeTestResources>
+              <violationSeverity>warning</violationSeverity>
             </configuration>
           </execution>
         </executions>

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -299,6 +300,7 @@ public abstract class TransportContract {
      * in every longer exchange, so ten short ones in a row count, without those that took long.
      */
     @Test
+    @Tag("own-jvm")
     void aSteadyExchangeAllocatesNothing() {
         cluster.open(1, 2).connectAll();
         final int[] inARow = new int[1];

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.benchmarks.OneJmhAtATime;
 import io.quorate.results.RecordedRun;
 import io.quorate.server.ExitCode;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.format.OutputFormatFactory;
@@ -30,6 +32,7 @@ import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** A run records what its forks were and did, by running a benchmark of a few milliseconds. */
+@ExtendWith(OneJmhAtATime.class)
 class RecordedForksTest {
     private static final String HOME = "quorate.home";
     private static final Path LOCK = Path.of(System.getProperty("java.io.tmpdir"), "jmh.lock");

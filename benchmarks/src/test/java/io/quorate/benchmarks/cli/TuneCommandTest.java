@@ -127,6 +127,7 @@ class TuneCommandTest {
     /** The formula by which needless elections are counted, against the node's own code. */
     @ParameterizedTest
     @ValueSource(longs = {45, 60, 75, 90, 120})
+    @Tag("long")
     void virtualTimeHasAsManyNeedlessElectionsAsTheModel(final long pauseMs) {
         final int seconds = 4000;
         final VirtualSettings settings = VirtualSettings.of(3, 50, 100,

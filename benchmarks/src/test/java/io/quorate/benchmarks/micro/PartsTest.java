@@ -3,8 +3,10 @@ package io.quorate.benchmarks.micro;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.quorate.benchmarks.OneJmhAtATime;
 import java.util.Arrays;
 import java.util.Collection;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openjdk.jmh.results.RunResult;
@@ -16,6 +18,7 @@ import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** Benchmarks of single parts check what they did, and fail where it is not so. */
+@ExtendWith(OneJmhAtATime.class)
 class PartsTest {
     @ParameterizedTest
     @ValueSource(strings = {"CoreStep", "Crc", "Frame", "HandOff", "Log", "LogLength", "LogSync",

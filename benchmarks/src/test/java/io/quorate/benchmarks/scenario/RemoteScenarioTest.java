@@ -15,6 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -106,6 +107,7 @@ class RemoteScenarioTest {
     }
 
     @Test
+    @Tag("long")
     void theInjectorIsToldTheTargetAndAKilledMemberIsAwayUntilTheFaultEnds()
             throws IOException {
         final ScenarioOutcome cutOff = run(scenario(3, "one-way"));

@@ -42,37 +42,33 @@ class AeronDirectoryTest {
     }
 
     @Test
-    void onlyTheDirectoriesOfKilledProcessesAreRemoved() throws Exception {
-        final Path parent = Path.of(AeronDirectory.unused()).getParent();
+    void onlyTheDirectoriesOfKilledProcessesAreRemoved(@TempDir final Path parent)
+            throws Exception {
         final Path orphan = Files.createDirectory(parent.resolve(
                 "quorate-aeron-" + pidOfOneThatEnded() + "-1"));
         Files.writeString(orphan.resolve("cnc.dat"), "half a header");
-        final Path own = Files.createDirectory(Path.of(AeronDirectory.unused()));
+        final Path own = Files.createDirectory(Path.of(AeronDirectory.unused(parent, parent)));
         final Path strange = Files.createDirectories(parent.resolve("quorate-aeron-me-1"));
-        try {
-            AeronDirectory.unused();
 
-            assertFalse(Files.exists(orphan));
-            assertTrue(Files.exists(own));
-            assertTrue(Files.exists(strange));
-        } finally {
-            Files.deleteIfExists(own);
-            Files.deleteIfExists(strange);
-        }
+        AeronDirectory.unused(parent, parent);
+
+        assertFalse(Files.exists(orphan));
+        assertTrue(Files.exists(own));
+        assertTrue(Files.exists(strange));
     }
 
     @Test
-    void aLockedDirectoryStaysWhateverItsFileTimes() throws Exception {
-        final Path parent = Path.of(AeronDirectory.unused()).getParent();
+    void aLockedDirectoryStaysWhateverItsFileTimes(@TempDir final Path parent)
+            throws Exception {
         final Path unseen = Files.createDirectory(parent.resolve(
                 "quorate-aeron-" + pidOfOneThatEnded() + "-1"));
         Files.writeString(unseen.resolve("cnc.dat"), "half a header");
         try (Closeable hold = AeronDirectory.lock(unseen.toString())) {
             assertNotNull(hold);
-            AeronDirectory.unused();
+            AeronDirectory.unused(parent, parent);
             assertTrue(Files.exists(unseen));
         }
-        AeronDirectory.unused();
+        AeronDirectory.unused(parent, parent);
         assertFalse(Files.exists(unseen));
     }
 
@@ -84,16 +80,16 @@ class AeronDirectoryTest {
     }
 
     @Test
-    void theDirectoryOfADriverKilledDuringItsStartIsRemovedLater() throws Exception {
-        final Path parent = Path.of(AeronDirectory.unused()).getParent();
+    void theDirectoryOfADriverKilledDuringItsStartIsRemovedLater(@TempDir final Path parent)
+            throws Exception {
         final Path begun = Files.createDirectory(parent.resolve(
                 "quorate-aeron-" + pidOfOneThatEnded() + "-1"));
         final Path state = Files.write(begun.resolve("cnc.dat"), new byte[1 << 20]);
 
-        AeronDirectory.unused();
+        AeronDirectory.unused(parent, parent);
         assertTrue(Files.exists(begun), "it may be about to start, where it can't be seen");
         Files.setLastModifiedTime(state, FileTime.from(Instant.now().minusSeconds(60)));
-        AeronDirectory.unused();
+        AeronDirectory.unused(parent, parent);
         assertFalse(Files.exists(begun));
     }
 

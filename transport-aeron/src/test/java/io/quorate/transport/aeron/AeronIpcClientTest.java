@@ -2,7 +2,9 @@ package io.quorate.transport.aeron;
 
 import io.quorate.client.NetworkedClientContract;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 
+@Tag("long")
 class AeronIpcClientTest extends NetworkedClientContract {
     @Override
     protected String transport() {
