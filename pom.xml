@@ -1,7 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>io.quorate</groupId>
@@ -11,6 +12,7 @@
 
   <name>Quorate</name>
   <description>A fast Raft core for the JVM, and the benchmarks that tell the truth about it.</description>
+  <url>${quorate.url}</url>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -22,6 +24,10 @@
       <name>The Quorate project</name>
     </developer>
   </developers>
+  <scm child.scm.url.inherit.append.path="false" child.scm.connection.inherit.append.path="false">
+    <url>${quorate.url}</url>
+    <connection>scm:git:${quorate.url}.git</connection>
+  </scm>
 
   <modules>
     <module>.ci/format</module>
@@ -42,6 +48,12 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+
+    <!-- Where the sources are published. A release names it: -Dquorate.url=... -->
+    <quorate.url>https://example.org/quorate</quorate.url>
+
+    <!-- The modules that are published set this to false. -->
+    <maven.deploy.skip>true</maven.deploy.skip>
 
     <!--
       The JVM module flags, here and nowhere else. From here they reach the tests (surefire), the
@@ -112,7 +124,9 @@
     <enforcer-plugin.version>3.6.2</enforcer-plugin.version>
     <error-prone.version>2.42.0</error-prone.version>
     <exec-plugin.version>3.6.4</exec-plugin.version>
+    <flatten-plugin.version>1.8.0</flatten-plugin.version>
     <forbiddenapis.version>3.11</forbiddenapis.version>
+    <gpg-plugin.version>3.2.8</gpg-plugin.version>
     <install-plugin.version>3.1.4</install-plugin.version>
     <japicmp.version>0.27.0</japicmp.version>
     <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
@@ -535,11 +549,39 @@
   </build>
 
   <profiles>
-    <!-- "mvn -Prelease install" adds jars of the sources and of the documentation. -->
+    <!--
+      "mvn -Prelease" makes the bundle for Maven Central in target/: see CONTRIBUTING.md.
+      "mvn -Prelease install" only adds jars of the sources and of the documentation.
+    -->
     <profile>
       <id>release</id>
+      <modules>
+        <module>.ci/release</module>
+      </modules>
+      <properties>
+        <altDeploymentRepository>staging::file://${maven.multiModuleProjectDirectory}/target/staging</altDeploymentRepository>
+      </properties>
       <build>
+        <defaultGoal>clean deploy</defaultGoal>
         <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <version>${flatten-plugin.version}</version>
+            <configuration>
+              <flattenMode>oss</flattenMode>
+              <updatePomFile>true</updatePomFile>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>process-resources</phase>
+                <goals>
+                  <goal>flatten</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <artifactId>maven-source-plugin</artifactId>
             <version>${source-plugin.version}</version>
@@ -562,6 +604,8 @@
                   <goal>jar</goal>
                 </goals>
                 <configuration>
+                  <skip>${maven.deploy.skip}</skip>
+                  <excludePackageNames>io.quorate.linux:io.quorate.node.*:io.quorate.sim.*:io.quorate.storage</excludePackageNames>
                   <doclint>none</doclint>
                   <detectJavaApiLink>false</detectJavaApiLink>
                   <notimestamp>true</notimestamp>
@@ -581,6 +625,25 @@
         <excluded.tags/>
         <quorate.long>true</quorate.long>
       </properties>
+    </profile>
+
+    <profile>
+      <id>sign</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>${gpg-plugin.version}</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
 
     <profile>

@@ -12,6 +12,7 @@
 
   <name>Quorate BOM</name>
   <description>The versions of Quorate's libraries that belong together; import it into dependencyManagement.</description>
+  <url>${quorate.url}</url>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -23,6 +24,15 @@
       <name>The Quorate project</name>
     </developer>
   </developers>
+  <scm>
+    <url>${quorate.url}</url>
+    <connection>scm:git:${quorate.url}.git</connection>
+  </scm>
+
+  <properties>
+    <!-- Where the sources are published. A release names it: -Dquorate.url=... -->
+    <quorate.url>https://example.org/quorate</quorate.url>
+  </properties>
 
   <dependencyManagement>
     <dependencies>
@@ -58,4 +68,61 @@
       </dependency>
     </dependencies>
   </dependencyManagement>
+
+  <!-- As in the parent pom.xml. -->
+  <profiles>
+    <profile>
+      <id>release</id>
+      <properties>
+        <altDeploymentRepository>staging::file://${maven.multiModuleProjectDirectory}/target/staging</altDeploymentRepository>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-deploy-plugin</artifactId>
+            <version>3.1.4</version>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <version>1.8.0</version>
+            <configuration>
+              <flattenMode>oss</flattenMode>
+              <updatePomFile>true</updatePomFile>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <pomElements>
+                <dependencyManagement>resolve</dependencyManagement>
+              </pomElements>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>process-resources</phase>
+                <goals>
+                  <goal>flatten</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>sign</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -14,6 +14,10 @@
   <name>Quorate core</name>
   <description>Raft itself, the node that runs it, its ports and a simulator.</description>
 
+  <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.agrona</groupId>

@@ -14,6 +14,10 @@
   <name>Quorate for JUnit</name>
   <description>A JUnit extension that runs a cluster in the test's JVM, with kill, partition and restart.</description>
 
+  <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

@@ -14,6 +14,10 @@
   <name>Quorate for Micrometer</name>
   <description>The metrics of a member as Micrometer's meters.</description>
 
+  <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

@@ -14,6 +14,10 @@
   <name>Quorate server</name>
   <description>One member as a process, its client, and the archive that runs both with a JDK alone.</description>
 
+  <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
@@ -86,6 +90,9 @@
               <addClasspath>true</addClasspath>
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
+            <manifestEntries>
+              <Automatic-Module-Name>io.quorate.server</Automatic-Module-Name>
+            </manifestEntries>
           </archive>
         </configuration>
         <executions>

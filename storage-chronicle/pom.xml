@@ -14,6 +14,10 @@
   <name>Quorate storage-chronicle</name>
   <description>Log, vote and identity in Chronicle Queue files.</description>
 
+  <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

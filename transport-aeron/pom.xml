@@ -14,6 +14,10 @@
   <name>Quorate transport-aeron</name>
   <description>Peers, clients and heartbeats over Aeron.</description>
 
+  <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
