@@ -51,6 +51,7 @@ final class CounterPublisher {
         counters.set(NodeCounter.EXECUTED, applier.executed());
         counters.set(NodeCounter.FIRST_INDEX, storage.log().firstIndex());
         counters.set(NodeCounter.SNAPSHOT_INDEX, snapshots.newestIndex());
+        snapshots.progress().publish(counters);
         counters.set(NodeCounter.CONFIRMED_ROUND, raft.reads().confirmedRound());
         counters.set(NodeCounter.INACTIVE_PEERS, raft.condition().inactivePeers());
         counters.set(NodeCounter.CONFIGURATION_INDEX, raft.configurationIndex());

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -328,8 +329,13 @@ public final class NodeConfigBuilder {
     }
 
     private SnapshotPolicy snapshots() {
-        return new SnapshotPolicy(get(Settings.SNAPSHOT_ENTRIES), get(Settings.SNAPSHOT_BYTES),
-                get(Settings.SNAPSHOT_INTERVAL), get(Settings.SNAPSHOT_KEEP));
+        final Optional<Long> entries = get(Settings.SNAPSHOT_ENTRIES);
+        final Optional<Long> bytes = get(Settings.SNAPSHOT_BYTES);
+        final Optional<Long> keep = get(Settings.SNAPSHOT_KEEP);
+        final SnapshotPolicy auto = SnapshotPolicy.AUTO;
+        return new SnapshotPolicy(entries.orElse(auto.entries()), bytes.orElse(auto.bytes()),
+                get(Settings.SNAPSHOT_INTERVAL), keep.orElse(auto.keep()),
+                new SnapshotPolicy.Scaling(entries.isEmpty(), bytes.isEmpty(), keep.isEmpty()));
     }
 
     private long seed() {

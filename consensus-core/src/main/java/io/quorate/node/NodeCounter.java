@@ -139,7 +139,13 @@ public enum NodeCounter {
     /** 1 once it knows that the cluster's upgrade is committed. */
     UPGRADED("upgraded"),
     /** Commands that the state machine has executed since the process started. */
-    EXECUTED("executed: commands");
+    EXECUTED("executed: commands"),
+    /** The length of the snapshot that it receives or restores; 0 while there is none. */
+    SNAPSHOT_LOADING_BYTES("snapshot being loaded: length, bytes"),
+    /** The bytes of that snapshot that it has. */
+    SNAPSHOT_RECEIVED_BYTES("snapshot being loaded: received, bytes"),
+    /** The bytes of that snapshot that are restored. */
+    SNAPSHOT_RESTORED_BYTES("snapshot being loaded: restored, bytes");
 
     private final String label;
 

@@ -9,10 +9,33 @@ package io.quorate.node;
  * @param intervalNs time since then, if any entry was applied
  * @param keep       entries before the snapshot that stay in the log: a member that missed no more
  *                   than those needs no snapshot
+ * @param scaling    which of these follow the size of the state
  */
-public record SnapshotPolicy(long entries, long bytes, long intervalNs, long keep) {
+public record SnapshotPolicy(long entries, long bytes, long intervalNs, long keep,
+        Scaling scaling) {
     /** Only snapshots that are asked for, and those that a leader sends. */
     public static final SnapshotPolicy OFF = new SnapshotPolicy(0, 0, 0, 0);
+    /**
+     * The default. The work for snapshots grows no faster than the log, and a member's directory
+     * stays within a few times its state.
+     */
+    public static final SnapshotPolicy AUTO =
+            new SnapshotPolicy(1_000_000, 64 << 20, 0, 100_000, new Scaling(true, true, true));
+
+    private static final int ENTRIES_SHARE = 4;
+    private static final int KEEP_SHARE = 2;
+
+    /**
+     * Which limits follow the size of the newest snapshot, as the value {@code auto} asks for.
+     *
+     * @param entries that limit counts only once the entries have a quarter of that size
+     * @param bytes   that limit rises to that size
+     * @param keep    the kept entries have about half that size at most, or 32 MiB if that is more
+     */
+    public record Scaling(boolean entries, boolean bytes, boolean keep) {
+        /** All limits are fixed. */
+        public static final Scaling NONE = new Scaling(false, false, false);
+    }
 
     /** Checks that none is negative. */
     public SnapshotPolicy {
@@ -22,10 +45,31 @@ public record SnapshotPolicy(long entries, long bytes, long intervalNs, long kee
         }
     }
 
-    /** Whether a snapshot is due, that much after the newest one. */
+    /** A policy with fixed limits. */
+    public SnapshotPolicy(final long entries, final long bytes, final long intervalNs,
+            final long keep) {
+        this(entries, bytes, intervalNs, keep, Scaling.NONE);
+    }
+
+    /** Whether a snapshot of a small state is due, that much after the newest one. */
     public boolean isDue(final long entriesSince, final long bytesSince, final long nsSince) {
-        return entriesSince > 0 && (entries > 0 && entriesSince >= entries
-                || bytes > 0 && bytesSince >= bytes
-                || intervalNs > 0 && nsSince >= intervalNs);
+        return isDue(entriesSince, bytesSince, nsSince, 0);
+    }
+
+    /** Whether a snapshot is due, that much after the newest one, which has that many bytes. */
+    public boolean isDue(final long entriesSince, final long bytesSince, final long nsSince,
+            final long snapshotBytes) {
+        final boolean isByEntries = entries > 0 && entriesSince >= entries
+                && (!scaling.entries || bytesSince >= snapshotBytes / ENTRIES_SHARE);
+        final boolean isByBytes = bytes > 0 && bytesSince >= bytes
+                && (!scaling.bytes || bytesSince >= snapshotBytes);
+        return entriesSince > 0
+                && (isByEntries || isByBytes || intervalNs > 0 && nsSince >= intervalNs);
+    }
+
+    /** How many entries of that mean size stay before a snapshot that has that many bytes. */
+    public long keep(final long entryBytes, final long snapshotBytes) {
+        final long keptBytes = Math.max(AUTO.bytes, snapshotBytes) / KEEP_SHARE;
+        return scaling.keep ? Math.min(keep, keptBytes / Math.max(1, entryBytes)) : keep;
     }
 }

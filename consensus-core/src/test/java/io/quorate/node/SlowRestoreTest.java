@@ -34,7 +34,6 @@ class SlowRestoreTest {
     private final class SlowMachine extends CellMachine {
         int restores;
         int records;
-        long recordNs = RECORD_NS;
 
         @Override
         public void beginRestore() {
@@ -46,7 +45,7 @@ class SlowRestoreTest {
         public void restore(final DirectBuffer record, final int offset, final int length) {
             super.restore(record, offset, length);
             records++;
-            cluster.pass(recordNs);
+            cluster.pass(RECORD_NS);
         }
     }
 
@@ -137,8 +136,13 @@ class SlowRestoreTest {
     @Test
     void itSaysHowFarItIs() {
         final CompletableFuture<ChangeAnswer> added = addUntilItRestores();
+        final NodeCounters counters = cluster.countersOf(newcomer);
+        cluster.runUntil(() -> slow.records > RECORDS / 2);
+        assertTrue(counters.get(NodeCounter.SNAPSHOT_RESTORED_BYTES)
+                > counters.get(NodeCounter.SNAPSHOT_LOADING_BYTES) / 2);
         runWithoutNewcomer(5_000 * MS);
         cluster.runUntil(added::isDone);
+        assertEquals(0, counters.get(NodeCounter.SNAPSHOT_LOADING_BYTES));
         assertEquals(1, notices.size(), notices::toString);
         assertTrue(notices.get(0).matches("restores a snapshot up to entry \\d+: \\d+ % of .*"),
                 notices::toString);

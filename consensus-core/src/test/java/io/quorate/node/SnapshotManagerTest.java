@@ -112,6 +112,29 @@ class SnapshotManagerTest {
     }
 
     @Test
+    void theLogIsShortenedThoughOneSnapshotFollowsAnotherWithoutAPause() {
+        begin(1, new SnapshotPolicy(5, 0, 0, 0));
+        final Client client = new Client(cluster.lead(), 64);
+        for (int i = 0; i < 500; i++) {
+            client.submit(i, "command " + i);
+            client.answers();
+            cluster.cycle();
+        }
+        assertTrue(counter(1, NodeCounter.FIRST_INDEX) > 300, cluster.node(1).raft()::toString);
+    }
+
+    @Test
+    void aSnapshotThatIsAskedForAndWouldHoldNothingNewKeepsNoThreadBusy() {
+        begin(1, SnapshotPolicy.OFF);
+        commit(5);
+        for (int i = 0; i < 2; i++) {
+            cluster.run(InlineCluster.MS * 200).node(1).takeSnapshot();
+        }
+        cluster.cycle();
+        assertEquals(0, cluster.cycle());
+    }
+
+    @Test
     void aNodeThatStartsAgainHasTheStateOfItsSnapshotAndOfTheLogBehindIt() {
         begin(1);
         commit(EVERY * 2 + 50);

@@ -6,6 +6,7 @@ import io.quorate.node.NodeCounter;
 import io.quorate.node.RaftNode;
 import io.quorate.raft.Role;
 import io.quorate.shard.ShardedNode;
+import java.util.List;
 
 /** The key-value store that {@code quorate node} runs: one Raft group, or one for each shard. */
 interface RunningMember extends AutoCloseable {
@@ -56,7 +57,7 @@ interface RunningMember extends AutoCloseable {
                             : "follower of member " + node.leaderId() + " in term " + term;
                     case PRE_CANDIDATE -> "pre-candidate in term " + term;
                     case CANDIDATE -> "candidate in term " + term;
-                };
+                } + SnapshotLoading.of(List.of(node.counters()));
             }
 
             @Override
@@ -92,7 +93,8 @@ interface RunningMember extends AutoCloseable {
             @Override
             public String role() {
                 return "leads " + node.led() + " of " + node.shards().size() + " shards; "
-                        + node.health();
+                        + node.health() + SnapshotLoading.of(
+                                node.shards().stream().map(RaftNode::counters).toList());
             }
 
             @Override

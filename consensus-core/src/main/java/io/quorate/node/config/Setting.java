@@ -2,6 +2,7 @@ package io.quorate.node.config;
 
 import io.quorate.node.ConfigException;
 import io.quorate.node.Units;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -51,6 +52,12 @@ public record Setting<T>(String key, String range, String defaultText, String me
         final String range = min + " to " + max;
         return new Setting<>(key, range, defaultText, meaning, text -> within(range,
                 Units.parseSize(min), Units.parseSize(max), Units.parseSize(text)));
+    }
+
+    /** The same setting with one more value, {@code auto}: the default, parsed as empty. */
+    Setting<Optional<T>> orAuto() {
+        return new Setting<>(key, range + ", or auto", "auto", meaning, text ->
+                text.equalsIgnoreCase("auto") ? Optional.empty() : Optional.of(parser.apply(text)));
     }
 
     /** The same setting, restricted to powers of two. */

@@ -8,6 +8,7 @@ import io.quorate.port.Durability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -113,21 +114,22 @@ public final class Settings {
                     + " answered without it, a query is refused. For sessions the leader's setting"
                     + " holds for all members. By default as long as max-command, and 1KiB or more;"
                     + " for commands 1KiB until the cluster is upgraded.");
-    public static final Setting<Long> SNAPSHOT_ENTRIES = Setting.number("snapshot.entries", 0,
-            Long.MAX_VALUE, "1000000", "A snapshot is taken when that many entries were applied"
-                    + " since the last one; 0 is off. Only if the state machine supports"
-                    + " snapshots.");
-    public static final Setting<Long> SNAPSHOT_BYTES = Setting.size("snapshot.bytes", "0B",
-            "1024GiB",
-            "1GiB", "A snapshot is taken when entries of that many bytes were applied since the"
-                    + " last one; 0B is off.");
+    public static final Setting<Optional<Long>> SNAPSHOT_ENTRIES = Setting.number(
+            "snapshot.entries", 0, Long.MAX_VALUE, null, "A snapshot is taken when that many"
+                    + " entries were applied since the last one; 0 is off. auto is 1000000, once"
+                    + " they have a quarter of the last snapshot's size. Only if the state machine"
+                    + " supports snapshots.").orAuto();
+    public static final Setting<Optional<Long>> SNAPSHOT_BYTES = Setting.size("snapshot.bytes",
+            "0B", "1024GiB", null, "A snapshot is taken when entries of that many bytes were"
+                    + " applied since the last one; 0B is off. auto is the last snapshot's size,"
+                    + " and 64MiB at least.").orAuto();
     public static final Setting<Long> SNAPSHOT_INTERVAL = Setting.duration("snapshot.interval", "0",
             "1440min", "0", "A snapshot is taken that long after the last one, if any entry was"
                     + " applied; 0 is off.");
-    public static final Setting<Long> SNAPSHOT_KEEP = Setting.number("snapshot.keep", 0,
-            Long.MAX_VALUE,
-            "100000", "Entries before a snapshot that stay in the log: a member that has missed"
-                    + " no more than those needs no snapshot.");
+    public static final Setting<Optional<Long>> SNAPSHOT_KEEP = Setting.number("snapshot.keep", 0,
+            Long.MAX_VALUE, null, "Entries before a snapshot that stay in the log: a member that"
+                    + " has missed no more than those needs no snapshot. auto is 100000, or fewer"
+                    + " if they exceed both 32MiB and half the snapshot's size.").orAuto();
     public static final Setting<List<Long>> HOLD = new Setting<>("hold-entries",
             "indexes such as 1204 or 1204,1311", null, "Entries that stop the state machine: this"
                     + " member executes neither them nor the entries after them until the cluster"

@@ -19,36 +19,32 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class SnapshotManager {
     private static final int RETAINED = 4;    // newer snapshots that may be taken during a transfer
 
-    private final SnapshotPolicy policy;
     private final Storage storage;
     private final Raft raft;
     private final Applier applier;
     private final SnapshotTaker taker;
     private final SnapshotRestorer restorer;
-    private final ProgressReport reception;
+    private final SnapshotSchedule schedule;
+    private final LoadProgress progress;
     private final long[] recent = new long[RETAINED];    // last entries of the newest snapshots
     private int taken;
     private boolean takesNone;                           // the state machine has no snapshots
     private volatile boolean isAsked;
     private boolean isOwed;                    // a requested snapshot was begun and is not finished
     private long owedIndex;                    // it must cover this entry
-    private long newestIndex;
-    private long bytesBefore;                         // bytes applied when the newest one was begun
-    private long beganNs;
     private long purgedTo;
 
     public SnapshotManager(final SnapshotPolicy policy, final long clusterId, final Storage storage,
             final Raft raft, final Applier applier, final SnapshotContents contents,
             final NanoClock clock, final Notices notices) {
-        this.policy = policy;
         this.storage = storage;
         this.raft = raft;
         this.applier = applier;
         taker = new SnapshotTaker(clusterId, storage.snapshots(), contents, notices);
-        restorer = new SnapshotRestorer(contents, clock, notices);
-        reception = new ProgressReport(notices, "receives");
+        restorer = new SnapshotRestorer(contents, clock);
+        schedule = new SnapshotSchedule(policy, applier, clock.nanoTime());
+        progress = new LoadProgress(notices);
         raft.compaction().watchRestore(() -> isRestoring() || isLogAhead());
-        beganNs = clock.nanoTime();
     }
 
     /** Finds the state to start from: that of the state machine's store, or the newest snapshot. */
@@ -56,6 +52,7 @@ public final class SnapshotManager {
         if (committed.restore()) {
             raft.alreadyCommitted(applier.appliedIndex());
             noteNewest();
+            schedule.onContinued(storage.log());
         } else if (storage.snapshots().newest() != null) {
             beginRestore();
         } else if (storage.log().firstIndex() > 1) {
@@ -73,7 +70,7 @@ public final class SnapshotManager {
 
     /** Whether a snapshot was requested and can be begun now. */
     public boolean isAsked() {
-        return isAsked && storage.snapshots().isReady();
+        return isAsked && hasNewState() && storage.snapshots().isReady();
     }
 
     /** Whether a snapshot is being restored. Nothing may be applied or queried then. */
@@ -88,32 +85,43 @@ public final class SnapshotManager {
 
     /** The last entry that the newest snapshot covers; 0 while there is none. */
     public long newestIndex() {
-        return newestIndex;
+        return schedule.newestIndex();
+    }
+
+    /** How far a snapshot is received or restored. */
+    public LoadProgress progress() {
+        return progress;
     }
 
     /** Does the next slice of work. */
     public int doWork(final long nowNs) {
         storage.log().noteCommitted(raft.commitIndex());
-        if (raft.compaction().isReceiving()) {
-            final Compaction.Reception coming = raft.compaction().reception();
-            reception.update(coming.lastIndex(), coming.written(), coming.length(), nowNs);
-        }
         if (isLogAhead() && restorer.snapshot() != storage.snapshots().newest()) {
             beginRestore();
         }
+        noteProgress(nowNs);
         if (isRestoring()) {
             return restore();
         }
         if (taker.isUnderWay()) {
             final int work = taker.write(nowNs) + noteNewest();
-            isOwed &= taker.isUnderWay() || newestIndex < owedIndex;
+            isOwed &= taker.isUnderWay() || newestIndex() < owedIndex;
             return work;
         }
-        noteNewest();                    // the leader's snapshot may be ahead of this member
-        if (isDue(nowNs) && applier.hasWholeFrames() && begin(nowNs)) {
-            return 1;
+        final int purged = purge();      // first, as under load one snapshot may follow another
+        return isDue(nowNs) && applier.hasWholeFrames() && begin(nowNs) ? 1 : purged;
+    }
+
+    private void noteProgress(final long nowNs) {
+        if (raft.compaction().isReceiving()) {
+            final Compaction.Reception coming = raft.compaction().reception();
+            progress.onReceived(coming.lastIndex(), coming.written(), coming.length(), nowNs);
+        } else if (isRestoring()) {
+            progress.onRestored(restorer.snapshot().lastIndex(), restorer.restoredBytes(),
+                    restorer.snapshot().length(), nowNs);
+        } else {
+            progress.clear();
         }
-        return purge();
     }
 
     /** Closes the state machine's view of a snapshot that is not finished, as the node ends. */
@@ -140,8 +148,9 @@ public final class SnapshotManager {
         if (restorer.restoreSlice()) {
             final long index = restorer.snapshot().lastIndex();
             applier.skipTo(index, configurationAsOf(index));
-            bytesBefore = applier.appliedBytes();
+            schedule.onRestored();
             restorer.end();
+            progress.clear();
         }
         return 1;
     }
@@ -152,9 +161,13 @@ public final class SnapshotManager {
                 : raft.compaction().configurationAsOf(index);
     }
 
+    /** Whether a snapshot could be taken that is newer than the newest. */
+    private boolean hasNewState() {
+        return !takesNone && applier.appliedIndex() > newestIndex();
+    }
+
     private boolean isDue(final long nowNs) {
-        return !takesNone && applier.appliedIndex() > newestIndex
-                && applier.appliedIndex() <= raft.commitIndex()
+        return hasNewState() && applier.appliedIndex() <= raft.commitIndex()
                 && !raft.compaction().isReceiving()
                 && (isAsked || isWanted(nowNs)) && storage.snapshots().isReady();
     }
@@ -163,8 +176,7 @@ public final class SnapshotManager {
         if (taker.hasFailed()) {
             return taker.isRetryDue(nowNs);
         }
-        return isOwed || policy.isDue(applier.appliedIndex() - newestIndex,
-                applier.appliedBytes() - bytesBefore, nowNs - beganNs);
+        return isOwed || schedule.isDue(nowNs);
     }
 
     private boolean begin(final long nowNs) {
@@ -173,8 +185,7 @@ public final class SnapshotManager {
             isOwed = true;                               // it is retried if the disk fails
             owedIndex = applier.appliedIndex();
         }
-        beganNs = nowNs;
-        bytesBefore = applier.appliedBytes();
+        schedule.onBegun(nowNs);
         takesNone = !taker.begin(applier.appliedIndex(), raft, nowNs);
         return !takesNone;
     }
@@ -182,12 +193,12 @@ public final class SnapshotManager {
     /** Notices a snapshot that has become durable, taken here or sent by the leader. */
     private int noteNewest() {
         final Snapshot newest = storage.snapshots().newest();
-        if (newest == null || newest.lastIndex() == newestIndex) {
+        if (newest == null || newest.lastIndex() == newestIndex()) {
             return 0;
         }
-        newestIndex = newest.lastIndex();
+        schedule.onNewest(newest);
         taker.forgetFailures();
-        recent[taken++ % RETAINED] = newestIndex;
+        recent[taken++ % RETAINED] = newest.lastIndex();
         return 1;
     }
 
@@ -199,7 +210,7 @@ public final class SnapshotManager {
     private int purge() {
         noteNewest();
         final long shipped = Math.max(raft.compaction().lowestShipped(), recent[taken % RETAINED]);
-        final long purgeable = Math.min(Math.min(newestIndex - policy.keep(), shipped),
+        final long purgeable = Math.min(Math.min(schedule.purgeableIndex(), shipped),
                 Math.min(raft.durableIndex(), applier.appliedIndex()));
         if (purgeable <= purgedTo) {
             return 0;

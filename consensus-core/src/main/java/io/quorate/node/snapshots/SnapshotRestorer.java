@@ -2,7 +2,6 @@ package io.quorate.node.snapshots;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.node.events.Notices;
 import io.quorate.port.Snapshot;
 import io.quorate.raft.SnapshotReader;
 import io.quorate.wire.SnapshotBlock;
@@ -21,18 +20,15 @@ final class SnapshotRestorer {
 
     private final SnapshotContents contents;
     private final NanoClock clock;
-    private final ProgressReport progress;
     private final RecordAssembler pieces = new RecordAssembler();
     private Snapshot snapshot;                           // null unless one is being restored
     private SnapshotReader block;
     private int at;                                      // the next record of the block
     private int limit;                                   // the end of its records
 
-    SnapshotRestorer(final SnapshotContents contents, final NanoClock clock,
-            final Notices notices) {
+    SnapshotRestorer(final SnapshotContents contents, final NanoClock clock) {
         this.contents = contents;
         this.clock = clock;
-        progress = new ProgressReport(notices, "restores");
     }
 
     /** The snapshot that is being restored; null if there is none. */
@@ -63,9 +59,12 @@ final class SnapshotRestorer {
             bytes += restoreRecord();
             nowNs = clock.nanoTime();
         }
-        progress.update(snapshot.lastIndex(), block.position() - (limit - at), snapshot.length(),
-                nowNs);
         return false;
+    }
+
+    /** The bytes of the snapshot that are restored. */
+    long restoredBytes() {
+        return block.position() - (limit - at);
     }
 
     /** Moves on to a block with records if this one has none left; false after the last. */
