@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -29,6 +30,8 @@ import java.util.stream.IntStream;
  */
 record MemberAnswer(Peer member, List<MemberStatus> shards, String problem,
         Map<Integer, Explanation> why) {
+    /** A host that needs no name server: none, or an address of IPv4 or IPv6. */
+    private static final Pattern NO_NAME = Pattern.compile("[\\d.]*|.*:.*");
     /** A name server may block its caller for many seconds, so each task has a thread. */
     private static final Executor THREADS = task -> {
         final Thread thread = new Thread(task, "quorate-status");
@@ -113,10 +116,11 @@ record MemberAnswer(Peer member, List<MemberStatus> shards, String problem,
     /** Looks the host up within the timeout. The JVM keeps the answer for the transport. */
     private static boolean isResolved(final Peer member, final Duration timeout,
             final NameService names) {
-        final int colon = member.address().lastIndexOf(':');
-        return colon <= 0 || CompletableFuture.supplyAsync(() -> {
+        final String host =
+                member.address().substring(0, Math.max(0, member.address().lastIndexOf(':')));
+        return NO_NAME.matcher(host).matches() || CompletableFuture.supplyAsync(() -> {
             try {
-                names.lookUp(member.address().substring(0, colon));
+                names.lookUp(host);
                 return true;
             } catch (final UnknownHostException e) {
                 return false;

@@ -64,9 +64,8 @@ class ShardedCommandsTest {
                 Duration.ofSeconds(1), host -> {
                     if (host.equals("mute")) {
                         nameServer.join();
-                    } else if (host.equals("unknown")) {
-                        throw new UnknownHostException(host);
                     }
+                    throw new UnknownHostException(host);
                 });
         nameServer.complete(null);
 
