@@ -162,8 +162,8 @@ spec:
       labels:
         app.kubernetes.io/name: quorate
     spec:
-      # A node that is asked to stop hands its office over, for up to 30 s.
-      terminationGracePeriodSeconds: 45
+      # A node that is asked to stop transfers leadership and syncs its files, for up to this long.
+      terminationGracePeriodSeconds: 120
       automountServiceAccountToken: false
       enableServiceLinks: false
       affinity:

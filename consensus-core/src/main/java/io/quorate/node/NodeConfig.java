@@ -52,8 +52,15 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
      * @param leasePercent     the leader's lease as a percentage of the promise, 1 to 99
      * @param stalenessNs      see {@link IngressConfig}
      * @param preferenceHoldNs how long a preferred member must keep up before it is made leader
+     * @param isClockTrusted   whether to hold leases on a host that may be a virtual machine
      */
-    public record Leading(int leasePercent, long stalenessNs, long preferenceHoldNs) {
+    public record Leading(int leasePercent, long stalenessNs, long preferenceHoldNs,
+            boolean isClockTrusted) {
+        /** Holds leases on bare metal only. */
+        public Leading(final int leasePercent, final long stalenessNs,
+                final long preferenceHoldNs) {
+            this(leasePercent, stalenessNs, preferenceHoldNs, false);
+        }
     }
 
     /** Heartbeats and election timeouts, in nanoseconds; see docs/CONFIGURATION.md. */

@@ -255,7 +255,8 @@ public final class NodeConfigBuilder {
         final Range timeout = get(Settings.ELECTION_TIMEOUT);
         return new NodeConfig.Timing(get(Settings.HEARTBEAT), timeout.minNs(), timeout.maxNs(),
                 get(Settings.PROMISE), new NodeConfig.Leading(get(Settings.LEASE).intValue(),
-                        get(Settings.STALENESS), get(Settings.PREFERENCE_HOLD)),
+                        get(Settings.STALENESS), get(Settings.PREFERENCE_HOLD),
+                        get(Settings.TRUST_CLOCK)),
                 DetectionSettings.read(this::get));
     }
 

@@ -147,7 +147,7 @@ public final class RaftNode implements AutoCloseable {
             }
             counters = NodeCounters.of(config.disk().directory(),
                     config.disk().durability() == Durability.MEMORY);
-            final NodeAgent agent = new NodeAgent(config.raft(), config.ingress(),
+            final NodeAgent agent = new NodeAgent(LeaseClock.raftOf(config), config.ingress(),
                     config.snapshots(), storage,
                     transport, stateMachine, parts.clocks(), counters);
             agent.watchHealth(config.health());

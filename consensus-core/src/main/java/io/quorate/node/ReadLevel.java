@@ -13,7 +13,8 @@ public enum ReadLevel {
     /**
      * The same, provided that the rates of the members' clocks differ by no more than the
      * configured bound. A leader with a lease answers without a heartbeat round; without a lease it
-     * uses {@link #LINEARIZABLE}.
+     * uses {@link #LINEARIZABLE}. A host that may be a virtual machine holds no lease, unless
+     * {@code lease.trust-clock} is set.
      */
     LEASE(2),
     /**

@@ -52,7 +52,8 @@ public final class ShardConfig {
                         timing.electionTimeoutNsMax(), timing.promiseNs(),
                         new NodeConfig.Leading(leading.leasePercent(), leading.stalenessNs(),
                                 leading.preferenceHoldNs()
-                                        + shard / voters.size() * RETURN_STEP_NS),
+                                        + shard / voters.size() * RETURN_STEP_NS,
+                                leading.isClockTrusted()),
                         timing.detection()),
                 disk(node, shard), withoutLinks(node.wire()),
                 limits(node.limits(), shard, shards),

@@ -9,6 +9,9 @@ public final class CommandRunner {
     /** Columns of a help text. */
     public static final int HELP_WIDTH = 100;
 
+    /** What the JVM puts for each byte of an argument that it cannot decode. */
+    private static final char UNDECODABLE = 0xFFFD;
+
     private final PrintWriter out;
     private final PrintWriter err;
     private final UnaryOperator<Throwable> explain;
@@ -29,6 +32,13 @@ public final class CommandRunner {
 
     /** Runs the command that the arguments name, and returns its exit code. */
     public int run(final CommandLine commands, final String... arguments) {
+        for (final String word : arguments) {
+            if (word.indexOf(UNDECODABLE) >= 0) {
+                return report(new BadInputException("\"" + word + "\" has bytes that are no text in"
+                        + " this locale's character set, " + System.getProperty("native.encoding")
+                        + "; type it in UTF-8, with LC_ALL=C.UTF-8"));
+            }
+        }
         return commands.setOut(out).setErr(err).setUsageHelpWidth(HELP_WIDTH)
                 .setExecutionExceptionHandler((failure, command, parsed) -> report(failure))
                 .setParameterExceptionHandler((wrong, words) -> {
@@ -46,6 +56,9 @@ public final class CommandRunner {
         err.println("quorate: " + failure.getMessage());
         if (failure instanceof BadInputException) {
             return ExitCode.BAD_INPUT;
+        }
+        if (failure instanceof AddressUnavailableException) {
+            return ExitCode.ADDRESS_UNAVAILABLE;
         }
         if (failure.getCause() != null) {
             err.println("  because of " + failure.getCause());

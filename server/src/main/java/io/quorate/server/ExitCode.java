@@ -8,6 +8,8 @@ public final class ExitCode {
     public static final int FAILED = 1;
     /** The arguments, or a file that they name, are wrong; nothing was run. */
     public static final int BAD_INPUT = 2;
+    /** A node cannot listen at its address, for example as the port is in use; that may pass. */
+    public static final int ADDRESS_UNAVAILABLE = 3;
 
     private ExitCode() {
     }

@@ -17,16 +17,17 @@ import picocli.CommandLine;
         customSynopsis = "quorate VERB ...",
         commandListHeading = "%nVerbs:%n",
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:all went well", "1:something failed", "2:bad input; nothing ran"},
+        exitCodeList = {"0:all went well", "1:something failed", "2:bad input; nothing ran",
+    "3:a node cannot listen at its address"},
         footer = """
 
-        Examples:
-          quorate node FILE                 runs one member of a cluster
-          quorate client FILE put KEY VALUE
-          quorate status FILE               short for: quorate client FILE status
-          quorate members FILE              short for: quorate client FILE members
+            Examples:
+              quorate node FILE                 runs one member of a cluster
+              quorate client FILE put KEY VALUE
+              quorate status FILE               short for: quorate client FILE status
+              quorate members FILE              short for: quorate client FILE members
 
-        "quorate VERB --help" tells more of each.""")
+            "quorate VERB --help" tells more of each.""")
 public final class Main {
     private static final Set<String> HELP = Set.of("help", "--help", "-h");
     private static final Set<String> SHORT_FORMS = Set.of("status", "members");
@@ -34,7 +35,7 @@ public final class Main {
     private Main() {
     }
 
-    /** Exits with 0 when all went well, 1 when something failed, and 2 for bad input. */
+    /** Exits with an {@link ExitCode}. */
     public static void main(final String[] arguments) {
         System.exit(run(new PrintWriter(System.out, true, StandardCharsets.UTF_8),
                 new PrintWriter(System.err, true, StandardCharsets.UTF_8), arguments));

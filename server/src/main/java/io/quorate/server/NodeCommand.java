@@ -13,9 +13,9 @@ import java.nio.file.Path;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
@@ -32,6 +32,10 @@ import picocli.CommandLine.Parameters;
         are, whether it found them there or began anew, and its changes of role. With one
         member listed it stands alone, with several it is one of a cluster. SIGTERM or Ctrl-C stops
         it cleanly: a leader transfers leadership first, and no accepted command is lost.
+        SIGHUP is ignored.
+
+        Exit codes: 0 stopped by a signal; 1 it failed; 2 FILE or its directory is refused;
+        3 it cannot listen at its address.
         """,
         footer = """
 
@@ -48,60 +52,67 @@ public final class NodeCommand extends Verb {
     private static final Logger LOGGER = Logger.getLogger("io.quorate.node");
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long IDLE_NS = TimeUnit.MICROSECONDS.toNanos(50);
-    private static final long GOODBYE_SECONDS = 30;
     private static final int ELECTIONS_FOR_PRACTICE = 2;
     private static final int LOSSES_FOR_PRACTICE = 250;  // the compiler takes code after 200 calls
 
     @Parameters(index = "0", paramLabel = "FILE", description = "The member's configuration.")
     private Path file;
 
-    private final CountDownLatch stopped = new CountDownLatch(1);
-    private volatile boolean isAskedToStop;
     private String shown = "";
     private boolean hasPractised;
 
     @Override
     public Integer call() {
-        final NodeConfig config;
-        final boolean isMemberThere;
-        final RunningMember node;
         logWarningsOnly();
+        final StopSignal signal = StopSignal.install(this::say);
+        int code = ExitCode.FAILED;
+        try {
+            run(signal);
+            code = ExitCode.OK;
+        } catch (final RuntimeException e) {     // printed here, as finish() may be the end
+            code = new CommandRunner(out(), spec.commandLine().getErr(), UnaryOperator.identity())
+                    .report(e);
+        } finally {
+            signal.finish(code);
+        }
+        return code;
+    }
+
+    private void run(final StopSignal signal) {
+        final NodeConfig config;
         try {
             config = ClusterConfig.loadNode(file);
-            isMemberThere = config.disk().holdsMember();
-            node = config.shards() == 1 ? RunningMember.ofOneGroup(config)
-                    : RunningMember.ofShards(config);
-        } catch (final ConfigException | StorageException | TransportException
-                | IllegalStateException e) {
+        } catch (final ConfigException | StorageException e) {
             throw new BadInputException(e.getMessage(), e);
         }
-        final Thread onSignal = new Thread(this::stopCleanly, "quorate-signal");
-        Runtime.getRuntime().addShutdownHook(onSignal);
+        final boolean isMemberThere = config.disk().holdsMember();
+        final RunningMember node = launch(config);
         try (node) {
             introduce(config, isMemberThere);
-            watch(node, config.shards() == 1 && config.threading() == Threading.INLINE);
-        } finally {
-            stopped.countDown();
+            watch(node, config.shards() == 1 && config.threading() == Threading.INLINE, signal);
         }
-        return isAskedToStop ? ExitCode.OK : ended(node, onSignal);
+        if (node.failure() != null) {
+            throw new IllegalStateException("the node has stopped: " + node.failure().getMessage(),
+                    node.failure());
+        }
+    }
+
+    private static RunningMember launch(final NodeConfig config) {
+        try {
+            return config.shards() == 1 ? RunningMember.ofOneGroup(config)
+                    : RunningMember.ofShards(config);
+        } catch (final TransportException e) {
+            throw AddressUnavailableException.isCauseOf(e, config)
+                    ? new AddressUnavailableException(e) : new BadInputException(e.getMessage(), e);
+        } catch (final ConfigException | StorageException | IllegalStateException e) {
+            throw new BadInputException(e.getMessage(), e);
+        }
     }
 
     /** This command prints elections itself. A logging configuration overrides this. */
     private static void logWarningsOnly() {
         if (System.getProperty("java.util.logging.config.file") == null) {
             LOGGER.setLevel(Level.WARNING);
-        }
-    }
-
-    private void stopCleanly() {
-        isAskedToStop = true;
-        try {
-            if (stopped.await(GOODBYE_SECONDS, TimeUnit.SECONDS)) {
-                say("stopped");
-                Runtime.getRuntime().halt(ExitCode.OK);     // as asked, which is no failure
-            }
-        } catch (final InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 
@@ -122,9 +133,9 @@ public final class NodeCommand extends Verb {
         }
     }
 
-    private void watch(final RunningMember node, final boolean isInline) {
+    private void watch(final RunningMember node, final boolean isInline, final StopSignal signal) {
         long lookAtNs = System.nanoTime();
-        while (!isAskedToStop && node.isRunning()) {
+        while (!signal.isRaised() && node.isRunning()) {
             final int work = isInline ? node.doWork() : 0;
             if (System.nanoTime() - lookAtNs >= 0) {
                 show(node);
@@ -163,11 +174,5 @@ public final class NodeCommand extends Verb {
         final LocalTime now = LocalTime.now(ZoneId.systemDefault());
         out().println(now.truncatedTo(ChronoUnit.MILLIS) + "  " + what);
         out().flush();
-    }
-
-    private static int ended(final RunningMember node, final Thread onSignal) {
-        Runtime.getRuntime().removeShutdownHook(onSignal);
-        throw new IllegalStateException("the node has stopped: " + node.failure().getMessage(),
-                node.failure());
     }
 }

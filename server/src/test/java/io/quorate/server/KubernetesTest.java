@@ -157,11 +157,8 @@ class KubernetesTest {
     }
 
     @Test
-    void itIsKilledOnlyAfterItsOwnPatienceHasEnded() throws Exception {
-        final long goodbyeSeconds =
-                constant("io.quorate.server.NodeCommand", "GOODBYE_SECONDS");
-
-        assertTrue(pod.getTerminationGracePeriodSeconds() > goodbyeSeconds);
+    void aStopHasMinutesToSyncItsFilesBeforeItIsKilled() {
+        assertTrue(pod.getTerminationGracePeriodSeconds() >= 120);
     }
 
     @Test

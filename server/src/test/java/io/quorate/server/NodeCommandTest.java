@@ -1,19 +1,31 @@
 package io.quorate.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.JvmFlags;
+import io.quorate.node.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.NetworkChannel;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code quorate node} as a process of its own. */
 @Timeout(240)
@@ -78,6 +90,43 @@ class NodeCommandTest {
         assertEquals(1, said.size(), said.toString());
         assertTrue(said.get(0).startsWith("quorate: " + directory.resolve("node.properties")
                 + ": durability = fsync is more than storage = memory can keep; set"), said.get(0));
+    }
+
+    @Test
+    @Tag("long")
+    @EnabledOnOs(OS.LINUX)
+    void aHangUpIsIgnored() throws Exception {
+        final Process node = start(STANDALONE);
+        try (BufferedReader out = node.inputReader()) {
+            assertTrue(readUntil(out, "leader of term 1"));
+
+            assertEquals(0, new ProcessBuilder("sh", "-c", "kill -HUP " + node.pid()).start()
+                    .waitFor());
+
+            assertFalse(node.waitFor(500, TimeUnit.MILLISECONDS));
+        } finally {
+            node.destroyForcibly();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPortInUseHasAnExitCodeOfItsOwn(final boolean isUdp) throws Exception {
+        final InetSocketAddress address =
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.find(1).get(0));
+        try (NetworkChannel other = isUdp ? DatagramChannel.open() : ServerSocketChannel.open()) {
+            other.bind(address);
+            final Process node = start("cluster.id = 7\nstorage = memory\ndetector.link = tcp\n"
+                    + "member.1 = 127.0.0.1:" + address.getPort());
+            try {
+                assertTrue(node.waitFor(120, TimeUnit.SECONDS));
+                final List<String> said = node.inputReader().lines().toList();
+                assertEquals(3, node.exitValue(), said.toString());
+                assertTrue(said.get(said.size() - 1).contains("127.0.0.1:" + address.getPort()));
+            } finally {
+                node.destroyForcibly();
+            }
+        }
     }
 
     private static boolean readUntil(final BufferedReader out, final String end)

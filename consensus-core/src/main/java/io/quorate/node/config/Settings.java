@@ -71,6 +71,11 @@ public final class Settings {
     public static final Setting<Long> LEASE = Setting.number("lease", 1, 99, "90",
             "Percent of the promise during which a leader may answer reads without asking the"
                     + " others. The rest is the tolerance for different rates of the clocks.");
+    public static final Setting<Boolean> TRUST_CLOCK = Setting.choice("lease.trust-clock",
+            new Boolean[] {false, true}, String::valueOf, "false",
+            "Whether this member holds leases although its host is not known to be bare metal."
+                    + " Set it only if the host is never paused, saved or migrated: a virtual"
+                    + " machine's clocks may stand still then, and lease reads return old values.");
     public static final Setting<Long> STALENESS = Setting.duration("read.staleness", "0", "10min",
             "1s", "How old the state may be that a bounded read sees, by the clock of the node"
                     + " that answers.");
@@ -202,7 +207,7 @@ public final class Settings {
     /** In the order of the settings page. */
     public static final List<Setting<?>> ALL = together(CLUSTER_ID, MEMBER_ID, MEMBERS, PRIORITIES,
             DIRECTORY, BOOTSTRAP, JOIN, SHARDS, HEARTBEAT, ELECTION_TIMEOUT, PROMISE, LEASE,
-            STALENESS, PREFERENCE_HOLD, STORAGE, DURABILITY, SEGMENT,
+            TRUST_CLOCK, STALENESS, PREFERENCE_HOLD, STORAGE, DURABILITY, SEGMENT,
             TRANSPORT, THREADING, IDLE, WINDOW, WINDOW_BYTES, MAX_UNCOMMITTED, MAX_COMMAND,
             MAX_REPLY, IN_FLIGHT, UNCOMMITTED, BACKLOG, TOTAL, HEAP, WRITES,
             SESSIONS, SESSION_TIMEOUT, SESSION_WINDOW, SESSION_REPLIES, SNAPSHOT_ENTRIES,

@@ -6,7 +6,8 @@ import io.quorate.raft.Reads;
 /**
  * Reads the monotonic clock, and notices when the machine was suspended. The monotonic clock stops
  * then, so a leader would trust a lease that has expired. The wall clock goes on. If it gets ahead,
- * leases and the age of the state are given up.
+ * leases and the age of the state are given up. A paused virtual machine may stop both clocks,
+ * which nothing inside it can notice; see {@code lease.trust-clock}.
  */
 public final class SuspendDetector {
     private static final long NS_PER_MS = 1_000_000;

@@ -1,0 +1,40 @@
+package io.quorate.server;
+
+import io.quorate.node.NodeConfig;
+import io.quorate.port.TransportException;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.channels.DatagramChannel;
+
+/**
+ * A member cannot listen at its address: the port is in use, or the host does not have the address.
+ * Unlike a wrong file that may pass, so a supervisor should try again.
+ */
+final class AddressUnavailableException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    AddressUnavailableException(final TransportException failure) {
+        super(failure.getMessage());
+    }
+
+    /** Whether a start failed for that reason. Aeron tells it in words only, so this tries UDP. */
+    static boolean isCauseOf(final TransportException failure, final NodeConfig config) {
+        return failure.getCause() instanceof BindException
+                || failure.getCause() != null && config.wire().transport().equals("aeron-udp")
+                        && config.members().stream().anyMatch(member ->
+                                member.id() == config.memberId() && isRefused(member.address()));
+    }
+
+    private static boolean isRefused(final String address) {
+        final int colon = address.lastIndexOf(':');
+        try (DatagramChannel probe = DatagramChannel.open()) {
+            probe.bind(new InetSocketAddress(InetAddress.getByName(address.substring(0, colon)),
+                    Integer.parseInt(address.substring(colon + 1))));
+            return false;
+        } catch (final IOException e) {
+            return e instanceof BindException;
+        }
+    }
+}
