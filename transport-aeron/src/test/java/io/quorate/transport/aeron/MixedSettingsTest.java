@@ -79,6 +79,7 @@ class MixedSettingsTest {
             session.max          2                1000
             session.timeout      10min            20min
             session.window       4                2048
+            session.replies      1MiB             1GiB
             snapshot.entries     100              0
             snapshot.bytes       1MiB             0B
             snapshot.interval    1min             0
@@ -146,9 +147,9 @@ class MixedSettingsTest {
             lead(1);
             final long term = term();
             nodes.remove(3).close();
+            write(client, 10);                           // which takes the client to the leader
             write(client, 1 << 20);
             write(client, 300_000);
-            write(client, 10);
             assertEquals(term, term(), "a leader without a link is not taken for dead");
 
             lead(2);

@@ -1,0 +1,53 @@
+package io.quorate.sim;
+
+import io.quorate.port.ForwardingLog;
+import io.quorate.port.ForwardingVotes;
+import io.quorate.port.Storage;
+import io.quorate.sim.cluster.PlantedBug;
+import io.quorate.sim.cluster.SimulatedNode;
+import io.quorate.storage.Stretch;
+import io.quorate.wire.EntryFrame;
+import io.quorate.wire.EntryType;
+import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+
+/** Bugs that show only while members differ, in their builds or in their files. */
+class PlantedUpgradeTest {
+    @Test
+    void anOwnLimitThatIsAppliedToTheEntriesOfALeaderIsFound(final TestInfo test) {
+        new BugHunt(test).assertFound(".* longer than this log accepts.*", new PlantedBug() {
+            @Override
+            public Storage storage(final SimulatedNode node, final Storage storage) {
+                return new Storage(new ForwardingLog(storage.log()) {
+                    @Override
+                    public void appendRun(final DirectBuffer frames, final int offset,
+                            final int length, final long lastIndex) {
+                        if (EntryFrame.type(frames, offset) == EntryType.COMMAND
+                                && EntryFrame.count(frames, offset) == 1) {
+                            Stretch.checkedFrameLength(EntryFrame.payloadLength(frames, offset),
+                                    node.sim().limits.of(node).maxCommandLength());
+                        }
+                        log.appendRun(frames, offset, length, lastIndex);
+                    }
+                }, storage.votes(), storage.snapshots());
+            }
+        });
+    }
+
+    @Test
+    void anUpgradeThatIsStoredBeforeItsMarkIsFound(final TestInfo test) {
+        new BugHunt(test).assertFound("upgrade: .* would open its disk", new PlantedBug() {
+            @Override
+            public Storage storage(final SimulatedNode node, final Storage storage) {
+                return new Storage(storage.log(), new ForwardingVotes(storage.votes()) {
+                    @Override
+                    public boolean markUpgraded() {
+                        votes.markUpgraded();
+                        return true;
+                    }
+                }, storage.snapshots());
+            }
+        });
+    }
+}
