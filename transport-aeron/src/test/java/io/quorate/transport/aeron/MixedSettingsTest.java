@@ -68,6 +68,7 @@ class MixedSettingsTest {
             election.duration    500ms            3s
             promise              0                200ms
             lease                90               50
+            lease.trust-clock    false            true
             read.staleness       1s               5s
             priority.hold        10s              1min
             breaker.in-flight    8KiB             0B
