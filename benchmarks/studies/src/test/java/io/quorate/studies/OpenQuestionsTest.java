@@ -9,6 +9,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -40,6 +41,7 @@ class OpenQuestionsTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("long")
     void eachIsAnsweredByATableAndASentence(final OpenQuestion question) {
         final OpenQuestions.Reply reply = reply(question);
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PapersTest {
@@ -20,6 +21,7 @@ class PapersTest {
     }
 
     @Test
+    @Tag("long")
     void electionsScaleWithTheTimeoutAsInFigure16OfTheRaftPaper() {
         assertAllHold(papers.raft16b());
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ class SelfTestTest {
     }
 
     @Test
+    @Tag("long")
     void equalThingsAreNotCalledDifferentMoreOftenThanChanceAllows() {
         assertPasses(selfTest.equalThings(20));
     }
