@@ -15,20 +15,23 @@ final class StatusReasons {
     /** Prints nothing if all members that answer see everything green, and no clone. */
     static void print(final List<MemberAnswer> answers, final int shards, final PrintWriter out) {
         IntStream.range(0, shards)
-                .filter(shard -> answers.stream().anyMatch(at -> at.why().containsKey(shard)))
+                .filter(shard -> answers.stream().anyMatch(answer -> explains(answer, shard)))
                 .findFirst().ifPresent(shard -> {
-                    final Explanation why = best(answers, shard);
-                    if (!why.findings().isEmpty()) {
-                        out.println();
-                        out.print((shards == 1 ? "" : "shard      " + shard + "\n") + why);
-                        out.flush();
-                    }
+                    out.println();
+                    out.print((shards == 1 ? "" : "shard      " + shard + "\n")
+                            + best(answers, shard));
+                    out.flush();
                 });
+    }
+
+    /** A member of an older build has no findings. */
+    private static boolean explains(final MemberAnswer answer, final int shard) {
+        return answer.why().containsKey(shard) && !answer.why().get(shard).findings().isEmpty();
     }
 
     /** A leader knows most; else the member with the longest log, which may be the next one. */
     private static Explanation best(final List<MemberAnswer> answers, final int shard) {
-        return answers.stream().filter(answer -> answer.why().containsKey(shard))
+        return answers.stream().filter(answer -> explains(answer, shard))
                 .max(Comparator.comparingLong(answer -> answer.of(shard).role() == Role.LEADER
                         ? Long.MAX_VALUE : answer.of(shard).positions().last()))
                 .orElseThrow().why().get(shard);
