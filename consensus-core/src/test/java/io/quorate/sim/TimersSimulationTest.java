@@ -138,6 +138,15 @@ class TimersSimulationTest {
             (byte) random.nextInt(64)};
     }
 
+    /** After the outage a member with a right clock is found only by its address in the log. */
+    @ParameterizedTest
+    @ValueSource(longs = {243, 244})
+    void theDateIsRightOnceMembersWithOutdatedFilesHaveFoundEachOther(final long seed) {
+        assertTrue(Simulation.of(seed).minutes(1)
+                .with(Fault.MOVED_MEMBER, Fault.DIFFERING_FILES, Fault.CLONE, Fault.LONG_OUTAGE)
+                .run().coverage().of(Fault.LONG_OUTAGE) > 0);
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void timeTimersAndMembersAreTheSameOnAllMembersUnderFaults(final long seed) {

@@ -98,7 +98,15 @@ public final class DateChecker {
         }
     }
 
+    /**
+     * Checks from the first command on. Where files have outdated addresses, it begins once all
+     * members have found each other: until then a leader may rightly be alone with its clock.
+     */
     private void check(final LivenessChecker liveness, final String what) {
+        if (sim.network.addresses.isOn()) {
+            liveness.awaitLeader(sim.nodes);
+            liveness.pass(LivenessChecker.TIMEOUTS * sim.conditions.cluster().electionNsMax());
+        }
         after = what;
         liveness.goesOn(sim.nodes);
         after = null;

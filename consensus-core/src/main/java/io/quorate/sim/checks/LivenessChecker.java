@@ -25,7 +25,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class LivenessChecker {
     private static final int COMMANDS = 10;
-    private static final int TIMEOUTS = 10;
+    static final int TIMEOUTS = 10;
     /** For so long no log grows, and who was away is not back. */
     private static final int PATIENT_TIMEOUTS = 100;
     /** More often no log has to grow for that. */
