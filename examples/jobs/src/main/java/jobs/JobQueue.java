@@ -3,7 +3,6 @@ package jobs;
 import io.quorate.port.CloseableStateMachine;
 import io.quorate.port.NodeState;
 import io.quorate.port.PersistentStateMachine;
-import io.quorate.port.TimedStateMachine;
 import io.quorate.port.TimerStateMachine;
 import io.quorate.port.Timers;
 import io.quorate.typed.Codec;
@@ -30,12 +29,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * on all members, whichever of them leads.
  */
 final class JobQueue extends TypedStateMachine
-        implements
-            TimedStateMachine,
-            TimerStateMachine,
-            PersistentStateMachine,
-            CloseableStateMachine {
-    private static final int TEXT_MAX = 200;             // a lease fits max-reply, 1 KiB
+        implements TimerStateMachine, PersistentStateMachine, CloseableStateMachine {
+    private static final int TEXT_MAX = 10_000;
     private static final long LEASE_MS_MAX = 86_400_000;
 
     record Snapshot(List<Row> jobs) {}
@@ -43,7 +38,6 @@ final class JobQueue extends TypedStateMachine
     private final JobTable table;
     private final ExpandableArrayBuffer nodeState = new ExpandableArrayBuffer();
     private Timers timers;
-    private long nowMs;
 
     JobQueue(Path database) {
         super(Codec.records());
@@ -72,7 +66,7 @@ final class JobQueue extends TypedStateMachine
         }
         for (Row job : table.oldestFree()) {
             table.setToken(job.id(), index());
-            timers.schedule(job.id(), nowMs + take.leaseMs());
+            timers.scheduleAfter(job.id(), take.leaseMs());
             return Optional.of(new Lease(job.id(), job.text(), index()));
         }
         return Optional.empty();
@@ -85,11 +79,6 @@ final class JobQueue extends TypedStateMachine
         }
         timers.cancel(lease.job());
         return null;
-    }
-
-    @Override
-    public void onTime(long timeMs) {
-        nowMs = timeMs;
     }
 
     @Override

@@ -4,12 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.quorate.client.QuorateClient;
 import io.quorate.junit.TestCluster;
 import io.quorate.node.NodeCounter;
+import io.quorate.node.ReadLevel;
 import io.quorate.typed.Codec;
 import io.quorate.typed.RefusedException;
 import io.quorate.typed.TypedClient;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import jobs.Jobs.Count;
@@ -65,5 +70,27 @@ class JobQueueTest {
 
         assertEquals(0, cluster.node(1).counters().get(NodeCounter.EXECUTED));
         assertEquals("second", client.submit(new Take("worker-2", 1)).join().orElseThrow().text());
+    }
+
+    @Test
+    void aMemberThatHasLostItsDatabaseFillsItFromItsSnapshot() throws IOException {
+        TypedClient client = cluster.client(Codec.records());
+        long job = client.submit(new Put("first")).join();
+        cluster.awaitApplied();
+        cluster.node(1).takeSnapshot();
+        while (cluster.node(1).counters().get(NodeCounter.SNAPSHOT_INDEX) < job) {
+            Thread.yield();
+        }
+
+        cluster.kill(1);
+        Files.delete(databases.resolve("member-1.mv.db"));
+        cluster.restart(1);
+        cluster.awaitApplied();
+
+        assertEquals(0, cluster.node(1).counters().get(NodeCounter.EXECUTED));
+        try (TypedClient local = TypedClient.of(
+                QuorateClient.builder(1).connect(Map.of(1, cluster.node(1))), Codec.records())) {
+            assertEquals(1, local.read(ReadLevel.LOCAL, new Count()).join());
+        }
     }
 }

@@ -60,6 +60,21 @@ public abstract class TypedStateMachine implements StateMachine {
     /** Creates a state machine without handlers. Its clients must have the same codec. */
     protected TypedStateMachine(final Codec codec) {
         this.codec = codec;
+        final Class<?> type = getClass();
+        if (overrides(type, "snapshot") && !(overrides(type, "beginRestore")
+                && overrides(type, "restore", DirectBuffer.class, int.class, int.class))) {
+            throw new IllegalArgumentException(type.getName() + " could not start from its own"
+                    + " snapshots; override beginRestore() and restore() too, or use onSnapshot");
+        }
+    }
+
+    private static boolean overrides(final Class<?> type, final String name,
+            final Class<?>... parameters) {
+        try {
+            return type.getMethod(name, parameters).getDeclaringClass() != TypedStateMachine.class;
+        } catch (final NoSuchMethodException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     /** Names the handler of a command. */

@@ -12,6 +12,7 @@ import io.quorate.client.QueryFailedException;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.LocalCluster;
 import io.quorate.port.SnapshotView;
+import java.io.IOException;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +72,7 @@ class TypedCommandsTest {
             onCommand(Leak.class, leak -> new StringBuilder());
             onQuery(All.class, all -> jobs);
             onQuery(Broken.class, broken -> {
-                throw new java.io.IOException("no such table");
+                throw new IOException("no such table");
             });
             onSnapshot(State.class, () -> new State(jobs), state -> jobs = state.jobs());
         }
@@ -218,6 +219,16 @@ class TypedCommandsTest {
 
         Await.until("the callback", seen::isDone);
         assertInstanceOf(IllegalStateException.class, seen.join());
+    }
+
+    @Test
+    void aStateMachineThatCouldNotRestoreItsOwnSnapshotsIsRefused() {
+        assertThrows(IllegalArgumentException.class, () -> new TypedStateMachine(Codec.records()) {
+            @Override
+            public SnapshotView snapshot() {
+                return SnapshotView.of(new UnsafeBuffer(new byte[1]));
+            }
+        });
     }
 
     @Test
