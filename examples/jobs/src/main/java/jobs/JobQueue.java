@@ -29,7 +29,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * on all members, whichever of them leads.
  */
 final class JobQueue extends TypedStateMachine
-        implements TimerStateMachine, PersistentStateMachine, CloseableStateMachine {
+        implements
+            TimerStateMachine,
+            PersistentStateMachine,
+            CloseableStateMachine {
     private static final int TEXT_MAX = 10_000;
     private static final long LEASE_MS_MAX = 86_400_000;
 
