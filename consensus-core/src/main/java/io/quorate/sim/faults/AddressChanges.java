@@ -2,7 +2,6 @@ package io.quorate.sim.faults;
 
 import io.quorate.node.ChangeAnswer;
 import io.quorate.port.Durability;
-import io.quorate.raft.Configuration;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
@@ -22,15 +21,18 @@ import java.util.concurrent.CompletableFuture;
  * Files may keep old addresses or get wrong ones, and members may be {@linkplain Clones cloned}.
  */
 public final class AddressChanges {
-    private static final int NOBODY = 0;
+    private enum Move {
+        NONE,
+        ONE,
+        ALL
+    }
 
     private final SimulationContext sim;
     private final SimulatedAddresses addresses;
     private final SeededRandom ofMoves;
     private final SeededRandom ofFiles;
     private final boolean mayRestart;
-    private boolean isMoving;                            // the log lacks a new address
-    private int moved = NOBODY;                          // for whom members move is asked
+    private Move pending = Move.NONE;                    // that the log does not have yet
     private CompletableFuture<ChangeAnswer> asked;       // the newest; null before
 
     public AddressChanges(final SimulationContext sim) {
@@ -44,6 +46,7 @@ public final class AddressChanges {
     public void begin() {
         if (mayRestart && sim.faults.has(Fault.MOVED_MEMBER)) {
             planMove();
+            watchLog();
         }
         if (mayRestart && sim.faults.has(Fault.DIFFERING_FILES) && sim.nodes.size() > 1) {
             planMistake();
@@ -53,8 +56,8 @@ public final class AddressChanges {
 
     /** A move that found no leader is completed by correcting all files and restarting. */
     public void end() {
-        if (isMoving && moved != NOBODY) {
-            moved = NOBODY;
+        if (pending == Move.ONE) {
+            pending = Move.ALL;
             sim.nodes.forEach(node -> addresses.correct(node.id()));
             sim.nodes.forEach(AddressChanges::restart);
         }
@@ -82,14 +85,12 @@ public final class AddressChanges {
         if (sim.isHealed) {
             return;
         }
-        if (!isMoving && areRecorded()) {
-            isMoving = true;
+        if (pending == Move.NONE && areRecorded()) {
             if (ofMoves.chance(0.25)) {
                 moveAll();
             } else {
                 moveOne(sim.nodes.get(ofMoves.below(sim.nodes.size())));
             }
-            awaitRecord();
         }
         planMove();
     }
@@ -98,6 +99,7 @@ public final class AddressChanges {
         final List<SimulatedNode> up = sim.nodes.stream().filter(SimulatedNode::isUp).toList();
         sim.struck(Fault.MOVED_MEMBER, up);
         sim.trace.note(Event.WEATHER, 0, "all move, of whom are up", up.size());
+        pending = Move.ALL;
         up.forEach(AddressChanges::stop);
         sim.nodes.forEach(node -> addresses.write(node.id(), node.id(), addresses.newHost()));
         sim.nodes.forEach(node -> addresses.correct(node.id()));
@@ -114,30 +116,31 @@ public final class AddressChanges {
                 addresses.write(owner.id(), node.id(), host);
             }
         }
-        moved = node.id();
+        pending = Move.ONE;
         restart(node);
     }
 
-    private void awaitRecord() {
-        if (areRecorded()) {
-            isMoving = false;
-            moved = NOBODY;
-            return;
-        }
+    /**
+     * Asks for {@code members move} wherever the log is wrong, unless all have moved. That is also
+     * needed after a change that was asked for before a move, and carried out after it.
+     */
+    private void watchLog() {
         final SimulatedNode leader = leader();
-        if (moved != NOBODY && leader != null && (asked == null || asked.isDone())) {
-            askForMove(leader);
+        if (areRecorded()) {
+            pending = Move.NONE;
+        } else if (pending != Move.ALL && leader != null && (asked == null || asked.isDone())
+                && !leader.raft().configuration().isJoint()) {
+            leader.raft().configuration().members().stream()
+                    .filter(member -> !member.address().equals(addresses.of(member.id())))
+                    .findFirst().ifPresent(member -> askForMove(leader, member.id()));
         }
-        sim.time.after(sim.conditions.cluster().electionNsMin(), this::awaitRecord);
+        sim.time.after(sim.conditions.cluster().electionNsMin(), this::watchLog);
     }
 
-    private void askForMove(final SimulatedNode leader) {
-        final Configuration now = leader.raft().configuration();
-        if (!now.isJoint() && now.member(moved) != null) {
-            asked = leader.agent().change(MembershipChange.of(now,
-                    leader.raft().configurationIndex()).move(moved, addresses.of(moved)));
-            leader.wakeSoon();
-        }
+    private void askForMove(final SimulatedNode leader, final int id) {
+        asked = leader.agent().change(MembershipChange.of(leader.raft().configuration(),
+                leader.raft().configurationIndex()).move(id, addresses.of(id)));
+        leader.wakeSoon();
     }
 
     // ---- files that differ ----------------------------------------------------------------------
@@ -153,7 +156,7 @@ public final class AddressChanges {
         }
         final SimulatedNode owner = sim.nodes.get(ofFiles.below(sim.nodes.size()));
         final int member = 1 + ofFiles.below(sim.nodes.size());
-        if (member != owner.id() && !isMoving && areRecorded()) {
+        if (member != owner.id() && pending == Move.NONE && areRecorded()) {
             sim.struck(Fault.DIFFERING_FILES, owner);
             sim.trace.note(Event.WEATHER, owner.id(), "has a wrong address for member", member);
             addresses.write(owner.id(), member, addresses.newHost());
