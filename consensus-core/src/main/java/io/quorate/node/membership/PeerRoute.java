@@ -102,8 +102,11 @@ final class PeerRoute {
         }
     }
 
-    /** Notes the first message of a process. */
+    /** Notes the first message of a process. It gets time to answer at the likeliest address. */
     PeerProcess onNewProcess(final int incarnation) {
+        if (processes.areSilent() && address.equals(likeliest)) {
+            triedTicks = 0;
+        }
         return processes.add(incarnation, newestProbe);
     }
 
@@ -154,7 +157,9 @@ final class PeerRoute {
         if (isAnswered()) {
             goTo(processes.answering().reachedAt());
             triedTicks = processes.answering().silentTicks();
-        } else if (++triedTicks >= ticksToTry() && hasChoice()) {
+        } else if (!hasChoice()) {
+            triedTicks = 0;                      // a second address must not end this one's turn
+        } else if (++triedTicks >= ticksToTry()) {
             goTo(candidates.get((candidates.indexOf(address) + 1) % candidates.size()));
         }
     }

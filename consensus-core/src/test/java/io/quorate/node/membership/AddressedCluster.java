@@ -24,7 +24,9 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
@@ -48,6 +50,7 @@ final class AddressedCluster {
         final String address;
         final Storage disk;
         final List<String> warnings = new ArrayList<>();
+        final Set<String> tried = new TreeSet<>();               // addresses of others
         final NodeAgent node;
         int sent;
         int received;
@@ -112,6 +115,7 @@ final class AddressedCluster {
         @Override
         public void peers(final List<Peer> next) {
             peers = next;
+            next.forEach(peer -> tried.add(peer.address()));
         }
 
         @Override

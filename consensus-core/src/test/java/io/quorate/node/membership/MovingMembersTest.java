@@ -9,7 +9,10 @@ import io.quorate.node.ChangeAnswer;
 import io.quorate.node.membership.AddressedCluster.Host;
 import io.quorate.port.Storage;
 import io.quorate.raft.MemberRole;
+import io.quorate.wire.EntryType;
 import java.util.List;
+import java.util.Set;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** Members are found at the address in a file or in the log, whichever is right. */
@@ -34,13 +37,19 @@ class MovingMembersTest {
 
     @Test
     void aNewcomerCatchesUpThroughEntriesThatNameOldAddresses() {
+        for (int i = 0; i < 300; i++) {
+            cluster.awaitLeader().node.raft().propose(EntryType.COMMAND,
+                    new UnsafeBuffer(new byte[64]), 0, 64);
+        }
         final String[] file = OLD.clone();
         for (int id = 1; id <= 3; id++) {
             move(id, file);
         }
-        cluster.join(4, "a:2", "b:2", "c:2", "d:1");
+        final Host newcomer = cluster.join(4, "a:2", "b:2", "c:2", "d:1");
+        cluster.run(10 * TIMEOUT_MAX);           // nobody answers it until it is added
         assertDone(cluster.change(change -> change.add(4, MemberRole.VOTER, "d:1")));
         cluster.awaitAgreement();
+        assertEquals(Set.of(NEW), newcomer.tried);
     }
 
     @Test
