@@ -57,8 +57,8 @@ record FailedCall(CallKind kind, Reply reply, AskedMembers asked, int target) {
         return switch (reply.outcome()) {
             case SESSIONS_FULL -> "the cluster has as many sessions as it may have; close some, or"
                     + " raise session.max";
-            case TOO_LARGE -> "the " + kind + " is longer than the cluster's max-command; send"
-                    + " less, or raise it";
+            case TOO_LARGE -> reply.bytes().length > 0 ? reply.text() : "the " + kind
+                    + " is longer than the cluster's max-command; send less, or raise it";
             default -> "nothing was executed"
                     + (reply.bytes().length == 0 ? "" : ": " + reply.text());
         };

@@ -8,7 +8,7 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The words that a {@link KeyValueMachine} understands, and what its replies mean.
+ * The commands of a {@link KeyValueStore} or {@link KeyValueMachine}, and what the replies mean.
  * <pre>
  *  command                                        0        1        2        4        8        12
  *                                                 +--------+--------+--------+--------+--------+
@@ -18,8 +18,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  *                                                 +--------------------------------------------
  *  reply:  status 1 │ hasValue 1 │ value ...
  * </pre>
- * The value that is expected, or to be put, may be none: flags say which. Static: no state, any
- * thread.
+ * Flag 1 says that no value is expected. The next five flags are the bits of the key's length
+ * above its lowest 15. LIST has the prefix as its key, and the key to begin after as its value.
+ * Static: no state, any thread.
  */
 public final class KeyValue {
     /** Bytes of a command before its key. */
@@ -29,7 +30,12 @@ public final class KeyValue {
     static final int PUT = 2;
     static final int CAS = 3;
     static final int DELETE = 4;
+    static final int LIST = 5;
     static final int EXPECTS_NOTHING = 1;
+    static final int REPLY_HEAD = 2;
+    private static final int LOW_KEY_BITS = 15;
+    private static final int HIGH_KEY_MASK = 0x1F;
+    private static final int KEY_LENGTH_MAX = HIGH_KEY_MASK << LOW_KEY_BITS | Short.MAX_VALUE;
     private static final int OP = 0;
     private static final int FLAGS = 1;
     private static final int KEY_LENGTH = 2;
@@ -45,7 +51,7 @@ public final class KeyValue {
         NOT_FOUND,
         /** Another value was there than expected; the reply has it, if there is one. */
         MISMATCH,
-        /** As many keys as the store holds are there, or an entry is longer than it holds. */
+        /** A store of fixed size, or one that is not upgraded, has no room for the entry. */
         FULL,
         /** The value is there, and longer than the node's replies may be. */
         TOO_LONG,
@@ -86,6 +92,16 @@ public final class KeyValue {
     /** A command that removes a key. */
     public static byte[] delete(final byte[] key) {
         return command(DELETE, 0, key, NOTHING, NOTHING);
+    }
+
+    /**
+     * A query for the next {@link KeyPage} of a {@link KeyValueStore}.
+     *
+     * @param prefix what the keys begin with; empty for all
+     * @param after  the last key of the page before; empty for the first page
+     */
+    public static byte[] list(final byte[] prefix, final byte[] after) {
+        return command(LIST, 0, prefix, after, NOTHING);
     }
 
     /** {@link #get(byte[])} of a text in UTF-8. */
@@ -152,20 +168,20 @@ public final class KeyValue {
     private static void writeHead(final MutableDirectBuffer target, final int at, final int op,
             final int flags, final int keyLength, final int valueLength,
             final int expectedLength) {
-        if (keyLength > Short.MAX_VALUE) {
-            throw new IllegalArgumentException("a key must have " + Short.MAX_VALUE
+        if (keyLength > KEY_LENGTH_MAX) {
+            throw new IllegalArgumentException("a key must have " + KEY_LENGTH_MAX
                     + " bytes or less, not " + keyLength);
         }
         target.putByte(at + OP, (byte) op);
-        target.putByte(at + FLAGS, (byte) flags);
-        target.putShort(at + KEY_LENGTH, (short) keyLength, LITTLE_ENDIAN);
+        target.putByte(at + FLAGS, (byte) (flags | keyLength >>> LOW_KEY_BITS << 1));
+        target.putShort(at + KEY_LENGTH, (short) (keyLength & Short.MAX_VALUE), LITTLE_ENDIAN);
         target.putInt(at + VALUE_LENGTH, valueLength, LITTLE_ENDIAN);
         target.putInt(at + EXPECTED_LENGTH, expectedLength, LITTLE_ENDIAN);
     }
 
     // ---- the machine's side ---------------------------------------------------------------------
 
-    /** Total check: whatever the bytes are, what follows reads nothing beyond them. */
+    /** Total check, for keys below 32 KiB and no list: what follows reads nothing beyond it. */
     static boolean isSound(final DirectBuffer command, final int at, final int length) {
         if (length < HEAD_LENGTH) {
             return false;
@@ -176,6 +192,27 @@ public final class KeyValue {
         final int op = op(command, at);
         return op >= GET && op <= DELETE && key >= 0 && value >= 0 && expected >= 0
                 && HEAD_LENGTH + key + value + expected == length;
+    }
+
+    /** Total check of any command or query; returns the length of its key, or -1 if it is none. */
+    static int longKeyLength(final DirectBuffer command, final int at, final int length) {
+        if (length < HEAD_LENGTH) {
+            return -1;
+        }
+        final int key = (command.getByte(at + FLAGS) >> 1 & HIGH_KEY_MASK) << LOW_KEY_BITS
+                | keyLength(command, at);
+        final long value = valueLength(command, at);
+        final long expected = expectedLength(command, at);
+        final int op = op(command, at);
+        return op >= GET && op <= LIST && key >= 0 && value >= 0 && expected >= 0
+                && HEAD_LENGTH + key + value + expected == length ? key : -1;
+    }
+
+    /** Writes a reply without a value; returns its length. */
+    static int answer(final Status status, final MutableDirectBuffer reply) {
+        reply.putByte(0, status.code());
+        reply.putByte(1, (byte) 0);
+        return REPLY_HEAD;
     }
 
     static int op(final DirectBuffer command, final int at) {

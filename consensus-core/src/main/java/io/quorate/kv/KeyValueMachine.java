@@ -1,5 +1,7 @@
 package io.quorate.kv;
 
+import static io.quorate.kv.KeyValue.REPLY_HEAD;
+import static io.quorate.kv.KeyValue.answer;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.kv.KeyValue.Status;
@@ -11,7 +13,8 @@ import org.agrona.MutableDirectBuffer;
 
 /**
  * A store of keys and values with get, put, compare-and-set and delete, in memory off the heap that
- * is bounded from the start. Commands are made, and replies read, by {@link KeyValue}.
+ * is bounded from the start; {@link KeyValueStore} grows instead. Commands are made, and replies
+ * read, by {@link KeyValue}.
  *
  * <p>Applying a command allocates nothing, but for the first entry in each 64 KiB of the store, and
  * for the first change in each while a snapshot's view is open. One thread owns it.
@@ -19,7 +22,6 @@ import org.agrona.MutableDirectBuffer;
 public final class KeyValueMachine implements StateMachine {
     private static final int ENTRY_MIN = 64;
     private static final int ENTRY_MAX = 64 << 10;
-    private static final int REPLY_HEAD = 2;
 
     private final KeyValueTable table;
 
@@ -112,12 +114,6 @@ public final class KeyValueMachine implements StateMachine {
         reply.putByte(1, (byte) 1);
         table.copyValue(slot, reply, REPLY_HEAD, length);
         return REPLY_HEAD + length;
-    }
-
-    private static int answer(final Status status, final MutableDirectBuffer reply) {
-        reply.putByte(0, status.code());
-        reply.putByte(1, (byte) 0);
-        return REPLY_HEAD;
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.quorate.node.snapshots.SnapshotContents;
 import io.quorate.node.snapshots.SnapshotManager;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Storage;
+import io.quorate.port.UpgradeListener;
 import io.quorate.raft.Raft;
 import io.quorate.raft.RaftConfig;
 
@@ -30,6 +31,7 @@ final class ApplyPipeline {
     private final CommittedState committed;
     private final LeadershipNotifier leadership;
     private final StateMachineCloser closer;
+    private UpgradeListener awaitsUpgrade;               // null once told, or if there is none
     private long limit = Long.MAX_VALUE;                 // of the entries that a store may contain
 
     ApplyPipeline(final RaftConfig config, final IngressConfig limits, final SnapshotPolicy policy,
@@ -49,6 +51,7 @@ final class ApplyPipeline {
                 clocks.monotonic(), notices);
         snapshots.start(committed);
         leadership = new LeadershipNotifier(raft, stateMachine);
+        awaitsUpgrade = stateMachine.ability(UpgradeListener.class);
         closer = new StateMachineCloser(stateMachine);
         sampler = new NodeSampler(config.self(), raft, applier, clocks.monotonic());
     }
@@ -58,6 +61,7 @@ final class ApplyPipeline {
         sampler.sample(nowNs);
         int work = snapshots.doWork(nowNs);
         if (!snapshots.isRestoring()) {
+            tellUpgrade();
             limit = committed.limit(raft.durableIndex());
             work += sampler.apply(lastToApply());
             committed.settle();
@@ -65,7 +69,15 @@ final class ApplyPipeline {
             work += requests.date.settle(nowNs, applier.appliedIndex());
             work += requests.timeEntries.settle(applier.appliedIndex());
         }
+        requests.room.settle(applier.appliedIndex(), snapshots.isRestoring());
         return work;
+    }
+
+    private void tellUpgrade() {
+        if (awaitsUpgrade != null && raft.upgrade().isInEffectAt(raft.commitIndex())) {
+            awaitsUpgrade.onUpgrade(raft.upgrade().index());
+            awaitsUpgrade = null;
+        }
     }
 
     /**

@@ -5,6 +5,7 @@ import io.quorate.node.counters.CounterValues;
 import io.quorate.node.health.HealthMonitor;
 import io.quorate.node.health.HealthPolicy;
 import io.quorate.node.snapshots.SnapshotManager;
+import io.quorate.port.GrowingStateMachine;
 import io.quorate.port.Liveness;
 import io.quorate.port.Storage;
 import io.quorate.port.Transport;
@@ -58,6 +59,7 @@ final class CounterPublisher {
         counters.set(NodeCounter.CLUSTER, ClusterHealth.of(raft).ordinal());
         counters.set(NodeCounter.UPGRADED, raft.upgrade().isInEffectAt(raft.commitIndex()) ? 1 : 0);
         publishHealth(health);
+        publishState(pipeline.room.machine());
         counters.set(NodeCounter.READS_WAITING, pipeline.reads.waiting());
         counters.set(NodeCounter.SESSIONS, pipeline.sessions.size());
         counters.set(NodeCounter.MALFORMED_ENTRIES, raft.malformed());
@@ -71,6 +73,14 @@ final class CounterPublisher {
         counters.set(NodeCounter.LINK_ENDED_NS, liveness.endedNs());
         elections.publish(raft, nowNs);
         published.publish();
+    }
+
+    private void publishState(final GrowingStateMachine machine) {
+        if (machine != null) {
+            counters.set(NodeCounter.STATE_ITEMS, machine.items());
+            counters.set(NodeCounter.STATE_BYTES, machine.usedBytes());
+            counters.set(NodeCounter.STATE_LIMIT, raft.stateLimits().own());
+        }
     }
 
     @SuppressWarnings("EnumOrdinal")

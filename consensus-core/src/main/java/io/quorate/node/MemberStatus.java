@@ -17,9 +17,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  *  |  id   | role  | seat  |leader | health|cluster|     term      |
  *  +-------+-------+-------+-------+-------+-------+---------------+
  *  |first, last, durable, commit, applied, snapshot, configuration |
- *  +-------+-------------------------------------------------------+
- *  |upgrade| 92; the status of an old build ends before it
- *  +-------+
+ *  +-------+-------+---------------+---------------+---------------+ 88: an old build's ends
+ *  |upgrade|   0   |  state items  |  state bytes  |  state limit  |
+ *  +-------+-------+---------------+---------------+---------------+ 120
  * </pre>
  *
  * @param id        the member
@@ -32,14 +32,29 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param term      the newest term that it knows
  * @param positions the positions in its log
  * @param upgrade   whether it runs an old build, and whether its cluster is upgraded
+ * @param state     the size of its state machine
  */
 public record MemberStatus(int id, Role role, MemberRole seat, int leaderId, Health health,
-        ClusterHealth cluster, long term, Positions positions, UpgradeState upgrade) {
+        ClusterHealth cluster, long term, Positions positions, UpgradeState upgrade,
+        StateSize state) {
     /** Creates the status of a member that runs an old build. */
     public MemberStatus(final int id, final Role role, final MemberRole seat, final int leaderId,
             final Health health, final ClusterHealth cluster, final long term,
             final Positions positions) {
-        this(id, role, seat, leaderId, health, cluster, term, positions, UpgradeState.OLD_BUILD);
+        this(id, role, seat, leaderId, health, cluster, term, positions, UpgradeState.OLD_BUILD,
+                StateSize.UNKNOWN);
+    }
+
+    /**
+     * The size of a {@link io.quorate.port.GrowingStateMachine}.
+     *
+     * @param items      how many items, such as keys, it has
+     * @param bytes      the memory that it takes
+     * @param limitBytes the member's {@code max-state}
+     */
+    public record StateSize(long items, long bytes, long limitBytes) {
+        /** Of a state machine that does not tell its size. */
+        public static final StateSize UNKNOWN = new StateSize(0, 0, 0);
     }
 
     /**
@@ -57,7 +72,7 @@ public record MemberStatus(int id, Role role, MemberRole seat, int leaderId, Hea
             long snapshot, long configuration) {
     }
 
-    static final int LENGTH = 92;
+    static final int LENGTH = 120;
     private static final int ID = 0;
     private static final int ROLE = 4;
     private static final int SEAT = 8;
@@ -67,6 +82,9 @@ public record MemberStatus(int id, Role role, MemberRole seat, int leaderId, Hea
     private static final int TERM = 24;
     private static final int POSITIONS = 32;
     private static final int UPGRADED = 88;
+    private static final int STATE_ITEMS = 96;
+    private static final int STATE_BYTES = 104;
+    private static final int STATE_LIMIT = 112;
     private static final Role[] ROLES = Role.values();
     private static final MemberRole[] SEATS = MemberRole.values();
     private static final Health[] HEALTHS = Health.values();
@@ -85,6 +103,9 @@ public record MemberStatus(int id, Role role, MemberRole seat, int leaderId, Hea
         putInt(target, HEALTH, counters.get(NodeCounter.HEALTH));
         putInt(target, CLUSTER, counters.get(NodeCounter.CLUSTER));
         putInt(target, UPGRADED, counters.get(NodeCounter.UPGRADED));
+        target.putLong(STATE_ITEMS, counters.get(NodeCounter.STATE_ITEMS), LITTLE_ENDIAN);
+        target.putLong(STATE_BYTES, counters.get(NodeCounter.STATE_BYTES), LITTLE_ENDIAN);
+        target.putLong(STATE_LIMIT, counters.get(NodeCounter.STATE_LIMIT), LITTLE_ENDIAN);
         target.putLong(TERM, counters.get(NodeCounter.TERM), LITTLE_ENDIAN);
         for (int i = 0; i < COUNTERS.length; i++) {
             target.putLong(POSITIONS + i * Long.BYTES, counters.get(COUNTERS[i]), LITTLE_ENDIAN);
@@ -112,6 +133,9 @@ public record MemberStatus(int id, Role role, MemberRole seat, int leaderId, Hea
             case SNAPSHOT_INDEX -> positions.snapshot;
             case CONFIGURATION_INDEX -> positions.configuration;
             case UPGRADED -> upgrade == UpgradeState.UPGRADED ? 1 : 0;
+            case STATE_ITEMS -> state.items;
+            case STATE_BYTES -> state.bytes;
+            case STATE_LIMIT -> state.limitBytes;
             default -> 0;
         };
     }
@@ -135,7 +159,15 @@ public record MemberStatus(int id, Role role, MemberRole seat, int leaderId, Hea
                 oneOf(SEATS, body, SEAT), body.getInt(LEADER, LITTLE_ENDIAN),
                 oneOf(HEALTHS, body, HEALTH), oneOf(CLUSTERS, body, CLUSTER),
                 body.getLong(TERM, LITTLE_ENDIAN),
-                new Positions(at[0], at[1], at[2], at[3], at[4], at[5], at[6]), upgradeIn(body));
+                new Positions(at[0], at[1], at[2], at[3], at[4], at[5], at[6]), upgradeIn(body),
+                stateIn(body));
+    }
+
+    private static StateSize stateIn(final DirectBuffer body) {
+        return body.capacity() < STATE_LIMIT + Long.BYTES ? StateSize.UNKNOWN
+                : new StateSize(body.getLong(STATE_ITEMS, LITTLE_ENDIAN),
+                        body.getLong(STATE_BYTES, LITTLE_ENDIAN),
+                        body.getLong(STATE_LIMIT, LITTLE_ENDIAN));
     }
 
     private static UpgradeState upgradeIn(final DirectBuffer body) {

@@ -159,6 +159,11 @@ public final class NodeAgent implements Agent {
         pipeline.admission.watch(gauge);
     }
 
+    /** Sets {@code max-state}. Call it before the first cycle; without it there is no limit. */
+    public void limitState(final long bytes) {
+        pipeline.room.limit(bytes);
+    }
+
     /**
      * Runs one duty cycle: reads all input, then sends everything that is due, once.
      *

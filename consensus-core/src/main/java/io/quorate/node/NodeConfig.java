@@ -137,11 +137,12 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
      * Limits for requests; lengths are bytes. With {@code isForwarding} a member that does not lead
      * forwards writes to its leader. Entries that are {@code held} are not executed until the
      * cluster has agreed to skip them. {@code oldMaxReply} is the longest reply to a command until
-     * the cluster is upgraded.
+     * the cluster is upgraded. {@code maxStateBytes} limits a
+     * {@link io.quorate.port.GrowingStateMachine}.
      */
     public record Limits(int maxUncommitted, int maxCommandLength, int maxReplyLength,
             SessionLimits sessions, boolean isForwarding, AdmissionLimits admission,
-            List<Long> held, int oldMaxReply) {
+            List<Long> held, int oldMaxReply, long maxStateBytes) {
         /** Checks that the longest command alone trips no circuit breaker. */
         public Limits {
             for (final Breaker breaker : Breaker.values()) {
@@ -160,7 +161,12 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
                 final boolean isForwarding, final AdmissionLimits admission,
                 final List<Long> held) {
             this(maxUncommitted, maxCommandLength, maxReplyLength, sessions, isForwarding,
-                    admission, held, maxReplyLength);
+                    admission, held, maxReplyLength, usualMaxStateBytes());
+        }
+
+        /** Half of the JVM's largest heap, in whole MiB. */
+        static long usualMaxStateBytes() {
+            return Runtime.getRuntime().maxMemory() / 2 >> 20 << 20;
         }
 
         /** Creates limits with no entry held. */

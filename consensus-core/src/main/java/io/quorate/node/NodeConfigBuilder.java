@@ -306,7 +306,7 @@ public final class NodeConfigBuilder {
                         get(Settings.BACKLOG), get(Settings.TOTAL),
                         get(Settings.HEAP).intValue()),
                 settings.containsKey(Settings.HOLD.key()) ? get(Settings.HOLD) : List.of(),
-                oldMaxReply);
+                oldMaxReply, given(Settings.MAX_STATE, NodeConfig.Limits.usualMaxStateBytes()));
     }
 
     private HealthLimits health() {

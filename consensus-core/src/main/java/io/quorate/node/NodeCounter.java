@@ -138,6 +138,12 @@ public enum NodeCounter {
     TOTAL_TRIPS("breaker total: trips"),
     /** 1 once it knows that the cluster's upgrade is committed. */
     UPGRADED("upgraded"),
+    /** The items, such as keys, of a {@link io.quorate.port.GrowingStateMachine}. */
+    STATE_ITEMS("state: items"),
+    /** The bytes that it takes. */
+    STATE_BYTES("state: used, bytes"),
+    /** This member's {@code max-state}; 0 if its state machine does not tell its size. */
+    STATE_LIMIT("state: limit, bytes"),
     /** Commands that the state machine has executed since the process started. */
     EXECUTED("executed: commands"),
     /** The length of the snapshot that it receives or restores; 0 while there is none. */

@@ -15,7 +15,10 @@ public enum Outcome {
      * stopped.
      */
     INDETERMINATE(5),
-    /** Refused for good: longer than {@link Submitter#maxCommandLength}. */
+    /**
+     * Refused for good: longer than {@link Submitter#maxCommandLength}; or, with a reply that says
+     * so, more than {@code max-state} leaves room for.
+     */
     TOO_LARGE(6),
     /** Refused for good: the node has stopped. */
     STOPPED(7),

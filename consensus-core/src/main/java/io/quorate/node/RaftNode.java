@@ -152,6 +152,7 @@ public final class RaftNode implements AutoCloseable {
                     transport, stateMachine, parts.clocks(), counters);
             agent.watchHealth(config.health());
             agent.watchHeap(HeapGauge.ofJvm(config.limits().admission().heapPercent()));
+            agent.limitState(config.limits().maxStateBytes());
             agent.acquaint(config.members());
             final LivenessFactory watchers = parts.livenessOf(config);
             if (watchers != null) {

@@ -1,6 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.node.admission.AdmissionControl;
+import io.quorate.node.admission.StateRoom;
 import io.quorate.node.admission.UnappliedBytes;
 import io.quorate.node.admission.UncommittedBytes;
 import io.quorate.node.apply.Applier;
@@ -55,6 +56,7 @@ final class RequestPipeline {
 
     final SessionTable sessions;
     final AdmissionControl admission;
+    final StateRoom room;
     final ResponseRouter router;
     final LocalSubmitters submitters;
     final PendingCommands pending;
@@ -100,8 +102,9 @@ final class RequestPipeline {
                 FORWARD_TIMEOUT * config.electionTimeoutNsMax(),
                 clocks.monotonic().nanoTime());
         pending = new PendingCommands(raft, router, counters, config.maxUncommitted());
+        room = new StateRoom(stateMachine, raft, storage.log());
         proposer = new Proposer(raft, pending, limits, clock, admission,
-                new CommandBatch(raft, storage.log().maxPayloadLength()), timeEntries);
+                new CommandBatch(raft, storage.log().maxPayloadLength()), timeEntries, room);
         founding = new FoundingRequests(config.self(), raft);
         upgrades = new UpgradeRequests(raft);
         skips = new SkipRequests(raft, storage.log(), pending);

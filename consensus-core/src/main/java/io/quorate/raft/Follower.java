@@ -132,7 +132,7 @@ final class Follower {
         reply.term(state.term()).match(match, agreedIndex).round(round)
                 .identity(state.identity())
                 .unfit(state.fitness() != Fitness.FIT).restoring(isRestoring.getAsBoolean())
-                .accepted();
+                .accepted().stateLimit(state.stateLimits().own());
         if (rejectedPrev != NONE) {
             final long hint = state.log().newestAtMost(rejectedPrev, hintTerm);
             reply.rejected(rejectedPrev, hint, state.log().termAt(hint));

@@ -102,6 +102,7 @@ final class Leader {
             peer.matched(reply.matchIndex(), reply.agreedIndex());
         } else {
             peer.accepted(reply.matchIndex(), reply.agreedIndex());
+            state.stateLimits().onReport(peer.id, reply.stateLimit());
         }
     }
 

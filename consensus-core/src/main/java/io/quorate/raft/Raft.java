@@ -125,6 +125,11 @@ public final class Raft {
         return state.upgrade();
     }
 
+    /** How many bytes the members' state machines may hold. */
+    public StateLimits stateLimits() {
+        return state.stateLimits();
+    }
+
     /** Starts an attempt to upgrade the cluster; the caller polls it until it has ended. */
     public UpgradeAttempt beginUpgrade() {
         return parts.upgradeAttempt();

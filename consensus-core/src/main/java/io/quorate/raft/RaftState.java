@@ -15,6 +15,7 @@ final class RaftState {
     private final Membership membership;
     private final RaftLog log;
     private final Upgrade upgrade;
+    private final StateLimits stateLimits;
     private Role role = Role.FOLLOWER;
     private long term;
     private int votedFor;
@@ -40,6 +41,7 @@ final class RaftState {
         final Snapshot newest = disk.snapshots().newest();
         log = RaftLog.open(disk, membership);
         upgrade = new Upgrade(log, votes, membership);
+        stateLimits = new StateLimits(id, membership);
         commitIndex = Math.max(log.firstIndex() - 1, newest == null ? 0 : newest.lastIndex());
         durableIndex = log.storage().durableIndex();
     }
@@ -128,6 +130,10 @@ final class RaftState {
 
     RaftLog log() {
         return log;
+    }
+
+    StateLimits stateLimits() {
+        return stateLimits;
     }
 
     Upgrade upgrade() {

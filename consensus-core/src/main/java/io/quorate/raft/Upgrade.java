@@ -48,6 +48,11 @@ public final class Upgrade {
         return index >= log.upgradeIndex();
     }
 
+    /** The first index for which {@link #isInEffectAt} holds; it may be before the log's first. */
+    public long index() {
+        return log.upgradeIndex();
+    }
+
     /**
      * Whether the log has the upgrade, committed or not. A leader may then append entries in new
      * formats, as none of them can be committed without it.

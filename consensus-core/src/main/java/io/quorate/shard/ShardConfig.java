@@ -118,7 +118,8 @@ public final class ShardConfig {
                 new AdmissionLimits(share(all.inFlightBytes(), shards),
                         share(all.uncommittedBytes(), shards), share(all.backlogBytes(), shards),
                         share(all.totalBytes(), shards), all.heapPercent()),
-                HeldEntry.ofShard(limits.held(), shard), limits.oldMaxReply());
+                HeldEntry.ofShard(limits.held(), shard), limits.oldMaxReply(),
+                Math.max(1, limits.maxStateBytes() / shards));
     }
 
     private static SessionLimits sessions(final SessionLimits all, final int shards) {

@@ -32,6 +32,7 @@ public final class AppendReply extends Message {
     private static final int HINT_INDEX = 80;
     private static final int WALL_CLOCK_MS = HINT_INDEX;
     private static final int HINT_TERM = 88;
+    private static final int STATE_LIMIT = HINT_TERM;
     private static final int IDENTITY = 96;
 
     /** Creates a flyweight that wraps received frames. */
@@ -99,6 +100,17 @@ public final class AppendReply extends Message {
     /** The follower's wall clock as it sent this, in milliseconds since the epoch. */
     public long wallClockMs() {
         return getLong(WALL_CLOCK_MS);
+    }
+
+    /** In an acceptance: how many bytes the follower's state may have; 0 if it has no limit. */
+    public long stateLimit() {
+        return getLong(STATE_LIMIT);
+    }
+
+    /** Sets {@link #stateLimit}; call it after {@link #accepted}. */
+    public AppendReply stateLimit(final long bytes) {
+        putLong(STATE_LIMIT, bytes);
+        return this;
     }
 
     /** The identity of the follower's storage. */

@@ -1,6 +1,7 @@
 package io.quorate.server;
 
 import io.quorate.kv.KeyValue;
+import io.quorate.kv.KeyValueStore;
 import io.quorate.node.MemberStatus;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
@@ -17,7 +18,7 @@ import picocli.CommandLine.ScopeType;
 
 /** {@code quorate client}: sends commands, reads and operator requests to a running cluster. */
 @Command(name = "client", subcommands = {StatusCommand.class, MembersCommand.class,
-    FoundCommand.class, UpgradeCommand.class},
+    ListCommand.class, FoundCommand.class, UpgradeCommand.class},
         header = "Puts, gets, and looks after the members of a running cluster.",
         synopsisHeading = "%nUsage: ",
         customSynopsis = "quorate client FILE ACTION [WORD...] [--timeout TIME]",
@@ -34,6 +35,7 @@ import picocli.CommandLine.ScopeType;
               quorate client examples/cluster-1.properties put greeting hello
               quorate client examples/cluster-1.properties get greeting --level local
               quorate client examples/cluster-1.properties cas greeting hello goodbye
+              quorate client examples/cluster-1.properties list greet
               quorate client examples/cluster-1.properties status
               quorate client examples/cluster-1.properties members add 4 127.0.0.1:9004
 
@@ -50,9 +52,9 @@ public final class ClientCommand extends Verb {
 
     @Override
     public Integer call() {
-        throw new BadInputException("say what to do: get, put, cas, delete, status, members,"
-                + " found, upgrade, transfer, snapshot or skip; \"quorate client --help\" tells"
-                + " more");
+        throw new BadInputException("say what to do: get, put, cas, delete, list, status,"
+                + " members, found, upgrade, transfer, snapshot or skip;"
+                + " \"quorate client --help\" tells more");
     }
 
     /** The cluster of FILE, with {@code --timeout}, or this timeout if none was given. */
@@ -115,8 +117,14 @@ public final class ClientCommand extends Verb {
             case NOT_FOUND -> out().println("there is no such key");
             case MISMATCH -> out().println(value == null ? "the value is another, or there is none"
                     : "the value is " + value);
-            default -> throw new IllegalStateException("the store says " + status
-                    + ": its entries have 256 bytes, and it holds 65536 of them");
+            case FULL -> throw new IllegalStateException("the store is FULL: until the cluster is"
+                    + " upgraded it holds " + KeyValueStore.OLD_KEYS_MAX + " keys, each with its"
+                    + " value in " + KeyValueStore.OLD_BYTES_MAX + " bytes; run \"quorate client"
+                    + " FILE upgrade\" once all members have this build");
+            case TOO_LONG -> throw new IllegalStateException("the value is longer than a reply may"
+                    + " be; raise max-reply in the members' files");
+            case MALFORMED -> throw new IllegalStateException("the store takes no empty key, and"
+                    + " none of 32 KiB or more until the cluster is upgraded");
         }
         return status == KeyValue.Status.OK ? ExitCode.OK : ExitCode.FAILED;
     }

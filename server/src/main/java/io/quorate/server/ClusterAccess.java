@@ -135,11 +135,26 @@ final class ClusterAccess {
         try (client) {
             return question.apply(client).join();
         } catch (final CompletionException e) {
-            if (e.getCause() instanceof ClientException refusal) {
-                throw new IllegalStateException(refusal.getMessage());
-            }
-            throw e;
+            throw inWords(e);
         }
+    }
+
+    /**
+     * Waits for a call.
+     *
+     * @throws IllegalStateException if it was not done; the message says why
+     */
+    static <T> T join(final CompletableFuture<T> call) {
+        try {
+            return call.join();
+        } catch (final CompletionException e) {
+            throw inWords(e);
+        }
+    }
+
+    private static RuntimeException inWords(final CompletionException failure) {
+        return failure.getCause() instanceof ClientException refusal
+                ? new IllegalStateException(refusal.getMessage()) : failure;
     }
 
     /** A client of all shards, which share their connections to the members of the log. */

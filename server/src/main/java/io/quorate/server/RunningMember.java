@@ -1,6 +1,6 @@
 package io.quorate.server;
 
-import io.quorate.kv.KeyValueMachine;
+import io.quorate.kv.KeyValueStore;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.RaftNode;
@@ -28,7 +28,7 @@ interface RunningMember extends AutoCloseable {
     void close();
 
     static RunningMember ofOneGroup(final NodeConfig config) {
-        final RaftNode node = RaftNode.launch(config, new KeyValueMachine(), failure -> {
+        final RaftNode node = RaftNode.launch(config, new KeyValueStore(), failure -> {
             // the command tells it once the node has stopped
         });
         return new RunningMember() {
@@ -73,7 +73,7 @@ interface RunningMember extends AutoCloseable {
     }
 
     static RunningMember ofShards(final NodeConfig config) {
-        final ShardedNode node = ShardedNode.launch(config, shard -> new KeyValueMachine());
+        final ShardedNode node = ShardedNode.launch(config, shard -> new KeyValueStore());
         return new RunningMember() {
             @Override
             public int doWork() {

@@ -24,8 +24,8 @@ final class ShardTable {
 
     /** Prints the table and a summary; returns 1 if a shard has no leader or does not answer. */
     int print(final PrintWriter out) {
-        final Columns table =
-                new Columns("shard", "health", "leader", "term", "committed", "copies");
+        final Columns table = new Columns("shard", "health", "leader", "term", "committed", "keys",
+                "bytes", "copies");
         final Map<Integer, Integer> ledBy = new TreeMap<>();
         final Map<ClusterHealth, Integer> healths = new TreeMap<>();
         answers.forEach(answer -> ledBy.put(answer.member().id(), 0));
@@ -34,10 +34,11 @@ final class ShardTable {
             final ClusterHealth health = leader == null ? ClusterHealth.RED : leader.cluster();
             healths.merge(health, 1, Integer::sum);
             if (leader == null) {
-                table.row(shard, health, "-", "-", "-", missing(shard, 0));
+                table.row(shard, health, "-", "-", "-", "-", "-", missing(shard, 0));
             } else {
                 ledBy.merge(leader.id(), 1, Integer::sum);
                 table.row(shard, health, leader.id(), leader.term(), leader.positions().commit(),
+                        StatusCommand.keysOf(leader), StatusCommand.bytesOf(leader),
                         missing(shard, leader.positions().commit()));
             }
         }

@@ -45,7 +45,8 @@ final class StatusCommand extends Verb {
 
     private int show(final List<MemberAnswer> answers) {
         final Columns table = new Columns("member", "address", "role", "term", "leader", "first",
-                "last", "durable", "commit", "applied", "snapshot", "health", "cluster");
+                "last", "durable", "commit", "applied", "snapshot", "keys", "bytes", "health",
+                "cluster");
         int code = ExitCode.OK;
         for (final MemberAnswer answer : answers) {
             final Peer member = answer.member();
@@ -66,7 +67,17 @@ final class StatusCommand extends Verb {
         return new Object[] {member.id(), member.address(), roleOf(status), status.term(),
             status.leaderId() == 0 ? "-" : status.leaderId(), at.first(), at.last(), at.durable(),
             at.commit(), at.applied(), at.snapshot() == 0 ? "-" : at.snapshot(),
-            words(status.health()), words(status.cluster())};
+            keysOf(status), bytesOf(status), words(status.health()), words(status.cluster())};
+    }
+
+    /** The keys of a member's store; a dash if it does not tell. */
+    static Object keysOf(final MemberStatus status) {
+        return status.state().limitBytes() == 0 ? "-" : status.state().items();
+    }
+
+    /** The bytes of a member's store, which max-state limits; a dash if it does not tell. */
+    static Object bytesOf(final MemberStatus status) {
+        return status.state().limitBytes() == 0 ? "-" : status.state().bytes();
     }
 
     /** The role in elections of a voter; of any other member, what it is in the configuration. */

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.JvmFlags;
 import io.quorate.node.FreePorts;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,25 +40,22 @@ final class MixedBuilds implements AutoCloseable {
     private final List<Integer> ports = FreePorts.find(FOUNDERS + 1);
     private final Map<Integer, Process> members = new HashMap<>();
 
-    /** Writes the members' files; {@code released} is what {@code .ci/released} has printed. */
-    MixedBuilds(final Path released, final Path directory) throws IOException {
+    /**
+     * Writes the members' files.
+     *
+     * @param released what {@code .ci/released} has printed; null if all run today's build
+     * @param common   the lines that all files have
+     */
+    MixedBuilds(final Path released, final Path directory, final String common) throws IOException {
         this.released = released;
         this.directory = directory;
         for (int id = 1; id <= FOUNDERS + 1; id++) {
-            Files.writeString(file(id), settings(id));
+            Files.writeString(file(id), common + settings(id));
         }
     }
 
-    /** Snapshots are frequent and the log is short, so that each build restores the other's. */
     private String settings(final int self) {
-        final StringBuilder text = new StringBuilder("""
-                storage = mapped
-                segment = 64KiB
-                max-command = 4KiB
-                snapshot.entries = 200
-                snapshot.keep = 0
-                election-timeout = 1s..2s
-                """);
+        final StringBuilder text = new StringBuilder();
         text.append("cluster.id = " + clusterId + "\nmember.id = " + self + "\n");
         text.append("directory = " + directory.resolve("member-" + self) + "\n");
         text.append(self <= FOUNDERS ? "bootstrap = true\n" : "join = true\n");
@@ -130,6 +129,16 @@ final class MixedBuilds implements AutoCloseable {
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command).redirectErrorStream(true)
                 .redirectOutput(output.toFile()).start();
+    }
+
+    /** Runs today's {@code quorate client}; returns the exit code, then what it has printed. */
+    String client(final String words) {
+        final StringWriter printed = new StringWriter();
+        final List<String> all = new ArrayList<>(List.of("client", file(1).toString()));
+        all.addAll(List.of(words.split(" ")));
+        all.addAll(List.of("--timeout", TIMEOUT_S + "s"));
+        final PrintWriter out = new PrintWriter(printed, true);
+        return Main.run(out, out, all.toArray(String[]::new)) + " " + printed.toString().strip();
     }
 
     /** Fails with its output if a member that was not stopped has ended. */

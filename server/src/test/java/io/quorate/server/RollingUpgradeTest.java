@@ -15,11 +15,8 @@ import io.quorate.node.UpgradeState;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.server.MixedBuilds.Build;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -42,6 +39,16 @@ class RollingUpgradeTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int WRITES_PER_STEP = 20;
+    private static final String LONG_VALUE = "v".repeat(3_000);
+    /** Snapshots are frequent and the log is short, so that each build restores the other's. */
+    private static final String SETTINGS = """
+            storage = mapped
+            segment = 64KiB
+            max-command = 4KiB
+            snapshot.entries = 200
+            snapshot.keep = 0
+            election-timeout = 1s..2s
+            """;
 
     private final AtomicLong acknowledged = new AtomicLong();
 
@@ -59,7 +66,7 @@ class RollingUpgradeTest {
         final String remedy = "set QUORATE_RELEASED=$(.ci/released 0e15c26a)";
         assertFalse(released == null && "true".equals(System.getenv("CI")), remedy);
         assumeTrue(released != null, remedy);
-        builds = new MixedBuilds(Path.of(released), directory);
+        builds = new MixedBuilds(Path.of(released), directory, SETTINGS);
         cluster = RemoteCluster.of(builds.file(1));
     }
 
@@ -104,7 +111,9 @@ class RollingUpgradeTest {
         assertContains("member 2 at " + builds.address(2) + " did not answer", client("upgrade"));
         start(2, Build.TODAY);
         assertContains("the cluster is not upgraded", client("status"));
+        assertContains("FULL: until the cluster is upgraded", client("put early " + LONG_VALUE));
         assertEquals("0 the cluster is upgraded", client("upgrade"));
+        assertEquals("0 ok", client("put late " + LONG_VALUE));
         for (int id = 1; id <= FOUNDERS; id++) {
             final int member = id;
             await("the upgrade", () -> status(member).upgrade() == UpgradeState.UPGRADED);
@@ -155,6 +164,10 @@ class RollingUpgradeTest {
                 await("the count on member " + member.id(), () -> expected.equals(
                         KeyValue.text(client.read(ReadLevel.LOCAL, KeyValue.get("count")).join()
                                 .bytes())));
+                assertEquals(LONG_VALUE, KeyValue.text(
+                        client.read(ReadLevel.LOCAL, KeyValue.get("late")).join().bytes()));
+                assertEquals(KeyValue.Status.NOT_FOUND, KeyValue.status(
+                        client.read(ReadLevel.LOCAL, KeyValue.get("early")).join().bytes()));
             }
         }
     }
@@ -205,14 +218,8 @@ class RollingUpgradeTest {
         return RemoteCluster.connect(cluster.client().callTimeout(TIMEOUT), members);
     }
 
-    /** Runs today's {@code quorate client}; returns the exit code, then what it has printed. */
     private String client(final String words) {
-        final StringWriter printed = new StringWriter();
-        final List<String> all = new ArrayList<>(List.of("client", builds.file(1).toString()));
-        all.addAll(List.of(words.split(" ")));
-        all.addAll(List.of("--timeout", TIMEOUT.toSeconds() + "s"));
-        final PrintWriter out = new PrintWriter(printed, true);
-        return Main.run(out, out, all.toArray(String[]::new)) + " " + printed.toString().strip();
+        return builds.client(words);
     }
 
     private static void assertContains(final String expected, final String actual) {

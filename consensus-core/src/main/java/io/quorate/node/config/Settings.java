@@ -119,6 +119,11 @@ public final class Settings {
                     + " answered without it, a query is refused. For sessions the leader's setting"
                     + " holds for all members. By default as long as max-command, and 1KiB or more;"
                     + " for commands 1KiB until the cluster is upgraded.");
+    public static final Setting<Long> MAX_STATE = Setting.size("max-state", "1KiB", "128GiB", null,
+            "The memory that the store of `quorate node`, or another GrowingStateMachine, may take"
+                    + " on this member; shards get equal parts. The leader refuses a command that"
+                    + " would exceed the lowest value of all voters. By default half of the JVM's"
+                    + " largest heap. Keys lie on the heap, values outside it.");
     public static final Setting<Optional<Long>> SNAPSHOT_ENTRIES = Setting.number(
             "snapshot.entries", 0, Long.MAX_VALUE, null, "A snapshot is taken when that many"
                     + " entries were applied since the last one; 0 is off. auto is 1000000, once"
@@ -209,7 +214,7 @@ public final class Settings {
             DIRECTORY, BOOTSTRAP, JOIN, SHARDS, HEARTBEAT, ELECTION_TIMEOUT, PROMISE, LEASE,
             TRUST_CLOCK, STALENESS, PREFERENCE_HOLD, STORAGE, DURABILITY, SEGMENT,
             TRANSPORT, THREADING, IDLE, WINDOW, WINDOW_BYTES, MAX_UNCOMMITTED, MAX_COMMAND,
-            MAX_REPLY, IN_FLIGHT, UNCOMMITTED, BACKLOG, TOTAL, HEAP, WRITES,
+            MAX_REPLY, MAX_STATE, IN_FLIGHT, UNCOMMITTED, BACKLOG, TOTAL, HEAP, WRITES,
             SESSIONS, SESSION_TIMEOUT, SESSION_WINDOW, SESSION_REPLIES, SNAPSHOT_ENTRIES,
             SNAPSHOT_BYTES, SNAPSHOT_INTERVAL, SNAPSHOT_KEEP, HOLD, HEALTH_DISK,
             HEALTH_PROBE, HEALTH_APPLY, HEALTH_LOOP, HEALTH_QUIET, HEALTH_STAND_AFTER, SEED);

@@ -3,12 +3,15 @@ package io.quorate.node.requests;
 import io.quorate.node.IngressConfig;
 import io.quorate.node.Outcome;
 import io.quorate.node.admission.AdmissionControl;
+import io.quorate.node.admission.StateRoom;
 import io.quorate.node.replies.PendingCommands;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
 import io.quorate.session.SessionLimits;
+import io.quorate.wire.ClientRequest;
 import io.quorate.wire.EntryType;
 import io.quorate.wire.SessionEntry;
+import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
@@ -22,6 +25,7 @@ public final class Proposer {
     private final IngressConfig ingress;
     private final LogClock clock;
     private final AdmissionControl admission;
+    private final StateRoom room;
     private final CommandBatch batch;
     private final TimeEntries times;
     private final boolean areTimesNeeded;
@@ -30,7 +34,8 @@ public final class Proposer {
 
     public Proposer(final Raft raft, final PendingCommands pending, final IngressConfig limits,
             final LogClock clock, final AdmissionControl admission, final CommandBatch batch,
-            final TimeEntries times) {
+            final TimeEntries times, final StateRoom room) {
+        this.room = room;
         this.times = times;
         areTimesNeeded = times.areNeeded();
         this.admission = admission;
@@ -77,13 +82,25 @@ public final class Proposer {
         if (RequestRecord.isRefusable(record, at) && !admission.admitsCommand(length)) {
             return Outcome.OVERLOADED;
         }
+        final Outcome ofRoom = RequestRecord.kind(record, at) != ClientRequest.COMMAND
+                ? Outcome.ACCEPTED : room.check(record, at + RequestRecord.HEAD_LENGTH,
+                        length - RequestRecord.HEAD_LENGTH);
+        if (ofRoom != Outcome.ACCEPTED) {
+            return ofRoom;
+        }
         final long index = join(type, record, at, length);
         if (index > 0) {
+            room.onAppended();
             pending.taken(index, token);
             admission.committing(raft.term(), index, length);
             return Outcome.ACCEPTED;
         }
         return index == Raft.NOT_LEADER ? Outcome.NOT_LEADER : Outcome.BACK_PRESSURED;
+    }
+
+    /** Why {@link #propose} has last returned {@link Outcome#TOO_LARGE}. */
+    DirectBuffer whyTooLarge() {
+        return room.refusal();
     }
 
     /** Appends the commands that were batched. */

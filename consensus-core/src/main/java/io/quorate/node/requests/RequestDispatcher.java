@@ -112,6 +112,8 @@ public final class RequestDispatcher {
     private void refuse(final long token, final Outcome outcome) {
         if (outcome == Outcome.OVERLOADED) {
             pending.refuse(token, outcome, admission.refusal());
+        } else if (outcome == Outcome.TOO_LARGE) {
+            pending.refuse(token, outcome, proposer.whyTooLarge());
         } else {
             pending.refuse(token, outcome);
         }

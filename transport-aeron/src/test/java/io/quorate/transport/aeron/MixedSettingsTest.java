@@ -45,6 +45,7 @@ class MixedSettingsTest {
     private static final List<String[]> MAY_DIFFER = """
             max-command          4KiB             1MiB
             max-reply            64B              64KiB
+            max-state            1MiB             1GiB
             segment              64KiB            4MiB
             durability           fsync            page-cache
             window               2                1024

@@ -1,0 +1,199 @@
+package io.quorate.kv;
+
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+import io.quorate.kv.KeyValue.Status;
+import io.quorate.port.CloseableStateMachine;
+import io.quorate.port.GrowingStateMachine;
+import io.quorate.port.SnapshotView;
+import io.quorate.port.StateMachine;
+import io.quorate.port.UpgradeListener;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+
+/**
+ * The store of {@code quorate node}: keys and values of any length that a command holds, with get,
+ * put, compare-and-set, delete and list. It takes memory as it grows; the leader keeps it within
+ * {@code max-state}. Commands are made, and replies read, by {@link KeyValue}.
+ *
+ * <p>Until its cluster is upgraded it answers each command as {@code new KeyValueMachine()} does,
+ * which old builds run, and each restores the other's snapshots. One thread owns it. Values lie
+ * outside the heap until {@link #close}, which its node calls.
+ */
+public final class KeyValueStore
+        implements
+            StateMachine,
+            GrowingStateMachine,
+            UpgradeListener,
+            CloseableStateMachine {
+    /** The most keys that a cluster holds until it is upgraded. */
+    public static final int OLD_KEYS_MAX = 1 << 16;
+    /** The most bytes of a key and its value together until then. */
+    public static final int OLD_BYTES_MAX = 244;
+
+    private final SortedTable table = new SortedTable();
+    private final StoredKey prefix = new StoredKey();
+    private final StoredKey after = new StoredKey();
+    private long upgradeIndex = Long.MAX_VALUE;
+
+    /** Creates an empty store. */
+    public KeyValueStore() {
+    }
+
+    @Override
+    public void onUpgrade(final long index) {
+        upgradeIndex = index;
+    }
+
+    @Override
+    public int apply(final long index, final DirectBuffer command, final int offset,
+            final int length, final MutableDirectBuffer reply) {
+        final boolean isUpgraded = index > upgradeIndex;
+        final int keyLength = isUpgraded ? KeyValue.longKeyLength(command, offset, length)
+                : KeyValue.isSound(command, offset, length) ? KeyValue.keyLength(command, offset)
+                : -1;
+        if (keyLength < 0 || KeyValue.op(command, offset) == KeyValue.LIST) {
+            return KeyValue.answer(Status.MALFORMED, reply);
+        }
+        final StoredKey key = table.find(command, offset + KeyValue.HEAD_LENGTH, keyLength);
+        final int op = KeyValue.op(command, offset);
+        if (op == KeyValue.GET) {
+            return value(Status.OK, key, reply);
+        }
+        if (op == KeyValue.DELETE) {
+            return KeyValue.answer(delete(key), reply);
+        }
+        if (op == KeyValue.CAS && !isAsExpected(key, command, offset, length)) {
+            return key == null ? KeyValue.answer(Status.MISMATCH, reply)
+                    : value(Status.MISMATCH, key, reply);
+        }
+        return KeyValue.answer(put(key, keyLength, command, offset, isUpgraded), reply);
+    }
+
+    private boolean isAsExpected(final StoredKey key, final DirectBuffer command, final int offset,
+            final int length) {
+        if (KeyValue.expectsNothing(command, offset)) {
+            return key == null;
+        }
+        final int expected = KeyValue.expectedLength(command, offset);
+        return key != null && key.valueLength == expected
+                && table.values().isEqual(key.value, expected, command, offset + length - expected);
+    }
+
+    private Status put(final StoredKey key, final int keyLength, final DirectBuffer command,
+            final int offset, final boolean isUpgraded) {
+        final int valueLength = KeyValue.valueLength(command, offset);
+        if (!isUpgraded && (keyLength == 0 || keyLength + valueLength > OLD_BYTES_MAX
+                || key == null && table.size() >= OLD_KEYS_MAX)) {
+            return Status.FULL;
+        }
+        if (keyLength == 0) {
+            return Status.MALFORMED;
+        }
+        table.setValue(key == null ? table.addMissed() : key, command,
+                offset + KeyValue.HEAD_LENGTH + keyLength, valueLength);
+        return Status.OK;
+    }
+
+    private Status delete(final StoredKey key) {
+        if (key == null) {
+            return Status.NOT_FOUND;
+        }
+        table.remove(key);
+        return Status.OK;
+    }
+
+    private int value(final Status status, final StoredKey key, final MutableDirectBuffer reply) {
+        if (key == null) {
+            return KeyValue.answer(Status.NOT_FOUND, reply);
+        }
+        if (KeyValue.REPLY_HEAD + key.valueLength > reply.capacity()) {
+            return KeyValue.answer(Status.TOO_LONG, reply);
+        }
+        reply.putByte(0, status.code());
+        reply.putByte(1, (byte) 1);
+        table.values().copy(key.value, key.valueLength, reply, KeyValue.REPLY_HEAD);
+        return KeyValue.REPLY_HEAD + key.valueLength;
+    }
+
+    @Override
+    public int query(final DirectBuffer query, final int offset, final int length,
+            final MutableDirectBuffer reply) {
+        final int keyLength = KeyValue.longKeyLength(query, offset, length);
+        final int key = offset + KeyValue.HEAD_LENGTH;
+        return switch (keyLength < 0 ? 0 : KeyValue.op(query, offset)) {
+            case KeyValue.GET -> value(Status.OK, table.find(query, key, keyLength), reply);
+            case KeyValue.LIST -> {
+                prefix.set(query, key, keyLength);
+                after.set(query, key + keyLength, KeyValue.valueLength(query, offset));
+                yield KeyPage.write(after.compareTo(prefix) < 0 ? table.keys().tailSet(prefix, true)
+                        : table.keys().tailSet(after, false), prefix, reply);
+            }
+            default -> KeyValue.answer(Status.MALFORMED, reply);
+        };
+    }
+
+    /** How many keys there are. */
+    @Override
+    public long items() {
+        return table.size();
+    }
+
+    /** For each key its length and 160 bytes, and 128 bytes for each 124 of its value. */
+    @Override
+    public long usedBytes() {
+        return table.usedBytes();
+    }
+
+    @Override
+    public long addedBytes(final DirectBuffer command, final int offset, final int length) {
+        final int keyLength = KeyValue.longKeyLength(command, offset, length);
+        final int op = keyLength < 0 ? 0 : KeyValue.op(command, offset);
+        return op != KeyValue.PUT && op != KeyValue.CAS ? 0
+                : SortedTable.bytesFor(keyLength, KeyValue.valueLength(command, offset));
+    }
+
+    @Override
+    public long replacedBytes(final DirectBuffer command, final int offset, final int length) {
+        final int keyLength = KeyValue.longKeyLength(command, offset, length);
+        final StoredKey key = keyLength < 0 ? null
+                : table.find(command, offset + KeyValue.HEAD_LENGTH, keyLength);
+        return key == null ? 0 : SortedTable.bytesFor(keyLength, key.valueLength);
+    }
+
+    @Override
+    public SnapshotView snapshot() {
+        return table.snapshot();
+    }
+
+    @Override
+    public void beginRestore() {
+        table.clear();
+    }
+
+    @Override
+    public void restore(final DirectBuffer record, final int offset, final int length) {
+        int at = offset;
+        while (at < offset + length) {
+            final int keyLength = record.getInt(at, LITTLE_ENDIAN);
+            final int valueLength = record.getInt(at + Integer.BYTES, LITTLE_ENDIAN);
+            final int key = at + KeyValueSnapshot.ENTRY_HEAD;
+            final StoredKey found = table.find(record, key, keyLength);
+            table.setValue(found == null ? table.addMissed() : found, record, key + keyLength,
+                    valueLength);
+            at = key + keyLength + valueLength;
+        }
+    }
+
+    /** The memory outside the heap that the store holds, in use or not. */
+    long allocatedBytes() {
+        return table.values().allocatedBytes();
+    }
+
+    /** Empties the store and frees its memory. */
+    @Override
+    public void close() {
+        table.clear();
+        table.values().close();
+    }
+}

@@ -1,0 +1,28 @@
+package io.quorate.port;
+
+import org.agrona.DirectBuffer;
+
+/**
+ * Optional: a {@link StateMachine} that implements this tells how much memory it takes. The leader
+ * of an upgraded cluster then refuses a command, before it enters the log, that would take the
+ * state beyond the lowest {@code max-state} of all voters. So {@code apply} needs no limit of its
+ * own, which would make members differ.
+ *
+ * <p>All members must count the same bytes for the same state. The methods are called between
+ * entries, for each command or duty cycle, and must be fast and change nothing.
+ */
+public interface GrowingStateMachine {
+    /** How many items, such as keys, the state has; shown in the member's status. */
+    long items();
+
+    /** The bytes that the state takes. */
+    long usedBytes();
+
+    /** The most bytes that a command adds, whatever the state is then; 0 if it adds none. */
+    long addedBytes(DirectBuffer command, int offset, int length);
+
+    /** The bytes of the present state that a command frees if it adds any, as by overwriting. */
+    default long replacedBytes(final DirectBuffer command, final int offset, final int length) {
+        return 0;
+    }
+}
