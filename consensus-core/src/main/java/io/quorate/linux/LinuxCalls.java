@@ -78,6 +78,7 @@ public final class LinuxCalls {
             read(-1, 0, 0);
             receive(-1, 0, 0);
             send(-1, 0, 0);
+            setSocketOption(-1, 0, 0, 0, 0);
             closeRange(1, 0);
         }
     }

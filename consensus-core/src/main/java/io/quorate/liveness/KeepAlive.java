@@ -53,7 +53,7 @@ final class KeepAlive {
         channel.setOption(option, option.type().cast(value));
     }
 
-    /** Turns the probes on for a listening socket, from which accepted ones inherit them. */
+    /** Turns the probes on for a descriptor. Allocates nothing, and loads no class. */
     void enable(final int socket) {
         set(socket, IPPROTO_TCP, TCP_KEEPIDLE, IDLE_SECONDS);
         set(socket, IPPROTO_TCP, TCP_KEEPINTVL, INTERVAL_SECONDS);

@@ -13,21 +13,26 @@ import java.lang.System.Logger.Level;
  * further refusals.
  */
 final class Outage {
-    private static final System.Logger LOGGER = System.getLogger("io.quorate.node");
     private static final int REPORTS_BEFORE_DISPROOF = 2;
     /** About five seconds of refusals. A peer that has just restarted is connected far sooner. */
     private static final int REFUSALS_BEFORE_WARNING = 50;
 
     private final int peer;
-    private final boolean wasClosedInOrder;
+    private boolean wasClosedInOrder;            // of the liveness thread
     private int disprovedRefusals;               // of the liveness thread
     private long lastPoll = -1;                  // of the polling thread
     private volatile int reports;                // written by the polling thread
     private volatile boolean isDisproved;
 
-    Outage(final int peer, final boolean wasClosedInOrder) {
+    /** Made while the connection is open, so that no class is loaded during a failover. */
+    Outage(final int peer) {
         this.peer = peer;
-        this.wasClosedInOrder = wasClosedInOrder;
+    }
+
+    /** The connection has ended, by a FIN or by an error. */
+    Outage begin(final boolean isEndOfStream) {
+        wasClosedInOrder = isEndOfStream;
+        return this;
     }
 
     int peer() {
@@ -37,9 +42,10 @@ final class Outage {
     /** A connection to that address was refused; returns whether that proves the peer's end. */
     boolean onRefused(final String address) {
         if (isDisproved && ++disprovedRefusals == REFUSALS_BEFORE_WARNING) {
-            LOGGER.log(Level.WARNING, "member " + peer + " is alive, but TCP connections to "
-                    + address + " are refused, so only a timeout will notice its end; let the"
-                    + " firewall pass TCP at that port, and set detector.link = tcp everywhere");
+            System.getLogger("io.quorate.node").log(Level.WARNING, "member " + peer + " is alive,"
+                    + " but TCP connections to " + address + " are refused, so only a timeout will"
+                    + " notice its end; let the firewall pass TCP at that port, and set"
+                    + " detector.link = tcp everywhere");
         }
         return wasClosedInOrder && !isDisproved;
     }

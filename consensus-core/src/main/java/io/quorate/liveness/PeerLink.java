@@ -59,6 +59,7 @@ final class PeerLink {
     private volatile State state = State.DOWN;      // only the liveness thread writes it
     private SocketChannel channel;
     private volatile Outage outage;                  // null while it is up, and before that
+    private Outage nextOutage;
     private Handshake known;                         // null until the first connection
     private long dueNs;
     private long delayNs = DELAY_NS_MIN;
@@ -160,6 +161,7 @@ final class PeerLink {
             callbacks.onLost.accept(outage);     // it has restarted already
         }
         outage = null;
+        nextOutage = new Outage(peer.id());
         known = handshake;
         received.clear();
         state = State.UP;
@@ -187,7 +189,7 @@ final class PeerLink {
     private void disconnect(final long nowNs, final boolean isEndOfStream) {
         close();
         if (state == State.UP) {
-            outage = new Outage(peer.id(), isEndOfStream);
+            outage = nextOutage.begin(isEndOfStream);
             callbacks.onEnded.accept(nowNs);
         } else {
             address.refresh(nowNs);

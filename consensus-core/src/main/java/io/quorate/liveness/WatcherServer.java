@@ -42,6 +42,7 @@ final class WatcherServer {
     private static final int RETRY_MS = 10;              // after a connection could not be accepted
 
     private final LinuxCalls linux;
+    private final KeepAlive keepAlive;
     private final Handshake self;
     private final Pipe.SinkChannel control;   // a byte closes connections, its end the server
     private final Thread thread;
@@ -59,6 +60,8 @@ final class WatcherServer {
             final Pipe pipe) throws ReflectiveOperationException {
         this.self = self;
         this.linux = linux;
+        keepAlive = new KeepAlive(linux);
+        keepAlive.enable(FREE);                          // fails, and links what it calls
         control = pipe.sink();
         handshake.put(self.encode());
         place(CONTROL, LinuxCalls.descriptorOf(pipe.source()));
@@ -80,7 +83,6 @@ final class WatcherServer {
             final LinuxCalls linux = new LinuxCalls();
             linux.rehearse();
             final int descriptor = LinuxCalls.descriptorOf(listener);
-            new KeepAlive(linux).enable(descriptor);
             final Pipe pipe = Pipe.open();
             try {
                 final WatcherServer server = new WatcherServer(self, linux, descriptor, pipe);
@@ -209,6 +211,7 @@ final class WatcherServer {
         if (place == PLACES) {
             linux.close(descriptor);
         } else {
+            keepAlive.enable(descriptor);
             place(place, descriptor);
             receivedBytes[place] = 0;
             count = Math.max(count, place + 1);

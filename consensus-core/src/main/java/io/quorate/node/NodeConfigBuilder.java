@@ -276,7 +276,7 @@ public final class NodeConfigBuilder {
             return Path.of(text);
         } catch (final InvalidPathException e) {
             throw new ConfigException("directory = " + text + " is no path; name the place for"
-                    + " this node's files", e);
+                    + " this node's files, and for letters beyond ASCII set LC_ALL=C.UTF-8", e);
         }
     }
 

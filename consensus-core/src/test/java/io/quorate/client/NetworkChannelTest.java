@@ -3,22 +3,27 @@ package io.quorate.client;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.Outcome;
 import io.quorate.port.ClientTransport;
 import io.quorate.port.Liveness;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
+import io.quorate.wire.ClientReplies;
 import io.quorate.wire.Message;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** How the network channel reports members whose process has ended. */
 class NetworkChannelTest {
     private final Deque<Integer> losses = new ArrayDeque<>();
+    private final Deque<DirectBuffer> frames = new ArrayDeque<>();
     private boolean isBack;
-    private final NetworkChannel channel = new NetworkChannel(new Silence(), new Links(), 7,
+    private boolean isLossDisproved;
+    private final NetworkChannel channel = new NetworkChannel(new Replies(), new Links(), 7,
             new KnownMembers(List.of(new Peer(1, ""), new Peer(2, "")), true), 1, () -> 0);
 
     private void lose(final int member) {
@@ -53,6 +58,31 @@ class NetworkChannelTest {
         assertFalse(channel.isGone(2));
     }
 
+    @Test
+    void aReplyBringsAMemberBackOnlyIfItDisprovesTheLoss() {
+        lose(2);
+        receiveReplyOf(2);
+        assertTrue(channel.isGone(2), "the reply may have been under way");
+        isLossDisproved = true;
+        receiveReplyOf(2);
+        assertFalse(channel.isGone(2));
+    }
+
+    private void receiveReplyOf(final int member) {
+        final UnsafeBuffer body = new UnsafeBuffer(new byte[ClientReplies.lengthOf(0)]);
+        ClientReplies.write(body, 0, Outcome.ANSWERED.code(), member, 1, 1, body, 0);
+        final ClientReplies replies = ClientReplies.allocated();
+        replies.speaker(7, member, 1);
+        replies.body(body, body.capacity());
+        replies.seal(body.capacity());
+        final UnsafeBuffer frame =
+                new UnsafeBuffer(new byte[replies.fixedLength() + body.capacity()]);
+        frame.putBytes(0, replies.buffer(), 0, replies.fixedLength());
+        frame.putBytes(replies.fixedLength(), body, 0, body.capacity());
+        frames.add(frame);
+        channel.poll(reply -> {});
+    }
+
     private final class Links implements Liveness {
         @Override
         public int poll(final LostHandler handler) {
@@ -60,6 +90,11 @@ class NetworkChannelTest {
             losses.forEach(handler::onLost);
             losses.clear();
             return count;
+        }
+
+        @Override
+        public boolean onHeard(final int peer) {
+            return isLossDisproved;
         }
 
         @Override
@@ -78,8 +113,8 @@ class NetworkChannelTest {
         }
     }
 
-    /** A transport whose members send nothing. */
-    private static final class Silence implements ClientTransport {
+    /** A transport that delivers the frames of the test. */
+    private final class Replies implements ClientTransport {
         @Override
         public boolean send(final int member, final Message request,
                 final DirectBuffer body, final int offset, final int length) {
@@ -88,7 +123,10 @@ class NetworkChannelTest {
 
         @Override
         public int poll(final Transport.FrameHandler handler, final int limit) {
-            return 0;
+            final int count = frames.size();
+            frames.forEach(frame -> handler.onFrame(frame, 0, frame.capacity()));
+            frames.clear();
+            return count;
         }
 
         @Override

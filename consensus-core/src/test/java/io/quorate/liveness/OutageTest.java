@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class OutageTest {
     private static final String ADDRESS = "127.0.0.1:9002";
 
-    private final Outage outage = new Outage(2, true);
+    private final Outage outage = new Outage(2).begin(true);
 
     @Test
     void aMessageThatWasUnderWayDisprovesNothing() {
@@ -35,6 +35,6 @@ class OutageTest {
 
     @Test
     void aRefusalProvesNothingAfterAConnectionWasResetOrTimedOut() {
-        assertFalse(new Outage(2, false).onRefused(ADDRESS));
+        assertFalse(new Outage(2).begin(false).onRefused(ADDRESS));
     }
 }

@@ -56,9 +56,9 @@ class TcpLivenessTest extends LivenessContract {
     @Test
     @EnabledOnOs(OS.LINUX)
     void bothEndsOfALinkProbeItWithinHalfAMinute() {
-        open(7, 2, 1);
         final Liveness first = open(7, 1, 1);
         first.peers(List.of(members.get(1)));
+        open(7, 2, 1);
         Await.until("a link", () -> first.isWatching(2));
         final String port = String.format(Locale.ROOT, ":%04X",
                 PeerAddress.resolve(members.get(1).address()).getPort());
