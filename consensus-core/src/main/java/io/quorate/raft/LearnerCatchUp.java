@@ -1,7 +1,5 @@
 package io.quorate.raft;
 
-import io.quorate.port.Snapshot;
-
 /**
  * Decides when a new member is up to date enough to become a voter (thesis §4.2.1). A round
  * replicates what was in the leader's log at its start. The member is ready after a round that took
@@ -18,8 +16,8 @@ final class LearnerCatchUp {
      */
     private static final int TIMEOUTS_TO_COME_UP = 10;
     /**
-     * Election timeouts for a step that cannot be divided: to sync and install a snapshot, or for
-     * one call of the state machine that restores it. A minute by default.
+     * Election timeouts without progress while it loads a snapshot: its disk may stall, and so may
+     * one call of its state machine. A minute by default. Sending to a dead member ends sooner.
      */
     private static final int TIMEOUTS_TO_LOAD = 120;
 
@@ -30,7 +28,7 @@ final class LearnerCatchUp {
     private long progressNs;
     private long matchIndex;
     private long snapshotBytes;       // written there, if it receives a snapshot
-    private boolean isLoading;        // it installs or restores a snapshot
+    private boolean isLoading;        // it receives or restores a snapshot
     private int rounds;
     private boolean wasFast;
 
@@ -48,7 +46,8 @@ final class LearnerCatchUp {
     void onTime(final long lastIndex, final long nowNs) {
         final long match = member.matchIndex();
         final long bytes = member.snapshotTransfer().written();
-        final boolean isLoadingNow = member.isRestoring() || isInstalling();
+        final boolean isLoadingNow =
+                member.isRestoring() || member.state() == Progress.State.SNAPSHOT;
         if (match > matchIndex || bytes != snapshotBytes || isLoadingNow != isLoading
                 || (match >= lastIndex || member.isRestoring()) && isHeard(nowNs)) {
             progressNs = nowNs;
@@ -69,12 +68,6 @@ final class LearnerCatchUp {
     private void beginRound(final long lastIndex, final long nowNs) {
         goalIndex = lastIndex;
         roundBeganNs = nowNs;
-    }
-
-    /** Whether the member has written all of a snapshot, and has yet to report it installed. */
-    private boolean isInstalling() {
-        final Snapshot sent = member.snapshotTransfer().snapshot();
-        return sent != null && member.snapshotTransfer().written() == sent.length();
     }
 
     /** Whether the member is alive and its last round was fast. */

@@ -33,6 +33,17 @@ class ChurnTest {
         Simulation.of(177).churn(true).ambushes(false).run();
     }
 
+    /**
+     * Seed 425: a new voter's disk refused a piece of its snapshot, and the change was aborted
+     * before that was sent again. Seed 430 ends without any session having been opened.
+     */
+    @ParameterizedTest
+    @ValueSource(longs = {425, 430})
+    void aMemberWhoseSnapshotStallsOnItsWayIsStillAdded(final long seed) {
+        Simulation.of(seed).minutes(1)
+                .with(Fault.SLOW_RESTORE, Fault.QUIET_HOURS, Fault.LONG_OUTAGE).run();
+    }
+
     /** Who was to leave alone held the entry that said so, and did not stand: nobody could lead. */
     @Test
     void twoMembersOfWhichOneIsToLeaveComeToAGoodEnd() {

@@ -5,6 +5,7 @@ import io.quorate.node.AnswerHandler;
 import io.quorate.node.Outcome;
 import io.quorate.raft.Role;
 import io.quorate.session.SessionLimits;
+import io.quorate.session.SessionTable;
 import io.quorate.sim.Event;
 import io.quorate.sim.Fault;
 import io.quorate.sim.cluster.ObservedStateMachine;
@@ -273,12 +274,19 @@ public final class SessionClients implements SessionObserver {
             final SimulatedNode first = sim.nodes.get(0);
             if (node.isUp() && first.isUp()
                     && node.agent().appliedIndex() == first.agent().appliedIndex()
-                    && node.agent().sessions().hash() != first.agent().sessions().hash()) {
+                    && !areAlike(node.agent().sessions(), first.agent().sessions())) {
                 sim.checks.fail("I12 sessions: nodes {} and {} have applied the same and "
                         + "remember different sessions", first.id(), node.id());
             }
         }
         sim.trace.note(Event.WEATHER, 0, "commands of sessions executed", executed);
+    }
+
+    /** Until the first session is opened, a table has its member's own limits and uses none. */
+    private static boolean areAlike(final SessionTable one, final SessionTable other) {
+        final boolean areUnused = one.maxReply() < 0 && other.maxReply() < 0
+                && one.size() == 0 && other.size() == 0;
+        return areUnused ? one.nowMs() == other.nowMs() : one.hash() == other.hash();
     }
 
     /** Commands of sessions that were executed. */
