@@ -45,9 +45,10 @@ class PlantedSessionTest {
         });
     }
 
+    /** By different replies, or before that by different dates where the run checks those. */
     @Test
     void sessionsThatEndByEachMembersOwnClockAreFound(final TestInfo test) {
-        new BugHunt(test).assertFound("I5 .*", new MessageForger() {
+        new BugHunt(test).assertFound("I5 .*|date: node .*", new MessageForger() {
             private final UnsafeBuffer time = new UnsafeBuffer(
                     new byte[SessionEntry.HEAD_LENGTH]);
 
