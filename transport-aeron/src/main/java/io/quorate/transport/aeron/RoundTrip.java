@@ -1,46 +1,57 @@
 package io.quorate.transport.aeron;
 
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Measures the round trip to the sender of a stream, and how much of it the link was busy with that
  * stream's data. The reply travels behind the data, so it waits in the same queue.
  *
- * <p>A long round trip alone proves no queue: either process may have paused. But a queue delivers
- * its datagrams evenly, and a pause is followed by a burst. So the time between two datagrams
- * counts as busy only up to twice the time between the two before.
+ * <p>A long round trip alone proves no queue: the sender or the receiver may have paused. But a
+ * queue delivers its datagrams one after the other, all through the round trip, and pauses leave a
+ * few long silences. So the {@value #PAUSES} longest silences do not count as busy.
  */
 final class RoundTrip {
     /** How long data may wait in the link's queue, beyond half of a round trip. */
     static final long QUEUE_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long REPLY_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(250);
-    private static final long UNKNOWN = -1;
+    private static final int PAUSES = 3;
 
-    private long shortestNs = UNKNOWN;
+    private final long[] longestSilencesNs = new long[PAUSES];
+    private long distanceNs;              // the round trip without a queue; 0 while unknown
+    private long idleRttNs;               // the newest in which the link was mostly idle
     private long newestNs;
     private boolean isUnderWay;
     private long askedNs;
     private long arrivedNs;               // of the newest datagram
-    private long spacingNs;               // between the two newest
     private long busyNs;                  // since the request
     private long bytes;                   // likewise
 
     /** That many bytes of the stream have arrived. */
     void onData(final long length, final long nowNs) {
-        final long nextSpacingNs = nowNs - arrivedNs;
         if (isUnderWay) {
-            busyNs += Math.max(0, Math.min(nextSpacingNs, 2 * spacingNs));
+            busyNs += keepIfLongest(Math.max(0, nowNs - arrivedNs));
+            arrivedNs = nowNs;
             bytes += length;
         }
-        spacingNs = nextSpacingNs;
-        arrivedNs = nowNs;
+    }
+
+    /** Returns the silence, or the shorter one whose place it takes among the longest. */
+    private long keepIfLongest(final long silenceNs) {
+        long shorterNs = silenceNs;
+        for (int i = 0; i < PAUSES; i++) {
+            final long keptNs = longestSilencesNs[i];
+            longestSilencesNs[i] = Math.max(keptNs, shorterNs);
+            shorterNs = Math.min(keptNs, shorterNs);
+        }
+        return shorterNs;
     }
 
     void onRequest(final long nowNs) {
         isUnderWay = true;
         askedNs = nowNs;
         arrivedNs = nowNs;
-        spacingNs = 0;
+        Arrays.fill(longestSilencesNs, 0);
         busyNs = 0;
         bytes = 0;
     }
@@ -49,8 +60,12 @@ final class RoundTrip {
         isUnderWay = false;
         newestNs = Math.max(0, rttNs);
         busyNs = Math.min(busyNs, newestNs);
-        // The first request finds the link empty, so its reply waits for all data that arrives.
-        shortestNs = shortestNs == UNKNOWN ? newestNs - busyNs : Math.min(shortestNs, newestNs);
+        if (busyNs < newestNs / 2) {
+            // The distance is the same each time, and a pause is not.
+            distanceNs = Math.abs(newestNs - idleRttNs) < newestNs / 8 ? newestNs : distanceNs;
+            idleRttNs = newestNs;
+        }
+        distanceNs = Math.min(distanceNs, newestNs);
     }
 
     /** Whether a reply is awaited, and does not count as lost yet. */
@@ -70,7 +85,7 @@ final class RoundTrip {
 
     /** The busy time as a share of what is allowed: above 1, the window was too long. */
     double load() {
-        final long emptyNs = Math.max(shortestNs, newestNs - busyNs);
+        final long emptyNs = Math.max(distanceNs, newestNs - busyNs);
         return (double) busyNs / (emptyNs + emptyNs / 2 + QUEUE_NS);
     }
 

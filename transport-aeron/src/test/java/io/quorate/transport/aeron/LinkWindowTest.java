@@ -44,6 +44,15 @@ class LinkWindowTest {
     }
 
     @Test
+    void aSlowLinkIsRecognizedByAReceiverThatSeldomRuns() {
+        final VirtualLink link = new VirtualLink(2, 10_000, 1);
+        for (int i = 0; i < 400; i++) {
+            link.pauseReceiver(20);
+        }
+        assertTrue(link.window() <= LinkWindow.FIRST && link.utilization() > 0.8, link::toString);
+    }
+
+    @Test
     void oneDatagramInAHundredIsLostAndSentAgainOnce() {
         final VirtualLink link = new VirtualLink(20, 100, 2).losing(0.01, 7).run(5_000);
         assertTrue(link.utilization() > 0.8, link::toString);
