@@ -49,6 +49,7 @@ public final class SessionTable implements SnapshotPart {
     private int maxSessions;
     private int window;
     private long timeoutMs;
+    private boolean areLimitsOfLog;      // else they are this member's own, and nothing uses them
     private int maxReply = SessionEntry.NO_MAX_REPLY;
     private int keptBytesMax;            // 0 for no limit
     private long[] skipped = {};         // indexes, in rising order
@@ -104,6 +105,7 @@ public final class SessionTable implements SnapshotPart {
     }
 
     private void updateLimits(final DirectBuffer payload, final int at) {
+        areLimitsOfLog = true;
         final int max = SessionEntry.max(payload, at);
         final int newWindow = SessionEntry.window(payload, at);
         final long newTimeoutMs = SessionEntry.timeoutMs(payload, at);
@@ -268,8 +270,9 @@ public final class SessionTable implements SnapshotPart {
 
     /** Writes the whole table from 0 on, as one record that can be restored; returns its length. */
     public int encode(final MutableDirectBuffer target) {
-        final int head = SessionSnapshot.writeHead(target,
-                new SessionLimits(maxSessions, window, timeoutMs), maxReply, nowMs);
+        final SessionLimits limits = areLimitsOfLog
+                ? new SessionLimits(maxSessions, window, timeoutMs) : SessionLimits.usual();
+        final int head = SessionSnapshot.writeHead(target, limits, maxReply, nowMs);
         final int limit = SessionSnapshot.writeKeptBytes(keptBytesMax, target, head);
         return SessionSnapshot.writeSessions(sessions, replies, target,
                 SessionSnapshot.writeSkipped(skipped, target, limit));
@@ -309,6 +312,7 @@ public final class SessionTable implements SnapshotPart {
     private void restoreHead(final DirectBuffer record, final int at) {
         final SessionLimits limits = SessionSnapshot.limits(record, at);
         nowMs = SessionSnapshot.nowMs(record, at);
+        areLimitsOfLog = true;
         maxSessions = limits.maxSessions();
         window = limits.window();
         timeoutMs = limits.timeoutMs();

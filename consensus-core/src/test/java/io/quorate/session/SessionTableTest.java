@@ -53,6 +53,12 @@ class SessionTableTest {
     }
 
     @Test
+    void membersWithDifferentLimitsHaveTheSameTableBeforeTheFirstSession() {
+        assertEquals(new SessionTable(new SessionLimits(2, 3, 4_000)).hash(),
+                new SessionTable(new SessionLimits(5, 6, 7_000)).hash());
+    }
+
+    @Test
     void aRepeatedCommandGetsTheSameReplyWithoutBeingExecuted() {
         final long session = open(0);
         assertEquals(EXECUTE, command(1, session, 1, 1));
