@@ -74,7 +74,8 @@ public final class LivenessChecker {
         }
         goesOn(sim.nodes);
         if (sim.network.addresses.isOn()) {
-            awaitCatchUp("every member's address into the log", TIMEOUTS, moves::areRecorded);
+            awaitCatchUp("every member's address into every log", TIMEOUTS,
+                    () -> moves.areRecorded() && isLevel(sim.nodes));
         }
         awaitCatchUp("an answer to every command", TIMEOUTS, () -> answers.open() == 0);
         if (sim.faults.has(Fault.WALL_CLOCK_STEP)) {
