@@ -39,8 +39,10 @@ class FirstStartTest {
         assertEquals(List.of(new Explanation.Detail(1, "does not answer"),
                 new Explanation.Detail(3, "is empty, and lists the same members")),
                 findings.get(0).details());
-        assertEquals(List.of("to found a cluster without member 1, run \"quorate client FILE"
-                + " found\" or call RaftNode.found(); it takes 2 of the 3 listed voters",
+        assertEquals(List.of("the cluster begins by itself once all listed members run; wait for"
+                + " them",
+                "to found a cluster without member 1, run \"quorate client FILE"
+                        + " found\" or call RaftNode.found(); it takes 2 of the 3 listed voters",
                 "WARNING: member 1 must never have held data of this cluster; else there are two"
                         + " clusters, and both take writes"),
                 findings.stream().skip(1).map(Explanation.Finding::sentence).toList());

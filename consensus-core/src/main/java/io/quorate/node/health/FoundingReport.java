@@ -81,7 +81,8 @@ public final class FoundingReport {
         if (silent.isEmpty()) {
             return List.of("to found a new cluster without the data of that log" + command);
         }
-        return List.of("to found a cluster without " + members(silent) + command,
+        return List.of("the cluster begins by itself once all listed members run; wait for them",
+                "to found a cluster without " + members(silent) + command,
                 "WARNING: " + members(silent) + " must never have held data of this cluster;"
                         + " else there are two clusters, and both take writes");
     }
