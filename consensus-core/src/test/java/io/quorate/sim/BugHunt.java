@@ -45,9 +45,9 @@ final class BugHunt {
     }
 
     /**
-     * Requires that the bug is found, by a rule whose sentence looks like that. A seed that ended
-     * without a verdict before it could break that rule is passed over, and so is one that makes no
-     * progress without the bug either.
+     * Requires that the bug is found, by a rule whose sentence looks like that. A seed in which the
+     * bug breaks another rule first is passed over, and so is one that makes no progress without
+     * the bug either.
      */
     void assertFound(final String rule, final PlantedBug plant) {
         assertFound(rule, seed -> Simulation.of(seed).minutes(1).plant(plant));
@@ -84,8 +84,9 @@ final class BugHunt {
             final String sentence = failure.sentence()
                     .replaceFirst("^java\\.lang\\.", "a member ended by itself: ");
             System.out.println(bug + ": seed " + seed + ": " + sentence);
-            final boolean isPassedOver = !breaks(rule, sentence) && sentence.matches(NO_VERDICT)
-                    || sentence.startsWith("I13 ") && !isSound(planted.apply(seed));
+            final boolean isPassedOver = breaks(rule, sentence)
+                    ? sentence.startsWith("I13 ") && !isSound(planted.apply(seed))
+                    : sentence.matches(NO_VERDICT) || isSound(planted.apply(seed));
             return isPassedOver ? Optional.empty() : Optional.of(sentence);
         }
     }

@@ -19,8 +19,8 @@ class PlantedClientTest {
     /** Its session has ended, and the answer to its newest attempt was lost. */
     @Test
     void aCommandWithoutAnAnswerThatCountsAsNotExecutedIsFound(final TestInfo test) {
-        new BugHunt(test).assertFound("I12 .*", seed -> Simulation.of(seed).minutes(1)
-                .with(Fault.CLIENT).plant(new MessageForger() {
+        new BugHunt(test).assertFound("I12 .* the client was told .*", seed -> Simulation.of(seed)
+                .minutes(1).with(Fault.CLIENT).plant(new MessageForger() {
                     @Override
                     void onCycle(final SimulatedNode node) {
                         final Object talk =

@@ -6,6 +6,7 @@ import io.quorate.node.Answer;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
 import io.quorate.sim.Fault;
+import io.quorate.sim.checks.RuleViolation;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.cluster.StateMachineFactory;
@@ -41,6 +42,7 @@ public final class SimulatedClient extends SimulatedClientChannel {
     private boolean isDeaf;                              // what arrives while it is silent is lost
     private int open;
     private boolean isOver;
+    private RuleViolation violation;                     // seen in a callback; null for none
 
     public SimulatedClient(final SimulationContext sim, final Workload workload) {
         super(sim);
@@ -84,6 +86,9 @@ public final class SimulatedClient extends SimulatedClientChannel {
             }
         }
         client.doWork();
+        if (violation != null) {
+            throw violation;
+        }
         final boolean isSilent = random.chance(open == 0 ? 0.0005 : 0.003);
         if (isSilent) {
             silentUntilNs = sim.time.nowNs() + SILENCE_NS;
@@ -104,8 +109,17 @@ public final class SimulatedClient extends SimulatedClientChannel {
         client.submit(bytes.byteArray(), reply -> onReply(number, reply));
     }
 
+    /** The client survives what a callback throws, so a violation is kept until it has returned. */
     private void onReply(final int number, final Reply reply) {
         open--;
+        try {
+            check(number, reply);
+        } catch (final RuleViolation seen) {
+            violation = seen;
+        }
+    }
+
+    private void check(final int number, final Reply reply) {
         if (reply.outcome().isDone()) {
             sim.coverage.count(Fault.CLIENT);
             if (executedAt.get(number) == 0) {
