@@ -55,4 +55,10 @@ class ChurnTest {
     void whoLearnsByASnapshotThatItIsNotCountedStandsNoMore() {
         Simulation.of(448).run();
     }
+
+    /** During a slow restore a newer snapshot came, and was restored before the log was reset. */
+    @Test
+    void aSnapshotIsRestoredOnlyOnceTheLogBeginsBehindIt() {
+        Simulation.of(265).run();
+    }
 }

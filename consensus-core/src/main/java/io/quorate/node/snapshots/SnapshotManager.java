@@ -96,7 +96,7 @@ public final class SnapshotManager {
     /** Does the next slice of work. */
     public int doWork(final long nowNs) {
         storage.log().noteCommitted(raft.commitIndex());
-        if (isLogAhead() && restorer.snapshot() != storage.snapshots().newest()) {
+        if (isLogAhead() && isToRestore(storage.snapshots().newest())) {
             beginRestore();
         }
         noteProgress(nowNs);
@@ -134,6 +134,14 @@ public final class SnapshotManager {
     /** Whether a snapshot has replaced entries that are not applied. */
     private boolean isLogAhead() {
         return applier.appliedIndex() + 1 < storage.log().firstIndex();
+    }
+
+    /**
+     * Whether that snapshot is not being restored yet, and the log begins behind it. A leader's
+     * snapshot is on disk before the log is ready to be reset; until then an older one counts.
+     */
+    private boolean isToRestore(final Snapshot newest) {
+        return newest != restorer.snapshot() && newest.lastIndex() <= raft.commitIndex();
     }
 
     private void beginRestore() {
