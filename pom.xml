@@ -78,6 +78,7 @@
     <excluded.tags>long</excluded.tags>
     <quorate.long>false</quorate.long>
     <test.jvms>2</test.jvms>
+    <error-prone.excluded>generated-sources|src/test</error-prone.excluded>
 
     <!-- "mvn verify" looks at the format; "mvn -Pfix" mends it. -->
     <format.phase>verify</format.phase>
@@ -618,12 +619,13 @@
       </build>
     </profile>
 
-    <!-- The tests tagged "long" too, and more seeds for those that draw them. -->
+    <!-- The tests tagged "long" too, more seeds for those that draw them, and Error Prone on tests. -->
     <profile>
       <id>long</id>
       <properties>
         <excluded.tags/>
         <quorate.long>true</quorate.long>
+        <error-prone.excluded>generated-sources</error-prone.excluded>
       </properties>
     </profile>
 
@@ -705,7 +707,7 @@
                 <compilerArgs combine.children="append">
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:OperatorPrecedence:OFF -Xep:UnnecessaryParentheses:OFF</arg>
+                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/(${error-prone.excluded})/.* -Xep:OperatorPrecedence:OFF -Xep:UnnecessaryParentheses:OFF</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>

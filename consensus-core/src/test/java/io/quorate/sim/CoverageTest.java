@@ -6,9 +6,11 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The simulator's faults find nodes in every part that they can play, while members change. */
+@Tag("long")
 class CoverageTest {
     private static final int SEEDS = 96;
 

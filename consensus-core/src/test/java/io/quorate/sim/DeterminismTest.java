@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 
 /** A seed gives the same run on every machine and JDK. */
 class DeterminismTest {
-    private static final int SEEDS = 50;
+    private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 50 : 10;
+    private static final int INTERPRETED = Boolean.getBoolean("quorate.long") ? 3 : 1;
 
     @Test
     void twoRunsOfOneSeedAreTheSame() {
@@ -39,17 +40,18 @@ class DeterminismTest {
                 "-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=3", "-Xint",
                 "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
                 "--add-opens=java.base/java.util.zip=ALL-UNNAMED",
+                "-Dquorate.long=" + Boolean.getBoolean("quorate.long"),
                 "-cp", System.getProperty("java.class.path"), DeterminismTest.class.getName())
                 .redirectError(ProcessBuilder.Redirect.DISCARD).start();
         final String printed = new String(other.getInputStream().readAllBytes(),
                 StandardCharsets.UTF_8);
         assertTrue(other.waitFor(60, TimeUnit.SECONDS), "the other JVM did not end");
-        assertEquals(hashes(3).toString(), printed.strip());
+        assertEquals(hashes(INTERPRETED).toString(), printed.strip());
     }
 
     /** The other JVM: says the hashes of the first seeds. */
     public static void main(final String[] args) {
-        System.out.println(hashes(3));
+        System.out.println(hashes(INTERPRETED));
     }
 
     private static List<String> hashes(final int seeds) {

@@ -37,12 +37,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three processes with the settings of {@code examples/shards-N.properties}, killed in turn. */
 @Timeout(600)
+@Tag("long")
 class KilledShardLeadersTest {
     private static final int MEMBERS = 3;
     private static final int SHARDS = 12;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import io.quorate.benchmarks.OneJmhAtATime;
 import java.util.Arrays;
 import java.util.Collection;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +20,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** Benchmarks of single parts check what they did, and fail where it is not so. */
 @ExtendWith(OneJmhAtATime.class)
+@Tag("long")
 class PartsTest {
     @ParameterizedTest
     @ValueSource(strings = {"CoreStep", "Crc", "Frame", "HandOff", "Log", "LogLength", "LogSync",

@@ -68,6 +68,7 @@ class ProcessScenarioTest {
     }
 
     @Test
+    @Tag("long")
     void aPartitionedLeaderFollowsTheNewLeaderAfterThePartition() {
         assertGood(SHORT, "tcp", "fault = \"partition\"");
     }

@@ -96,6 +96,7 @@ class RemoteScenarioTest {
     }
 
     @Test
+    @Tag("long")
     void itsLeaderHandsOverWhenAskedAndEachWriteIsReadBack() {
         final Scenario scenario = ScenarioFile.parse("asked", "asked", TRANSFER);
         try (ScenarioCluster target = ScenarioClusters.remote(scenario, cluster, null)) {

@@ -1,7 +1,9 @@
 package io.quorate.storage.chronicle;
 
 import io.quorate.storage.StorageKillContract;
+import org.junit.jupiter.api.Tag;
 
+@Tag("long")
 class ChronicleKillTest extends StorageKillContract {
     @Override
     protected String storageName() {
