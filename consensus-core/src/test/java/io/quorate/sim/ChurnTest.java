@@ -61,4 +61,10 @@ class ChurnTest {
     void aSnapshotIsRestoredOnlyOnceTheLogBeginsBehindIt() {
         Simulation.of(265).run();
     }
+
+    /** An earlier step of a clock was undone after healing, so two of four clocks were wrong. */
+    @Test
+    void oneClockAloneIsWrongWhileTheDateIsChecked() {
+        Simulation.of(1880).run();
+    }
 }

@@ -40,6 +40,11 @@ public final class DateChecker {
         return isOn;
     }
 
+    /** Whether this rule sets the wall clocks now, so that exactly one of them is wrong. */
+    public boolean keepsClocks() {
+        return isSynchronized;
+    }
+
     /** A node's state machine applies a command, and was told that date last. */
     public void onApply(final SimulatedNode node, final long index, final long dateMs) {
         final Long firstMs = datesMs.putIfAbsent(index, dateMs);

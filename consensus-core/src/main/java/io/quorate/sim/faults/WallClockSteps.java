@@ -48,6 +48,9 @@ public final class WallClockSteps {
 
     /** Not while a machine sleeps: it could not know then for how long it did. */
     private void step(final SimulatedNode node, final long byMs) {
+        if (sim.checks.dates().keepsClocks()) {
+            return;                          // it is right already: a step back would make it wrong
+        }
         if (node.isPaused()) {
             sim.time.after(RunParameters.SECONDS, () -> step(node, byMs));
             return;
