@@ -26,6 +26,7 @@ final class CommitRun {
     private final PeerConfig config;
     private final ForkPlan plan;
     private final RunPart part;
+    private final WarmUp warmUp;
     private long answered;
     private double othersShare;
 
@@ -37,12 +38,15 @@ final class CommitRun {
         this.config = config;
         this.plan = plan;
         this.part = part;
+        warmUp = new WarmUp(peer, Math.max(plan.warmUpNs(), kind.warmUpNs()));
     }
 
     /** Warms up and measures; nothing is outstanding afterwards. */
-    Commits measure(final int window) {
-        final ClosedLoop loop = new ClosedLoop(new PeerPipe(peer), window, config.payload());
-        final WarmUp warmUp = new WarmUp(peer, Math.max(plan.warmUpNs(), kind.warmUpNs()));
+    Commits measure(final int payload, final int window) {
+        final ClosedLoop loop = new ClosedLoop(new PeerPipe(peer), window, payload);
+        if (answered > 0) {
+            warmUp.resume(plan.warmUpNs());
+        }
         while (!warmUp.isOver()) {
             loop.complete(CHUNK);
         }
@@ -58,9 +62,9 @@ final class CommitRun {
         loop.drain();
         answered += loop.offered();
         if (peer.isOrdered()) {
-            record(latency, window);
+            record(latency, payload, window);
         }
-        return new Commits(layout, config.payload(), window, commands * 1e9 / tookNs,
+        return new Commits(layout, payload, window, commands * 1e9 / tookNs,
                 percentile(latency, 50), percentile(latency, 99),
                 peer.isOfThisJvm() ? (double) effort.allocatedBytes() / commands : Double.NaN,
                 (double) effort.cpuNs() / commands);
@@ -99,10 +103,10 @@ final class CommitRun {
         return commands;
     }
 
-    private void record(final Histogram latency, final int window) {
+    private void record(final Histogram latency, final int payload, final int window) {
         final Map<String, String> params = new HashMap<>(Map.of("peer", kind.label(),
                 "durability", config.durability().label(),
-                "payload", Integer.toString(config.payload()),
+                "payload", Integer.toString(payload),
                 "window", Integer.toString(window)));
         if (kind.hasLayouts()) {
             params.put("layout", layout);

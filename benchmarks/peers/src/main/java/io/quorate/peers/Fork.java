@@ -6,6 +6,7 @@ import io.quorate.results.RunPart;
 import io.quorate.results.Trial;
 import java.io.PrintStream;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -40,10 +41,10 @@ final class Fork {
                 ForkPlan.of(words.subList(1, words.size())), System.out);
         int exitCode = 0;
         try (RunPart part = RunPart.ofThisJvm()) {
-            for (final int payload : fork.plan.payloads()) {
+            for (final List<Integer> payloads : fork.plan.payloadsByCluster(fork.kind)) {
                 for (final String layout : fork.kind.layouts()) {
                     exitCode |= fork.guarded(COMMITS + layout + " ",
-                            () -> fork.commits(payload, layout, part));
+                            () -> fork.commits(payloads, layout, part));
                 }
             }
             for (final Setting setting : Setting.values()) {
@@ -83,20 +84,20 @@ final class Fork {
         out.flush();
     }
 
-    /** All windows of one cluster, one after another. */
-    private void commits(final int payload, final String layout, final RunPart part) {
+    /** All lengths and windows of one cluster, one after another. */
+    private void commits(final List<Integer> payloads, final String layout, final RunPart part) {
         try (DataDirectory directory = DataDirectory.in(DataDirectory.parent(""), "peer")) {
-            final int widest =
-                    plan.windows().stream().mapToInt(Integer::intValue).max().orElse(1);
-            final PeerConfig config =
-                    PeerConfig.ofLoad(plan.durability(), payload, widest, directory.path());
+            final PeerConfig config = PeerConfig.ofLoad(plan.durability(),
+                    Collections.max(payloads), Collections.max(plan.windows()), directory.path());
             try (Peer peer = kind.start(config, layout)) {
                 final CommitRun run =
                         new CommitRun(peer, kind, layout, config, plan, part);
-                for (final int window : plan.windows()) {
-                    final Commits commits = run.measure(window);
-                    tell(OTHERS + run.othersShare());
-                    tell(COMMITS + commits.words());
+                for (final int payload : payloads) {
+                    for (final int window : plan.windows()) {
+                        final Commits commits = run.measure(payload, window);
+                        tell(OTHERS + run.othersShare());
+                        tell(COMMITS + commits.words());
+                    }
                 }
                 run.verify();
                 if (kind.isOfGroups()) {

@@ -25,7 +25,8 @@ record ForkPlan(Durability durability, List<Integer> payloads, List<Integer> win
                 Long.toString(seed));
     }
 
-    private static String joined(final List<Integer> numbers) {
+    /** The numbers with commas between them. */
+    static String joined(final List<Integer> numbers) {
         return numbers.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
@@ -46,10 +47,22 @@ record ForkPlan(Durability durability, List<Integer> payloads, List<Integer> win
         return new ForkPlan(durability, payloads, windows, warmUpNs, measureNs, trials, other);
     }
 
+    /**
+     * The lengths of commands that each cluster of a fork is measured with. Processes take long to
+     * start and to compile, so one cluster of them serves all lengths.
+     */
+    List<List<Integer>> payloadsByCluster(final PeerKind kind) {
+        return kind.equals(PeerKind.QUORATE_DEPLOYED)
+                || kind.equals(PeerKind.AERON_CLUSTER_DEPLOYED)
+                        ? List.of(payloads) : payloads.stream().map(List::of).toList();
+    }
+
     /** About how long a fork of that peer takes, in seconds. */
     int seconds(final PeerKind kind) {
-        final double load = payloads.size() * kind.layouts().size() * (START_SECONDS
-                + windows.size() * (Math.max(warmUpNs / 1e9, WARM_UP_SECONDS) + measureNs / 1e9));
+        final int clusters = payloadsByCluster(kind).size();
+        final double load = kind.layouts().size() * (clusters
+                * (START_SECONDS + windows.size() * WARM_UP_SECONDS)
+                + (warmUpNs + measureNs) / 1e9 * payloads.size() * windows.size());
         return (int) Math.ceil(load + (trials == 0 ? 0
                 : SETTINGS * (START_SECONDS + trials * (TRIAL_SECONDS + kind.warmUpNs() / 1e9))));
     }
@@ -61,6 +74,6 @@ record ForkPlan(Durability durability, List<Integer> payloads, List<Integer> win
 
     private static final int SETTINGS = Setting.values().length;
     private static final double START_SECONDS = 3;
-    private static final double WARM_UP_SECONDS = 9;     // as a rule; see WarmUp
+    private static final double WARM_UP_SECONDS = 7;     // as a rule; see WarmUp
     private static final double TRIAL_SECONDS = 3;
 }

@@ -6,20 +6,32 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /**
  * Holds Quorate against the best of the peers that are used in the same way: throughput at 32 bytes
- * twice the best, half its latency at a window of one, half its failover at each setting; ahead of
- * all at 1 KiB. With a process for each node Quorate has absolute bars besides, which hold for a
- * machine like that of the published figures.
+ * twice the best, no higher latency at a window of one, half its failover at each setting; ahead of
+ * all at 1 KiB. With a process for each node, each length and window has a bar of its own for
+ * throughput, and no higher p99; the absolute bars hold for a machine like that of the published
+ * figures.
  */
 final class PeerBars {
     private static final List<Integer> WINDOWS = List.of(1, 64, 1024);
     private static final int SMALL = 32;
     private static final int LARGE = 1024;
+    /** Commits a second of processes by the best peer's: for each payload, by window. */
+    private static final Map<Durability, Map<Integer, List<Double>>> DEPLOYED = Map.of(
+            Durability.PAGE_CACHE, Map.of(
+                    32, List.of(1.5, 2.0, 2.0),
+                    256, List.of(1.5, 2.0, 2.0),
+                    1024, List.of(1.5, 1.5, 1.2),
+                    16_384, List.of(1.0, 1.0, 1.0)),
+            Durability.FSYNC, Map.of(
+                    32, List.of(1.1, 1.5, 2.0),
+                    1024, List.of(1.1, 1.3, 1.3)));
 
     private final ForkPlan plan;
     private final CommitFigures figures;
@@ -35,7 +47,7 @@ final class PeerBars {
     /** Those for which there is a figure of Quorate and of a peer. */
     List<Bar> held() {
         bars.clear();
-        for (final PeerKind.Way way : PeerKind.Way.values()) {
+        for (final PeerKind.Way way : List.of(PeerKind.Way.NETWORK, PeerKind.Way.IN_PROCESS)) {
             for (final int window : WINDOWS) {
                 throughput(way, SMALL, window, 2);
                 throughput(way, LARGE, window, 1);
@@ -53,10 +65,20 @@ final class PeerBars {
         return List.copyOf(bars);
     }
 
-    /** What Quorate's processes must reach on the machine that its figures are published of. */
     private void deployed() {
+        for (final int payload : plan.payloads()) {
+            final List<Double> bounds = DEPLOYED.getOrDefault(plan.durability(), Map.of())
+                    .getOrDefault(payload, List.of());
+            for (int i = 0; i < bounds.size(); i++) {
+                final int window = WINDOWS.get(i);
+                throughput(PeerKind.Way.DEPLOYED, payload, window, bounds.get(i));
+                hold("p99 by the best peer's, " + payload + " B, window " + window + ", deployed",
+                        PeerKind.Way.DEPLOYED, false, 1,
+                        kind -> figures.figure(kind, payload, window, Commits::p99Ns));
+            }
+        }
         if (plan.durability() == Durability.PAGE_CACHE) {
-            wanted("p50 in us, window 1", false, 95, 1, commits -> commits.p50Ns() / 1e3);
+            wanted("p50 in us, window 1", false, 80, 1, commits -> commits.p50Ns() / 1e3);
             wanted("thousand commits/s, window 64", true, 400, 64, PeerBars::thousands);
             wanted("thousand commits/s, window 1024", true, 1300, 1024, PeerBars::thousands);
         }

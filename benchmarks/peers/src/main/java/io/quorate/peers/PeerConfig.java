@@ -7,7 +7,7 @@ import java.nio.file.Path;
  * What a peer is started with.
  *
  * @param durability        what an acknowledged command survives
- * @param payload           bytes of a command, 8 to 65,536
+ * @param payload           bytes of the longest command, 8 to 65,536
  * @param window            commands outstanding at most
  * @param heartbeatMs       how often a leader is heard at least, where the peer lets it be set
  * @param electionTimeoutMs the silence after which a leader is suspected, where it can be set

@@ -45,12 +45,15 @@ import picocli.CommandLine.Option;
                                                               with a process for each node
           quorate peers --durability fsync --forks 5          synced before it is answered
           quorate peers --groups --forks 1                    shards beside SOFAJRaft's groups
-          quorate peers --full                                payloads of 32, 256 and 1024 bytes
+          quorate peers --full --only quorate-deployed,aeron-cluster-deployed
+                                                              32 bytes to 16 KiB, also with fsync
 
         How each is tuned, and what the figures cannot say: docs/PEERS.md""")
 public final class PeersCommand extends Verb {
     private static final List<Integer> WINDOWS = List.of(1, 64, 1024);
     private static final List<Integer> WINDOWS_OF_GROUPS = List.of(1_024, 16_384);
+    private static final List<Integer> ALL_PAYLOADS = List.of(32, 256, 1024, 16_384);
+    private static final int PAYLOAD_MAX = 65_536;
     private static final double WARM_UP_SHARE = 0.75;
 
     @Option(names = "--only", paramLabel = "NAME", split = ",",
@@ -72,13 +75,18 @@ public final class PeersCommand extends Verb {
             description = "A system of your own, run by a program that speaks lines of text.")
     private List<String> programs = new ArrayList<>();
 
-    @Option(names = "--durability", paramLabel = "LEVEL", defaultValue = "page-cache",
+    @Option(names = "--durability", paramLabel = "LEVEL",
             description = "What an answered command survives: page-cache (the default), fsync,"
             + " memory.")
     private String durability;
 
-    @Option(names = "--full", description = "Payloads of 32, 256 and 1024 bytes; else 32.")
+    @Option(names = "--full", description = "Commands of 32, 256, 1024 and 16384 bytes: one run"
+            + " with page-cache and one with fsync, unless --durability names one.")
     private boolean isFull;
+
+    @Option(names = "--payloads", paramLabel = "BYTES", split = ",",
+            description = "Lengths of commands, 8 to 65536, separated by commas; 32 unless told.")
+    private List<Integer> payloads = new ArrayList<>();
 
     @Option(names = "--forks", paramLabel = "N", defaultValue = "3",
             description = "JVMs for each peer, ${DEFAULT-VALUE} unless told.")
@@ -102,16 +110,27 @@ public final class PeersCommand extends Verb {
     @Override
     public Integer call() {
         final ExternalPeers external = external();
-        final Side side = new Side(kinds(external.kinds()), plan(), forks, external);
-        out().println(side.describe());
+        final List<Side> sides = levels().stream()
+                .map(level -> new Side(kinds(external.kinds()), plan(level), forks, external))
+                .toList();
+        sides.forEach(side -> out().println(side.describe()));
         out().flush();
-        try (PeersRun run = isResumed ? PeersRun.resume(commandLine(), side)
-                : PeersRun.begin(commandLine(), side)) {
+        int exitCode = ExitCode.OK;
+        for (final Side side : sides) {
+            exitCode = Math.max(exitCode, measure(side));
+        }
+        return exitCode;
+    }
+
+    private int measure(final Side side) {
+        final List<String> words = commandLine(side.plan().durability());
+        try (PeersRun run = isResumed ? PeersRun.resume(words, side)
+                : PeersRun.begin(words, side)) {
             final PeerTables tables = new PeerTables(side.plan(), run.measure());
             out().print(tables.text());
             run.finish(tables);
             out().println("recorded in " + run.path() + (tables.hasErrors()
-                    ? ", which stays INCOMPLETE" + Recording.resumeHint(commandLine()) : ""));
+                    ? ", which stays INCOMPLETE" + Recording.resumeHint(words) : ""));
             out().flush();
             return tables.hasErrors() ? ExitCode.FAILED : ExitCode.OK;
         }
@@ -146,27 +165,40 @@ public final class PeersCommand extends Verb {
         }
     }
 
-    private ForkPlan plan() {
+    private ForkPlan plan(final Durability level) {
         if (forks < 1 || failovers < 0 || !(seconds >= 0.1 && seconds <= 600)) {
             throw new BadInputException("--forks must be 1 or more, --failovers 0 or more, and"
                     + " --seconds 0.1 to 600");
         }
         final long measureNs = (long) (seconds * TimeUnit.SECONDS.toNanos(1));
-        return new ForkPlan(level(), isFull ? List.of(32, 256, 1024) : List.of(32),
+        return new ForkPlan(level, payloads(),
                 isOfGroups ? WINDOWS_OF_GROUPS : WINDOWS, (long) (WARM_UP_SHARE * measureNs),
                 measureNs, isOfGroups ? 0 : failovers, 0);
     }
 
-    private Durability level() {
+    private List<Integer> payloads() {
+        if (payloads.stream().anyMatch(bytes -> bytes < Long.BYTES || bytes > PAYLOAD_MAX)) {
+            throw new BadInputException("--payloads must be 8 to 65536 bytes, not " + payloads);
+        }
+        return !payloads.isEmpty() ? payloads.stream().distinct().sorted().toList()
+                : isFull ? ALL_PAYLOADS : List.of(32);
+    }
+
+    /** Each is a run of its own, since runs of unequal durability are never compared. */
+    private List<Durability> levels() {
+        if (durability == null) {
+            return isFull && !isResumed ? List.of(Durability.PAGE_CACHE, Durability.FSYNC)
+                    : List.of(Durability.PAGE_CACHE);
+        }
         try {
-            return Durability.ofLabel(durability);
+            return List.of(Durability.ofLabel(durability));
         } catch (final IllegalArgumentException e) {
             throw new BadInputException("--" + e.getMessage(), e);
         }
     }
 
-    private List<String> commandLine() {
-        final List<String> words = new ArrayList<>(List.of("peers", "--durability", durability,
+    private List<String> commandLine(final Durability level) {
+        final List<String> words = new ArrayList<>(List.of("peers", "--durability", level.label(),
                 "--forks", Integer.toString(forks), "--seconds", Double.toString(seconds),
                 "--failovers", Integer.toString(failovers)));
         if (isOfGroups) {
@@ -174,6 +206,9 @@ public final class PeersCommand extends Verb {
         }
         if (isFull) {
             words.add("--full");
+        }
+        if (!payloads.isEmpty()) {
+            words.addAll(List.of("--payloads", ForkPlan.joined(payloads)));
         }
         if (!only.isEmpty()) {
             words.addAll(Arrays.asList("--only", String.join(",", only)));

@@ -19,8 +19,8 @@ final class WarmUp {
 
     private final LongSupplier clockNs;
     private final LongSupplier compiledMs;
-    private final long leastNs;
-    private final long startNs;
+    private long leastNs;
+    private long startNs;
     private long secondNs;                   // when the second that is looked at began
     private long secondMs;                   // what had been compiled by then
     private int rested;                      // such seconds in a row
@@ -33,12 +33,21 @@ final class WarmUp {
     }
 
     WarmUp(final long leastNs, final LongSupplier clockNs, final LongSupplier compiledMs) {
-        this.leastNs = leastNs;
         this.clockNs = clockNs;
         this.compiledMs = compiledMs;
+        resume(leastNs);
+    }
+
+    /**
+     * Goes on for another load on the same JVMs, so long at least. The quiet seconds before count,
+     * but the last one must be of the new load.
+     */
+    void resume(final long leastNs) {
+        this.leastNs = leastNs;
         startNs = clockNs.getAsLong();
         secondNs = startNs;
         secondMs = compiledMs.getAsLong();
+        rested = Math.min(rested, REST_SECONDS - 1);
     }
 
     /** Whether it has lasted long enough; to be asked again and again. */

@@ -108,6 +108,19 @@ class PeersCommandTest {
     }
 
     @Test
+    @Tag("long")
+    void theFullComparisonHasEachLengthAtBothDurabilities() {
+        assertEquals(0, run("peers --full --only quorate-deployed --forks 1 --seconds 0.1"
+                + " --failovers 0"), out + "\n" + err);
+
+        for (final String payload : List.of("32", "256", "1024", "16384")) {
+            assertEquals(2, out.toString().lines().filter(line -> line.matches(
+                    " +" + payload + " +1024  quorate-deployed  deployed +\\d.*")).count(),
+                    out.toString());
+        }
+    }
+
+    @Test
     void helpNamesEveryPeer() {
         assertEquals(0, run("peers --help"));
 
@@ -125,6 +138,7 @@ class PeersCommandTest {
         "peers --forks 0              | --forks must be 1 or more, --failovers 0 or more, and",
         "peers --seconds 0.01         | --forks must be 1 or more, --failovers 0 or more, and",
         "peers --groups --full        | --groups measures Quorate's shards and SOFAJRaft's",
+        "peers --payloads 32,4        | --payloads must be 8 to 65536 bytes, not [32, 4]",
         "peers --fast                 | Unknown option: '--fast'; \"quorate peers --help\" tells",
     })
     void badInputIsOneSentenceAndExitCodeTwo(final String typed, final String sentence) {

@@ -30,4 +30,20 @@ class WarmUpTest {
         }
         assertEquals(overAtMs, nowMs);
     }
+
+    @ParameterizedTest
+    @CsvSource({"0, 4000", "800, 8000"})
+    void anotherLoadNeedsOneQuietSecondUnlessItMakesTheCompilerWork(final long busyMsASecond,
+            final long overAtMs) {
+        final WarmUp warmUp = new WarmUp(0, () -> TimeUnit.MILLISECONDS.toNanos(nowMs),
+                () -> Math.max(0, Math.min(nowMs, 5000) - 3000) * busyMsASecond / 1000);
+        while (!warmUp.isOver()) {
+            nowMs += 10;
+        }
+        warmUp.resume(0);
+        while (!warmUp.isOver()) {
+            nowMs += 10;
+        }
+        assertEquals(overAtMs, nowMs);
+    }
 }

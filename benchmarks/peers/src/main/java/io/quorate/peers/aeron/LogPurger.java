@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 final class LogPurger implements AutoCloseable {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
-    private static final int KEPT = 3;
+    private static final int KEPT = 3;                   // as many files as Quorate's log has
 
     private final PeerConfig config;
     private final Thread thread = new Thread(this::run, "aeron-purger");
@@ -43,7 +43,7 @@ final class LogPurger implements AutoCloseable {
             final List<Path> newestFirst = files
                     .filter(file -> file.toString().endsWith(".rec"))
                     .sorted(Comparator.comparingLong(LogPurger::position).reversed()).toList();
-            for (int i = KEPT * Peer.NODES; i < newestFirst.size(); i++) {
+            for (int i = KEPT; i < newestFirst.size(); i++) {
                 Files.deleteIfExists(newestFirst.get(i));
             }
         } catch (final IOException e) {

@@ -1,9 +1,11 @@
 package io.quorate.peers.quorate;
 
+import io.quorate.benchmarks.rig.SafetyViolation;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.FreePorts;
+import io.quorate.node.Outcome;
 import io.quorate.peers.DeployedPeer;
 import io.quorate.peers.PeerConfig;
 import io.quorate.server.RemoteCluster;
@@ -19,7 +21,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Quorate as users deploy it: three {@code quorate node} processes with the settings of the
  * examples, and a client that runs its own media driver. A command is the value that is put for one
- * key; one that is longer than the store's entries is replicated and answered all the same.
+ * key; a put that the store refuses is an error.
  */
 public final class QuorateDeployed extends DeployedPeer<DeployedNode> {
     private static final Duration LOAD_TIMEOUT = Duration.ofSeconds(5);
@@ -28,6 +30,7 @@ public final class QuorateDeployed extends DeployedPeer<DeployedNode> {
     private final OpenCommands commands;
     private final UnsafeBuffer key = new UnsafeBuffer("q".getBytes(StandardCharsets.US_ASCII));
     private final UnsafeBuffer value = new UnsafeBuffer();
+    private final byte[] status = new byte[1];
     private final UnsafeBuffer put;
 
     /** Starts the processes, waits for a leader, and connects the client. */
@@ -44,10 +47,22 @@ public final class QuorateDeployed extends DeployedPeer<DeployedNode> {
                 KeyValue.HEAD_LENGTH + key.capacity() + config.payload()));
         final RemoteCluster cluster = RemoteCluster.of(settings);
         final ClientBuilder builder = cluster.client().window(commands.window())
-                .inline(commands::onAnswer);
+                .inline(this::onAnswer);
         client = RemoteCluster.connect(
                 config.keepsLog() ? builder : builder.responseTimeout(LOAD_TIMEOUT),
                 cluster.members());
+    }
+
+    private void onAnswer(final long number, final Outcome outcome, final long index,
+            final DirectBuffer reply, final int offset, final int length) {
+        if (outcome == Outcome.COMMITTED) {
+            reply.getBytes(offset, status);
+            if (KeyValue.status(status) != KeyValue.Status.OK) {
+                throw new SafetyViolation("command " + number + " was committed, and the store"
+                        + " answered " + KeyValue.status(status) + " instead of executing it");
+            }
+        }
+        commands.onAnswer(number, outcome, index, reply, offset, length);
     }
 
     @Override
