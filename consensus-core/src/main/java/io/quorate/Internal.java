@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a public type, a method, or a whole package that only Quorate's own modules should use. It
- * may change in any release. {@code docs/API.md} lists what is meant for others.
+ * may change in any release. {@code consensus-core/API.md} lists what is meant for others.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

@@ -16,14 +16,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Compares {@code docs/API.md} with the public types of this module and their marks. */
+/** Compares {@code consensus-core/API.md} with the public types of this module and their marks. */
 class ApiPageTest {
     private static final Pattern ROW = Pattern.compile("\\|[^|]*\\| `([a-z.]+)` \\|([^|]*)\\|");
     private static final Pattern NAME = Pattern.compile("`(\\w+)`");
 
     private static Set<String> listed() throws IOException {
         final Set<String> types = new TreeSet<>();
-        for (final String line : Files.readAllLines(Path.of("..", "docs", "API.md"))) {
+        for (final String line : Files.readAllLines(Path.of("API.md"))) {
             final Matcher row = ROW.matcher(line);
             if (row.matches()) {
                 final Matcher name = NAME.matcher(row.group(2));
@@ -54,6 +54,6 @@ class ApiPageTest {
                 .map(JavaClass::getName).collect(Collectors.toCollection(TreeSet::new));
 
         assertEquals(String.join("\n", listed()), String.join("\n", meantForOthers),
-                "docs/API.md on the left; public types without @Internal on the right");
+                "consensus-core/API.md on the left; public types without @Internal on the right");
     }
 }

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** No type of {@code docs/API.md}, no manual and no example leads to an internal type. */
+/** No type of {@code consensus-core/API.md}, no manual and no example leads to an internal type. */
 class PublicSurfaceTest {
     private static final List<JavaClass> ALL = new ClassFileImporter()
             .importUrl(Internal.class.getProtectionDomain().getCodeSource().getLocation()).stream()
@@ -99,7 +99,7 @@ class PublicSurfaceTest {
         }
 
         assertEquals("", String.join("\n", found),
-                "list the type in docs/API.md, or mark the member as @Internal");
+                "list the type in consensus-core/API.md, or mark the member as @Internal");
     }
 
     @Test
@@ -133,8 +133,8 @@ class PublicSurfaceTest {
         assertEquals("", String.join("\n", found));
     }
 
-    /** The architecture describes the inside. */
+    /** The pages for authors describe the inside. */
     private static boolean isForUsers(final Path file) {
-        return file.toString().matches(".*\\.(md|java)") && !file.endsWith("ARCHITECTURE.md");
+        return file.toString().matches(".*\\.(md|java)") && !file.getParent().endsWith("authors");
     }
 }

@@ -8,5 +8,14 @@
  * through a {@link io.quorate.client.Channel}; simulations bring one of their own.
  *
  * <p>Internal: {@link io.quorate.client.LocalReply}.
+ *
+ * <p>A client sends all due commands in one message, and a member answers a client once per cycle:
+ * at 32 bytes a command takes 40 bytes each way. An answer names the leader, and the client
+ * switches to it.
+ *
+ * <p>A client asks each member for the members every 2 s ({@code StandbyConnections}). So it learns
+ * of new and moved ones, and its connections stay open: opening an Aeron connection takes about 13
+ * ms, which would delay the first command after a failover. Clients that live for less than 100 ms
+ * connect only to the members that they need.
  */
 package io.quorate.client;

@@ -1,6 +1,6 @@
 package io.quorate.node;
 
-/** How far one member is in the upgrade of its cluster; see docs/COMPATIBILITY.md. */
+/** How far one member is in the upgrade of its cluster; see docs/authors/COMPATIBILITY.md. */
 public enum UpgradeState {
     /** It runs a build that reads only the old formats. */
     OLD_BUILD,

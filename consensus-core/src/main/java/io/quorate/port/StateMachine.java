@@ -11,7 +11,7 @@ import org.agrona.MutableDirectBuffer;
  * whole log. For more, implement any of {@link LeadershipListener}, {@link MembershipListener},
  * {@link TimedStateMachine}, {@link TimerStateMachine}, {@link BatchListener},
  * {@link PersistentStateMachine}, {@link GrowingStateMachine}, {@link UpgradeListener} and
- * {@link CloseableStateMachine}; docs/STATE-MACHINES.md describes each.
+ * {@link CloseableStateMachine}; docs/EMBEDDING.md describes each.
  *
  * <p>The calls come one at a time, and each sees what the one before has written:
  * <pre>

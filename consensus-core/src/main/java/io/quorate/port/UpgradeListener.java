@@ -2,7 +2,8 @@ package io.quorate.port;
 
 /**
  * Optional: a {@link StateMachine} that implements this learns from which entry on no member runs
- * an old build of Quorate; see docs/COMPATIBILITY.md. It may give later commands a new meaning.
+ * an old build of Quorate; see docs/authors/COMPATIBILITY.md. It may give later commands a new
+ * meaning.
  */
 public interface UpgradeListener {
     /**

@@ -17,11 +17,11 @@ import java.util.function.LongFunction;
 import org.junit.jupiter.api.TestInfo;
 
 /**
- * Looks for a planted bug, and keeps the table in docs/SIMULATION.md of the first seed that finds
- * it. That seed is tried first; the search from seed 1 follows only if the simulator has changed so
- * that it finds nothing. The long run always searches from seed 1, and so does
- * {@code -Dquorate.record=true}, which writes the seed into the table. A bug that the table does
- * not name fails.
+ * Looks for a planted bug, and keeps the table in docs/authors/SIMULATION.md of the first seed that
+ * finds it. That seed is tried first; the search from seed 1 follows only if the simulator has
+ * changed so that it finds nothing. The long run always searches from seed 1, and so does {@code
+ * -Dquorate.record=true}, which writes the seed into the table. A bug that the table does not name
+ * fails.
  */
 final class BugHunt {
     private static final int SEEDS = 500;
@@ -29,7 +29,7 @@ final class BugHunt {
     private static final boolean IS_LONG_RUN = Boolean.getBoolean("quorate.long");
     /** It hung, or its history takes too long to judge: neither tells which rule was broken. */
     private static final String NO_VERDICT = "(?s)I13 .*|I11 linearizability: undecided.*";
-    private static final Path PAGE = Path.of("../docs/SIMULATION.md");
+    private static final Path PAGE = Path.of("../docs/authors/SIMULATION.md");
     private static final String HEAD = "| planted bug | found by | seeds |";
 
     private final String bug;

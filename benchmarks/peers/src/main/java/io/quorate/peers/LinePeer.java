@@ -18,7 +18,7 @@ import org.agrona.DirectBuffer;
 
 /**
  * A system outside the JVM. A program of the user's runs its nodes and its client, and gets orders
- * as lines of text. docs/YOUR-SYSTEM.md describes them.
+ * as lines of text. benchmarks/peers/examples describes them.
  */
 final class LinePeer implements Peer {
     private static final long END_SECONDS = 30;

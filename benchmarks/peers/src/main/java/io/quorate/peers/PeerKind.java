@@ -171,7 +171,7 @@ public final class PeerKind implements Comparable<PeerKind> {
         return way;
     }
 
-    /** The lowest timing at which its cluster still does its work; docs/PEERS.md tells why. */
+    /** The lowest timing at which its cluster still does its work; docs/BENCHMARKS.md tells why. */
     Timing lowest() {
         return lowest;
     }

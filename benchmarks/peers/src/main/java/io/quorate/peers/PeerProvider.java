@@ -4,7 +4,7 @@ import io.quorate.port.Durability;
 
 /**
  * Brings a system of your own into the comparison. {@code quorate peers --peer my.jar} finds it
- * through {@link java.util.ServiceLoader}. docs/YOUR-SYSTEM.md has an example.
+ * through {@link java.util.ServiceLoader}. benchmarks/peers/examples has an example.
  */
 public interface PeerProvider {
     /** Its name on the command line and in tables: lower-case letters, digits and dashes. */

@@ -136,7 +136,7 @@ final class PeerTables {
         text.append(noise());
         if (plan.trials() > 0) {
             text.append("failover: heartbeats and timeouts where they can be set; see"
-                    + " docs/PEERS.md\n");
+                    + " docs/BENCHMARKS.md\n");
         }
         return text.toString();
     }

@@ -48,7 +48,7 @@ import picocli.CommandLine.Option;
           quorate peers --full --only quorate-deployed,aeron-cluster-deployed
                                                               32 bytes to 16 KiB, also with fsync
 
-        How each is tuned, and what the figures cannot say: docs/PEERS.md""")
+        How each is tuned, and what the figures cannot say: docs/BENCHMARKS.md""")
 public final class PeersCommand extends Verb {
     private static final List<Integer> WINDOWS = List.of(1, 64, 1024);
     private static final List<Integer> WINDOWS_OF_GROUPS = List.of(1_024, 16_384);
@@ -68,7 +68,7 @@ public final class PeersCommand extends Verb {
     private boolean isOfGroups;
 
     @Option(names = "--peer", paramLabel = "JAR",
-            description = "A system of your own, in a jar: see docs/YOUR-SYSTEM.md.")
+            description = "A system of your own, in a jar: see benchmarks/peers/examples.")
     private List<Path> jars = new ArrayList<>();
 
     @Option(names = "--program", paramLabel = "NAME=COMMAND",

@@ -9,17 +9,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.spi.ToolProvider;
 
-/** The provider of docs/YOUR-SYSTEM.md, compiled and packed as the page says. */
+/** The example provider, compiled and packed as its comment says. */
 class JarPeerTest extends PeerContract {
     JarPeerTest() {
         super(ExternalPeers.of(List.of(jar()), List.of()).kinds().get(0));
     }
 
     private static Path jar() {
-        final Path source = LinePeerTest.example("import io.quorate.peers.Peer;",
-                "MineProvider.java");
-        final Path classes = source.resolveSibling("classes");
-        final Path jar = source.resolveSibling("mine.jar");
+        final Path source = Path.of("examples", "MineProvider.java");
+        final Path classes = Path.of("target", "mine", "classes");
+        final Path jar = classes.resolveSibling("mine.jar").toAbsolutePath();
         try {
             Files.writeString(Files.createDirectories(classes.resolve("META-INF/services"))
                     .resolve(PeerProvider.class.getName()), "MineProvider\n");

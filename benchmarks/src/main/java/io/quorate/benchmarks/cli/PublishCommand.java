@@ -21,24 +21,25 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code quorate publish}: a run of this machine becomes part of docs/RESULTS.md, and the README's
- * headline if it has other systems beside Quorate.
+ * {@code quorate publish}: a run of this machine becomes a recorded one that the docs can cite, and
+ * the README's table if it has other systems beside Quorate.
  */
 @Command(name = "publish",
-        header = "Copies finished runs to results/recorded/ and writes docs/RESULTS.md.",
+        header = "Copies finished runs to results/recorded/, and puts their figures into the docs.",
         synopsisHeading = "%nUsage: ",
         description = """
 
-        docs/RESULTS.md has the tables of all recorded runs, the newest first; the README has a
-        short one of other systems beside Quorate. On both pages they stand between two events, and
-        are made by this command, never typed. Without a run they are made again from what is
-        recorded.
+        Each recorded run gets a README.md with its tables, docs/authors/RESULTS.md lists the runs,
+        and the project's README has a short table of another system beside Quorate. All are made by
+        this command, never typed. Without a run they are made again from what is recorded.
         """,
         footer = """
 
         Example:
           quorate publish results/runs/20261122T221530Z_quick_3f2c1ab_vm2""")
 final class PublishCommand extends Verb {
+    /** Where the recorded runs lie, from the project's directory. */
+    static final String RECORDED = "results/recorded/";
     private static final String BEGIN = "<!-- figures of results/recorded, by quorate publish -->";
     private static final String END = "<!-- end of figures -->";
 
@@ -48,8 +49,7 @@ final class PublishCommand extends Verb {
     @Override
     public Integer call() throws IOException {
         final Path home = Path.of(System.getProperty("quorate.home", ""));
-        final Path recorded =
-                Files.createDirectories(home.resolve("results").resolve("recorded"));
+        final Path recorded = Files.createDirectories(home.resolve(RECORDED));
         for (final Path run : runs) {
             final RecordedRun finished = RecordedRun.open(run);
             final Path to = recorded.resolve(finished.path().getFileName());
@@ -71,15 +71,17 @@ final class PublishCommand extends Verb {
     /** Each page that has figures, as the recorded runs would have it. */
     static SortedMap<Path, String> pages(final Path home) throws IOException {
         final List<RunSummary> newestFirst = new ArrayList<>();
-        try (Stream<Path> runs = Files.list(home.resolve("results").resolve("recorded"))) {
+        try (Stream<Path> runs = Files.list(home.resolve(RECORDED))) {
             runs.filter(Files::isDirectory).sorted(Comparator.reverseOrder())
                     .forEach(run -> newestFirst.add(new RunSummary(run)));
         }
         final SortedMap<Path, String> pages = new TreeMap<>();
         put(pages, home.resolve("README.md"), ReadmeTables.of(newestFirst));
-        put(pages, home.resolve("docs").resolve("RESULTS.md"),
-                newestFirst.stream().map(run -> run.markdown().strip() + "\n")
-                        .collect(Collectors.joining("\n")));
+        put(pages, home.resolve("docs/authors/RESULTS.md"), newestFirst.stream()
+                .map(run -> "- [" + run.name() + "](../../" + RECORDED + run.name() + ")\n")
+                .collect(Collectors.joining()));
+        newestFirst.forEach(run -> pages.put(home.resolve(RECORDED + run.name() + "/README.md"),
+                run.markdown().strip() + "\n"));
         return pages;
     }
 

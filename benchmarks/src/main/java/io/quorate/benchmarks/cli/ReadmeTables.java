@@ -3,93 +3,71 @@ package io.quorate.benchmarks.cli;
 import io.quorate.results.TextTable;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * The README's figures: Quorate beside other systems, as users deploy them and in one process. They
- * are read from the tables that runs of {@code quorate peers} printed, so that they are the very
- * figures of docs/RESULTS.md.
+ * The README's figures: Quorate beside Aeron Cluster, with a process for each node. They are read
+ * from the tables that recorded runs of {@code quorate peers} printed. Each row is of one run.
  */
 final class ReadmeTables {
-    private static final String DURABILITY = "page-cache";      // at which all of them have figures
-    /** Systems whose nodes are processes, each started as its documentation says. */
-    static final List<String> DEPLOYED =
-            List.of("quorate-deployed", "aeron-cluster-deployed", "etcd", "zookeeper");
-    /** Systems whose nodes share a process with the client. */
-    static final List<String> IN_ONE_PROCESS =
-            List.of("quorate-in-process", "quorate", "aeron-cluster");
-    private static final List<Row> ROWS = List.of(
-            Row.ofCommits("commits/s, one at a time", "1", "commits/s"),
-            Row.ofCommits("commits/s, 1,024 outstanding", "1024", "commits/s"),
-            Row.ofCommits("commit, one at a time: p50, us", "1", "p50 us"),
-            Row.ofCommits("commit, one at a time: p99, us", "1", "p99 us"),
-            Row.ofFailovers("failover, heartbeat 50 ms, timeout 500 ms: p50, ms", "common"),
-            Row.ofFailovers("failover, each at its lowest settings: p50, ms", "lowest"));
+    private static final List<String> PEERS = List.of("quorate-deployed", "aeron-cluster-deployed");
+    private static final List<String> DURABILITIES = List.of("page-cache", "fsync");
+    private static final Map<String, String> SIZES = Map.of("32", "32 B", "1024", "1 KiB");
 
     private ReadmeTables() {
     }
 
-    /** Both tables, each out of the first of these runs that has all of its figures. */
+    /** The table, each row out of the first of these runs that has it. */
     static String of(final List<RunSummary> runs) {
-        return "**Deployed:** each node is a process of its own.\n\n" + of(runs, DEPLOYED)
-                + "\n**The limit of the core itself:** all nodes and the client share a process."
-                + "\n\n"
-                + of(runs, IN_ONE_PROCESS);
+        final TextTable table = new TextTable().left("").right("Quorate").right("Aeron Cluster");
+        for (final Row row : rows()) {
+            runs.stream().filter(run -> run.setting("durability").equals(row.durability))
+                    .flatMap(run -> cells(row, run).stream()).findFirst().ifPresent(table::row);
+        }
+        return table.markdown();
     }
 
-    private static String of(final List<RunSummary> runs, final List<String> peers) {
-        for (final RunSummary run : runs) {
-            final List<Map<String, String>> printed = TextTable.read(run.peers());
-            final Optional<TextTable> table = table(printed, peers);
-            if (table.isPresent() && run.setting("durability").equals(DURABILITY)) {
-                return table.get().markdown() + "\n[All tables of this run](docs/RESULTS.md#"
-                        + run.name().toLowerCase(Locale.ROOT) + "): " + run.origin() + "\n";
+    private static List<Row> rows() {
+        final List<Row> rows = new ArrayList<>();
+        for (final String durability : DURABILITIES) {
+            for (final String payload : List.of("32", "1024")) {
+                final String what = SIZES.get(payload) + ", " + durability + ": ";
+                rows.add(new Row(what + "p50 in us, one at a time", durability,
+                        Map.of("payload", payload, "window", "1"), "peer", "p50 us"));
+                rows.add(new Row(what + "commits/s, 1,024 outstanding", durability,
+                        Map.of("payload", payload, "window", "1024"), "peer", "commits/s"));
             }
         }
-        return "No recorded run has them all: `./quorate peers --only " + String.join(",", peers)
-                + "` makes one, and `./quorate publish` records it.\n";
+        rows.add(new Row("failover after `kill -9`, timeout 500 ms: p50 in ms", "page-cache",
+                Map.of("setting", "common"), "failover", "p50 ms"));
+        return rows;
+    }
+
+    private static Optional<List<String>> cells(final Row row, final RunSummary run) {
+        return row.figures(TextTable.read(run.peers())).map(figures -> Stream.concat(
+                Stream.of("[" + row.title + "](" + PublishCommand.RECORDED + run.name() + ")"),
+                figures.stream()).toList());
     }
 
     /**
-     * The table of these systems in what such a run printed. A row of failovers is left out where
-     * one of them has no figure; without one of the others there is no table.
+     * One row of the table.
+     *
+     * @param where       the cells by which its printed lines are known
+     * @param peerColumn  the column of these lines that names the system
+     * @param figureColumn the column that has the figure
      */
-    static Optional<TextTable> table(final List<Map<String, String>> printed,
-            final List<String> peers) {
-        final TextTable table = new TextTable().left("");
-        peers.forEach(table::right);
-        for (final Row row : ROWS) {
-            final List<String> cells = new ArrayList<>(List.of(row.title));
-            peers.forEach(peer -> printed.stream().filter(line -> row.isOf(peer, line))
-                    .map(line -> line.getOrDefault(row.column, ""))
-                    .filter(cell -> cell.matches("\\d.*")).findFirst().ifPresent(cells::add));
-            if (cells.size() > peers.size()) {
-                table.row(cells);
-            } else if (!row.isOptional()) {
-                return Optional.empty();
-            }
-        }
-        return Optional.of(table);
-    }
-
-    /** One row: which of the printed lines have its figures, and in which column. */
-    private record Row(String title, Map<String, String> where, String named, String column) {
-        static Row ofCommits(final String title, final String window, final String column) {
-            return new Row(title, Map.of("payload", "32", "window", window), "peer", column);
-        }
-
-        static Row ofFailovers(final String title, final String setting) {
-            return new Row(title, Map.of("setting", setting), "failover", "p50 ms");
-        }
-
-        boolean isOptional() {
-            return named.equals("failover");
-        }
-
-        boolean isOf(final String peer, final Map<String, String> line) {
-            return peer.equals(line.get(named)) && line.entrySet().containsAll(where.entrySet());
+    record Row(String title, String durability, Map<String, String> where, String peerColumn,
+            String figureColumn) {
+        /** Each system's figure in the lines that a run printed; empty unless all have one. */
+        Optional<List<String>> figures(final List<Map<String, String>> printed) {
+            final List<String> figures = PEERS.stream().flatMap(peer -> printed.stream()
+                    .filter(line -> peer.equals(line.get(peerColumn))
+                            && line.entrySet().containsAll(where.entrySet()))
+                    .map(line -> line.getOrDefault(figureColumn, ""))
+                    .filter(cell -> cell.matches("\\d.*")).limit(1)).toList();
+            return figures.size() == PEERS.size() ? Optional.of(figures) : Optional.empty();
         }
     }
 }

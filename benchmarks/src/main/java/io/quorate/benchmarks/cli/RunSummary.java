@@ -66,7 +66,7 @@ final class RunSummary {
     /** The run's name as a heading, where it comes from, and its tables, for a page of Markdown. */
     String markdown() {
         final StringBuilder out = new StringBuilder();
-        out.append("## ").append(name()).append("\n\n").append(origin()).append("\n\n");
+        out.append("# ").append(name()).append("\n\n").append(origin()).append("\n\n");
         final String peers = peers();
         if (!peers.isEmpty()) {
             return out.append("```\n").append(peers.strip()).append("\n```\n").toString();

@@ -70,7 +70,7 @@ import picocli.CommandLine.Parameters;
           quorate scenario --show leader-lost > mine.toml
           quorate scenario mine.toml
 
-        docs/SCENARIOS.md describes the files.""")
+        examples/scenario.toml describes the files.""")
 final class ScenarioCommand extends Verb {
     @Parameters(arity = "0..1", paramLabel = "SCENARIO", description = "A name, or a file.")
     private String word;

@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
           quorate sim --seeds 500 --with replaced-disk,wall-clock-step
 
         A seed prints the same trace hash in every run, on every machine and JDK.
-        docs/SIMULATION.md tells what is simulated and which rules are checked.""")
+        docs/authors/SIMULATION.md tells what is simulated and which rules are checked.""")
 final class SimCommand extends Verb {
     @Option(names = "--seeds", paramLabel = "N", description = "How many seeds to run.")
     private Integer seeds;
@@ -51,7 +51,7 @@ final class SimCommand extends Verb {
 
     @Option(names = "--with", paramLabel = "FAULT", split = ",", converter = FaultConverter.class,
             description = "Faults that every run is to have, whatever its seed draws;"
-            + " docs/SIMULATION.md lists them.")
+            + " docs/authors/SIMULATION.md lists them.")
     private List<Fault> with = List.of();
 
     @Option(names = "--without", paramLabel = "FAULT", split = ",",

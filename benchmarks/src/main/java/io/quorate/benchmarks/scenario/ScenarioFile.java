@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Parses a scenario file, whose format is in docs/SCENARIOS.md. Errors name the line and the key,
- * before anything runs.
+ * Parses a scenario file, whose format is in examples/scenario.toml. Errors name the line and the
+ * key, before anything runs.
  */
 public final class ScenarioFile {
     private static final int VERSION = 1;

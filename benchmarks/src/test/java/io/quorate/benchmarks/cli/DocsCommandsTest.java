@@ -38,12 +38,12 @@ class DocsCommandsTest {
                     .forEach(command -> tests.add(DynamicTest.dynamicTest(
                             page.getFileName() + ": " + command, () -> understand(command))));
         }
-        assertTrue(tests.size() > 50, "only " + tests.size() + " commands were found");
+        assertTrue(tests.size() > 40, "only " + tests.size() + " commands were found");
         return tests.stream();
     }
 
     private static List<Path> pages() throws IOException {
-        try (Stream<Path> docs = Files.list(HOME.resolve("docs"))) {
+        try (Stream<Path> docs = Files.walk(HOME.resolve("docs"))) {
             return Stream.concat(Stream.of(HOME.resolve("README.md")), docs)
                     .filter(page -> page.toString().endsWith(".md")
                             && !page.endsWith("RESULTS.md")).sorted().toList();

@@ -26,7 +26,7 @@ class DocsNamesTest {
 
     @Test
     void theArchitecturePageNamesNoClassThatIsGone() throws IOException {
-        final Set<String> named = words(NAME, HOME.resolve("docs/ARCHITECTURE.md"));
+        final Set<String> named = words(NAME, HOME.resolve("docs/authors/ARCHITECTURE.md"));
         assertTrue(named.size() > 10, "only " + named + " were found");
         for (final String module : MODULES) {
             try (Stream<Path> sources = Files.walk(HOME.resolve(module).resolve("src"))) {

@@ -4,7 +4,19 @@
  * what happens to a request, {@link io.quorate.node.requests.Proposer} appends it if this member
  * leads, and {@link io.quorate.node.requests.ForwardedRequests} sends it to the leader if not.
  *
- * <p>Not for users; any release may change it.
+ * <p><b>Local and remote requests take turns at random.</b> Each cycle polls local submitters first
+ * or remote requests first, at random. A fixed order, or strict alternation, can starve one side
+ * when there is room for only a few commands.
+ *
+ * <p><b>A forwarded write is accepted at most once.</b> A follower forwards writes with the
+ * leader's term and a number that rises as long as its storage is open. The leader ignores other
+ * terms and numbers that it has seen. It stays silent instead of refusing, because a refusal would
+ * claim that the write was not accepted. An unanswered write is {@code INDETERMINATE} after four
+ * election timeouts. With {@code writes = redirect} the follower refuses and names the leader.
+ *
+ * <p><b>Admin requests are client requests.</b> Status, members, membership changes, leadership
+ * transfers and snapshots use the client protocol and are never forwarded. A change is sent once
+ * and answered when it is done, so a lost answer never leads to a second transfer.
  */
 @Internal
 package io.quorate.node.requests;

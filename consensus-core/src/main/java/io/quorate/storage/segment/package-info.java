@@ -8,5 +8,36 @@
  * <p>For authors of a storage: implement {@link io.quorate.storage.segment.Segments}. Index,
  * durable position, truncation, purging, recovery, hard state and the rules of the directory come
  * from here. Everything else in this package is internal.
+ *
+ * <p><b>Segments are made ahead.</b> A helper thread writes every block of the next segment before
+ * the log needs it: a store to a block that the file system has not allocated would fail too late
+ * to be refused. With {@code fsync} it writes a page and forces a MiB at a time, so batches do not
+ * wait behind a large sync. With {@code page-cache} it writes 2 MiB at a time, which the kernel
+ * maps as one huge page (ext4 since Linux 6.16). It also touches the new mapping's pages
+ * ({@code PagePrefault}).
+ *
+ * <p><b>Synced batches are written, others are stored through the mapping.</b> A sync revokes the
+ * write permission of each page that was stored to through a mapping, which interrupts every core
+ * of the process. So with {@code fsync} batches are collected in memory and written to the file
+ * ({@code ChannelWriteSegment}); with {@code page-cache} they are stored through the mapping
+ * ({@code MappingWriteSegment}). An interrupt that closes the channel stops no write: it is opened
+ * again ({@code UninterruptibleFile}).
+ *
+ * <p>On file systems that may copy on write, XFS among them, batches and counters are always
+ * written: a store that finds no block raises a signal, possibly after the batch was acknowledged.
+ * {@code DiskReserve} holds room there, as filled segments do elsewhere.
+ *
+ * <p>The file of term and vote records the newest segment and the lower of committed and durable
+ * index at each new segment ({@code LogEndRecorder}). A log that ends before that is refused.
+ *
+ * <p>A closed log is synced whatever the durability, and marked as cleanly stopped. Such a
+ * directory survives a restart of its host, also with {@code page-cache}.
+ *
+ * <p>After a stop without the mark, everything behind the last batch that is known to be durable is
+ * written again and synced. The kernel reports a failed write only once and considers the pages
+ * clean afterwards.
+ *
+ * <p>When a snapshot replaces the log, the first batch of the next segment is marked: it voids
+ * everything before it. A crash in between leaves a state that recovery handles in one way.
  */
 package io.quorate.storage.segment;

@@ -14,5 +14,61 @@
  *
  * <p>For users: {@link io.quorate.transport.aeron.AeronTransportFactory}, and
  * {@link io.quorate.transport.aeron.AeronDriver} to share a media driver. The rest is internal.
+ *
+ * <p><b>Undeliverable frames count as sent.</b> A frame to an absent peer is dropped and counted;
+ * only back pressure refuses a frame. Otherwise a dead peer would cause endless retries. Exception:
+ * entries for a peer that has just returned are refused until its connection is open.
+ *
+ * <p><b>A restarted peer is connected at once.</b> The stream id tells the sender and the session
+ * id its incarnation. When a message of a new incarnation arrives, the member opens its own
+ * publications anew. Aeron alone would take seconds; this takes 2 to 5 ms.
+ *
+ * <p><b>What does not connect gets a new socket.</b> Aeron shares one socket among all publications
+ * to an endpoint, so a new publication would keep a source address or a translated flow that no
+ * longer works ({@code SendSockets}). Only the small control stream tries this with a silent peer.
+ *
+ * <p><b>A receiver's window follows losses and the queue's delay</b> ({@code LinkWindow}). Aeron's
+ * static window overruns slow links, and its CUBIC reacts to losses alone, which leaves a long
+ * queue in front of heartbeats. A gap is asked for in the cycle after it was found, then once a
+ * round trip ({@code RepairRequests}).
+ *
+ * <p><b>Connections are reopened together.</b> If the media driver or Aeron client fails, or the
+ * driver's files are removed or replaced, the transport closes everything and starts as a new
+ * process does. Clients of dead processes are removed from a shared driver first
+ * ({@code StaleClients}), since their unread data would block the stream.
+ *
+ * <p><b>A shared invoked driver runs once per need.</b> Where members of one loop share a driver, a
+ * poll runs it only if it received nothing while something is expected. One run takes one datagram
+ * from each socket. A commit at a window of 1 takes two runs.
+ *
+ * <p><b>A driver reads no socket that is known to be empty.</b> Each such read costs a system call,
+ * and delays the next datagram. A driver knows what it has sent to its own sockets, as members and
+ * clients of one process do. A socket that was found empty is left out for 200 us, unless another
+ * driver sends data to it ({@code SocketBacklog}).
+ *
+ * <p><b>A member with a driver of its own sends within the cycle.</b> {@code Transport.flush} runs
+ * the driver once after the messages to members and once after the replies, and such a run reads no
+ * socket. One cycle of a driver sends one datagram of each stream, so a run goes on until nothing
+ * is left to send; otherwise the rest would wait for the next message. Sockets without a datagram,
+ * as a wait or a read has shown, are left out for 20 us. So all a follower does in the kernel for a
+ * commit is to wait, to receive and to send. Shards flush once a round, so that messages of all
+ * groups share datagrams.
+ *
+ * <p><b>Wall-clock steps are harmless.</b> An embedded driver and its clients use a clock that
+ * starts at wall-clock time and continues monotonically. Programs that clean up after killed
+ * processes check a file lock in the driver's directory instead of its heartbeat.
+ *
+ * <p><b>Peers change in the duty cycle.</b> Publications are opened without waiting, on the node's
+ * thread, and no lock is needed. Connections to the members of the previous configuration, and to
+ * those in the node's file, stay open, so removed and returning members learn what happened.
+ *
+ * <p><b>Waiting.</b> Where one thread runs a member (or a client) and its media driver
+ * ({@code transport.aeron.threading = invoker}, the default on fewer than four processors), it
+ * waits in a {@code Selector} for the driver's sockets. {@code DriverSelector} registers each
+ * socket when the driver opens it. {@code WaitingIdleStrategy} sets a flag before it looks at the
+ * request queue, and a submitter reads the flag after it has written to the queue, so no wake-up is
+ * lost. A wait lasts until the next deadline, 20 ms at most, because the driver has timers of its
+ * own. A finished disk write wakes nobody, so while writes are pending the thread sleeps for
+ * microseconds at a time.
  */
 package io.quorate.transport.aeron;
