@@ -89,14 +89,7 @@ public final class Catalogue {
      */
     static void check(final Collection<BenchmarkListEntry> benchmarks, final Options typed,
             final List<String> names) {
-        final Set<String> known = new TreeSet<>();
-        benchmarks.forEach(benchmark -> known.addAll(defaults(benchmark).keySet()));
-        for (final String name : names) {
-            if (!known.contains(name)) {
-                throw new BadInputException("no benchmark that would run has a parameter " + name
-                        + "; they have " + String.join(", ", known));
-            }
-        }
+        requireKnown(benchmarks, names);
         checkThreads(benchmarks, typed);
         checkProfilers(benchmarks, typed);
         for (final BenchmarkListEntry benchmark : benchmarks) {
@@ -104,6 +97,19 @@ public final class Catalogue {
             checkNumbers(benchmark, params);
             if (params.containsKey("storage")) {
                 combinations(params).forEach(Catalogue::checkCluster);
+            }
+        }
+    }
+
+    /** Refuses names of parameters that none of the benchmarks has. */
+    static void requireKnown(final Collection<BenchmarkListEntry> benchmarks,
+            final Collection<String> names) {
+        final Set<String> known = new TreeSet<>();
+        benchmarks.forEach(benchmark -> known.addAll(defaults(benchmark).keySet()));
+        for (final String name : names) {
+            if (!known.contains(name)) {
+                throw new BadInputException("no benchmark that would run has a parameter " + name
+                        + "; they have " + String.join(", ", known));
             }
         }
     }

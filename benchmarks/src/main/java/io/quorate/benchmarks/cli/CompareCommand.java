@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -48,6 +49,7 @@ import picocli.CommandLine.Parameters;
           quorate compare heartbeatMs=10 heartbeatMs=25 --ab-forks 4 --md
           quorate compare raft-default raft-fast --resume
           quorate compare main HEAD --benchmark ReadBenchmark
+          quorate compare main HEAD --benchmark CommitThroughput -p window=1,1024 -wi 3 -i 3 -r 1s
           quorate compare main HEAD --headline 'failover p50,throughput'
           quorate compare results/runs/A results/runs/latest --fail-on slower""")
 final class CompareCommand extends Verb {
@@ -77,10 +79,8 @@ final class CompareCommand extends Verb {
             + " --benchmark each benchmark's own.")
     private String config;
 
-    @Option(names = "--benchmark", paramLabel = "REGEX",
-            description = "Runs these benchmarks instead of failover and commits, each with its own"
-            + " iterations; \"quorate list\" names them.")
-    private String benchmark;
+    @Mixin
+    private StageOptions stages = new StageOptions();
 
     @Option(names = "--all", description = "Also prints tails, phases, noise and notes.")
     private boolean isAll;
@@ -92,13 +92,9 @@ final class CompareCommand extends Verb {
             description = "Compares even across durability and machines, and says so.")
     private boolean isDifferentAllowed;
 
-    @Option(names = "--ab-forks", paramLabel = "N", defaultValue = "8",
+    @Option(names = {"--ab-forks", "-f"}, paramLabel = "N", defaultValue = "8",
             description = "Forks of each configuration, ${DEFAULT-VALUE} unless told.")
     private int forks;
-
-    @Option(names = "--trials", paramLabel = "N", defaultValue = "40",
-            description = "Failovers in each fork, ${DEFAULT-VALUE} unless told.")
-    private int trials;
 
     @Option(names = "--budget", paramLabel = "TIME", defaultValue = "14m",
             description = "No round of forks begins that would end later, but for the first two.")
@@ -183,12 +179,12 @@ final class CompareCommand extends Verb {
     }
 
     private List<Path> run() {
-        if (forks < 2 || trials < 1) {
-            throw new BadInputException("--ab-forks must be 2 or more and --trials 1 or more: one"
-                    + " JVM says nothing of the next");
+        if (forks < 2) {
+            throw new BadInputException("--ab-forks must be 2 or more: one JVM says nothing of the"
+                    + " next");
         }
-        final InterleavedRun.Plan plan = new InterleavedRun.Plan(forks, trials, seed,
-                Durations.parse(budget), benchmark);
+        final InterleavedRun.Plan plan =
+                new InterleavedRun.Plan(forks, seed, Durations.parse(budget), stages.stages(sides));
         final InterleavedRun interleaved =
                 new InterleavedRun(named(), builds, plan, typedAtFirst());
         interleaved.check();
@@ -236,7 +232,7 @@ final class CompareCommand extends Verb {
     }
 
     private SortedMap<String, List<String>> paramsOfBuilds() {
-        return config == null && benchmark != null ? new TreeMap<>()
+        return config == null && stages.hasBenchmark() ? new TreeMap<>()
                 : Preset.of(config == null ? "raft-default" : config).params();
     }
 

@@ -79,7 +79,7 @@ record ComparedBuild(String name, Path home, Path jar, Git git) {
         command.addAll(JvmFlags.list());
         command.addAll(List.of("-jar", jar.toString(), stage.benchmark(), "-f", "1",
                 "-wi", "" + stage.warmups(), "-i", "" + stage.iterations(),
-                "-w", millis(stage), "-r", millis(stage), "-rf", "json",
+                "-w", millis(stage.warmupSeconds()), "-r", millis(stage.seconds()), "-rf", "json",
                 "-rff", folder.nextJmhFile().toAbsolutePath().toString(), "-jvmArgsPrepend",
                 String.join(" ", folder.jvmArgs())));
         stage.params().forEach((key, values) ->
@@ -87,8 +87,8 @@ record ComparedBuild(String name, Path home, Path jar, Git git) {
         require(name + ", " + stage.title(), folder.path(), command);
     }
 
-    private static String millis(final JmhStage stage) {
-        return Math.round(1000 * stage.seconds()) + "ms";
+    private static String millis(final double seconds) {
+        return Math.round(1000 * seconds) + "ms";
     }
 
     private static void require(final String what, final Path directory,

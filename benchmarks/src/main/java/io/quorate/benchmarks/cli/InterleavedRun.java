@@ -1,7 +1,6 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.rig.DataDirectory;
-import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.results.Environment;
 import io.quorate.results.Git;
 import io.quorate.results.InterruptedRun;
@@ -12,15 +11,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.openjdk.jmh.runner.BenchmarkListEntry;
-import org.openjdk.jmh.runner.options.TimeValue;
 
 /**
  * Runs configurations against each other, interleaved: a fork of one, a fork of the next, and back
@@ -28,21 +21,17 @@ import org.openjdk.jmh.runner.options.TimeValue;
  * first of the next, and a machine's drift between them would look like an effect.
  */
 final class InterleavedRun {
-    private static final double TRIAL_SECONDS = 0.5;    // of bringing a member back, and the like
-    private static final int COMMIT_TIMEOUT_MS = 1000;
     private static final int ROUNDS_MIN = 2;
-    private static final String REMOTE = "\\.remote\\.";
 
     /**
      * How much to run.
      *
-     * @param forks     JVMs of each side
-     * @param trials    failovers in each fork
-     * @param seed      decides the order
-     * @param budget    after which no further round begins, once there were two
-     * @param benchmark a pattern of what is run; null for failover and commits
+     * @param forks  JVMs of each side
+     * @param seed   decides the order
+     * @param budget after which no further round begins, once there were two
+     * @param stages what is run of each side in a round
      */
-    record Plan(int forks, int trials, long seed, Duration budget, String benchmark) {
+    record Plan(int forks, long seed, Duration budget, ComparedStages stages) {
     }
 
     private final List<Preset> sides;
@@ -53,12 +42,7 @@ final class InterleavedRun {
     private final List<String> commandLine;
     private final int[] ended;                           // stages of each side, before a --resume
 
-    /** Of this build, with several configurations. */
-    InterleavedRun(final List<Preset> sides, final Plan plan, final List<String> commandLine) {
-        this(sides, List.of(), plan, commandLine);
-    }
-
-    /** The same of other builds, one for each side. */
+    /** A run of configurations of this build, or of other builds if there is one for each side. */
     InterleavedRun(final List<Preset> sides, final List<ComparedBuild> builds, final Plan plan,
             final List<String> commandLine) {
         this.sides = sides;
@@ -67,73 +51,7 @@ final class InterleavedRun {
         this.plan = plan;
         this.commandLine = commandLine;
         ended = new int[sides.size()];
-        stages = sides.stream().map(plan.benchmark() == null ? this::stages : this::chosenStages)
-                .toList();
-    }
-
-    /** A stage for each chosen benchmark and combination of its parameters: one fork each. */
-    private List<JmhStage> chosenStages(final Preset side) {
-        final List<String> includes = List.of(plan.benchmark());
-        final List<JmhStage> chosen = new ArrayList<>();
-        for (final BenchmarkListEntry each : Catalogue.matching(includes, List.of(REMOTE))) {
-            final String only = "^" + Pattern.quote(each.getUsername()) + "$";
-            final Map<String, List<String>> params = Catalogue.defaults(each);
-            params.putAll(known(side.params(), only));
-            for (final Map<String, String> one : Catalogue.combinations(params)) {
-                final Map<String, List<String>> single = new TreeMap<>();
-                one.forEach((name, value) -> single.put(name, List.of(value)));
-                single.values().remove(List.of(""));     // JMH can't be given an empty value
-                chosen.add(new JmhStage(
-                        each.getUsername().replaceFirst(".*\\.(\\w+)Benchmark", "$1") + " with "
-                                + side.name(), only, single, 1,
-                        each.getWarmupIterations().orElse(0),
-                        each.getMeasurementIterations().orElse(plan.trials()),
-                        each.getMeasurementTime().orElse(TimeValue.seconds(1))
-                                .convertTo(TimeUnit.MILLISECONDS) / 1e3));
-            }
-        }
-        if (chosen.isEmpty()) {
-            throw Jmh.noBenchmark(includes, null);
-        }
-        return chosen;
-    }
-
-    private List<JmhStage> stages(final Preset side) {
-        final Map<String, List<String>> commit = new TreeMap<>(side.params());
-        commit.putIfAbsent("window", List.of("64"));
-        // a leader that a neighbour's burst deposes measures no throughput
-        commit.put("electionTimeoutMinMs", List.of("" + atLeast(side, "electionTimeoutMinMs", 1)));
-        commit.put("electionTimeoutMaxMs", List.of("" + atLeast(side, "electionTimeoutMaxMs", 2)));
-        return List.of(
-                new JmhStage("failover with " + side.name(), "FailoverTimeBenchmark",
-                        known(side.params(), "FailoverTimeBenchmark"), 1, 0, plan.trials(),
-                        TRIAL_SECONDS + detectionSeconds(side)),
-                new JmhStage("commits with " + side.name(), "CommitThroughputBenchmark",
-                        known(commit, "CommitThroughputBenchmark"), 1, 2, 3, 1));
-    }
-
-    private static int atLeast(final Preset side, final String key, final int times) {
-        return Math.max(times * COMMIT_TIMEOUT_MS,
-                Integer.parseInt(side.single().getOrDefault(key, "0")));
-    }
-
-    private static double detectionSeconds(final Preset side) {
-        try {
-            return RigConfig.of(side.single()).detectionNsMax() / 1e9;
-        } catch (final IllegalArgumentException wrong) {
-            throw new BadInputException(side.name() + ": " + wrong.getMessage(), wrong);
-        }
-    }
-
-    /**
-     * The parameters that the benchmark has; a closed loop, for example, has no rate of requests.
-     */
-    private static Map<String, List<String>> known(final Map<String, List<String>> params,
-            final String benchmark) {
-        final Map<String, List<String>> known = new TreeMap<>(params);
-        known.keySet().retainAll(Catalogue.matching(List.of(benchmark), List.of()).stream()
-                .flatMap(found -> Catalogue.defaults(found).keySet().stream()).toList());
-        return known;
+        stages = sides.stream().map(plan.stages()::of).toList();
     }
 
     /** Refuses what can't be run, before anything is started. */

@@ -17,10 +17,18 @@ import org.openjdk.jmh.runner.options.TimeValue;
  * @param warmups    iterations in each before those that count
  * @param iterations iterations, or trials, in each
  * @param seconds    how long an iteration takes; of a trial, about
+ * @param warmupSeconds how long an iteration of the warm-up takes
  */
 public record JmhStage(String title, String benchmark, Map<String, List<String>> params, int forks,
-        int warmups, int iterations, double seconds) {
+        int warmups, int iterations, double seconds, double warmupSeconds) {
     private static final double START_SECONDS = 2;     // of a JVM and its cluster
+
+    /** A stage whose iterations all have one length. */
+    public JmhStage(final String title, final String benchmark,
+            final Map<String, List<String>> params, final int forks, final int warmups,
+            final int iterations, final double seconds) {
+        this(title, benchmark, params, forks, warmups, iterations, seconds, seconds);
+    }
 
     /** The number of all iterations, over all forks and parameters. */
     public int allIterations() {
@@ -29,7 +37,8 @@ public record JmhStage(String title, String benchmark, Map<String, List<String>>
 
     /** The expected time. */
     public int allSeconds() {
-        return (int) Math.ceil(combinations() * forks * START_SECONDS + allIterations() * seconds);
+        return (int) Math.ceil(combinations() * forks
+                * (START_SECONDS + warmups * warmupSeconds + iterations * seconds));
     }
 
     private int combinations() {
@@ -43,13 +52,13 @@ public record JmhStage(String title, String benchmark, Map<String, List<String>>
                 .forks(forks)
                 .warmupIterations(warmups)
                 .measurementIterations(iterations)
-                .warmupTime(time())
-                .measurementTime(time());
+                .warmupTime(time(warmupSeconds))
+                .measurementTime(time(seconds));
         params.forEach((name, values) -> options.param(name, values.toArray(String[]::new)));
         return options.build();
     }
 
-    private TimeValue time() {
+    private static TimeValue time(final double seconds) {
         return TimeValue.milliseconds(Math.round(seconds * 1000));
     }
 }

@@ -74,7 +74,7 @@ class QuorateTest {
         "compare raft-default .        | compare either runs or configurations: raft-default . ar",
         "compare . .                   | . is no run folder: it holds no run.json; name a folder",
         "compare wan wan --budget soon | 'soon' is no time: say 90s, 15m or 2h",
-        "compare wan wan --ab-forks 1  | --ab-forks must be 2 or more and --trials 1 or more",
+        "compare wan wan --ab-forks 1  | --ab-forks must be 2 or more",
         "compare wan nodes=2           | nodes=2 has no majority once the leader is gone: use 3 ",
         "sweep hearbeat=5 timeout=50   | there is no key hearbeat to sweep; did you mean heartb",
         "gate                          | gate needs --exact, --deployed, or --baseline RUN and a",
