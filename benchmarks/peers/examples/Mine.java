@@ -1,3 +1,5 @@
+import java.util.Arrays;
+import java.util.Scanner;
 
 /**
  * A system of your own for {@code quorate peers --program}. Its three "nodes" are counters in
