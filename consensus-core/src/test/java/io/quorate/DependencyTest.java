@@ -48,8 +48,8 @@ class DependencyTest {
     @Test
     void theCoreStandsOnTheJdkAndAgronaAlone() {
         hold(classes().should().onlyDependOnClassesThat(
-                resideInAnyPackage("java..", "javax.management..", "org.agrona..",
-                        "io.quorate..")));
+                resideInAnyPackage("java..", "javax.management..", "javax.crypto..",
+                        "org.agrona..", "io.quorate..")));
     }
 
     @Test
@@ -80,9 +80,16 @@ class DependencyTest {
     }
 
     @Test
-    void portsSpeakTheWiresLanguageOnly() {
+    void portsKnowOnlyTheWireAndKeys() {
         hold(noClasses().that().resideInAnyPackage(packages("port"))
-                .should().dependOnClassesThat(ourOwnBut("port", "wire")));
+                .should().dependOnClassesThat(ourOwnBut("port", "wire", "security")));
+    }
+
+    @Test
+    void keysKnowNeitherPortsNorNodeNorAdapter() {
+        hold(noClasses().that().resideInAnyPackage(packages("security"))
+                .should().dependOnClassesThat(ourOwnBut("security")
+                        .and(not(belongToAnyOf(FileErrors.class, Threads.class)))));
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.quorate.port.ClientTransport;
 import io.quorate.port.Liveness;
 import io.quorate.port.LivenessFactory;
 import io.quorate.port.TransportFactory;
+import io.quorate.security.Keyring;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +31,7 @@ public final class ClientBuilder {
     private TransportFactory transports;         // null: found by the name
     private String link = NodeConfig.Wire.NO_LINK;
     private LivenessFactory links;               // null: found by the name
+    private Keyring keyring = Keyring.OFF;
     private int window = 256;
     private Duration callTimeout = Duration.ofSeconds(30);
     private Duration responseTimeout = Duration.ofSeconds(1);
@@ -52,7 +54,8 @@ public final class ClientBuilder {
                     + " many groups; connect by ShardedClient");
         }
         final ClientBuilder builder = new ClientBuilder(config.clusterId())
-                .transport(config.wire().transport()).link(config.wire().link());
+                .transport(config.wire().transport()).link(config.wire().link())
+                .security(config.keyring());
         config.members().forEach(member -> builder.member(member.id(), member.address()));
         config.wire().options().forEach(builder::option);
         return builder;
@@ -111,6 +114,12 @@ public final class ClientBuilder {
     /** The same by links of that factory, such as one that several clients share. */
     public ClientBuilder link(final LivenessFactory factory) {
         links = factory;
+        return this;
+    }
+
+    /** The client's key, and the list with the keys of the members; by default none. */
+    public ClientBuilder security(final Keyring keys) {
+        keyring = keys;
         return this;
     }
 
@@ -213,11 +222,11 @@ public final class ClientBuilder {
                 .toList();
         final TransportFactory factory =
                 transports == null ? Adapters.transport(transport) : transports;
-        final TransportFactory.Settings wire =
-                new TransportFactory.Settings(transport, clusterId, 0, peers, options);
+        final TransportFactory.Settings wire = new TransportFactory.Settings(transport, clusterId,
+                0, peers, options, TransportFactory.Settings.BODY_MAX, keyring);
         final Liveness processes = links(wire);
         try {
-            final ClientTransport opened = factory.openClient(wire);
+            final ClientTransport opened = KeyedClientTransport.open(factory, wire);
             final Channel channel = new NetworkChannel(opened, processes, clusterId,
                     new KnownMembers(peers, isLearning && opened.canChangeMembers()),
                     settings.responseNs(), SystemNanoClock.INSTANCE);

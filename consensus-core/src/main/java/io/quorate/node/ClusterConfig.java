@@ -2,6 +2,7 @@ package io.quorate.node;
 
 import io.quorate.node.config.ConfigFileReader;
 import io.quorate.port.Durability;
+import io.quorate.security.Keyring;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
@@ -93,6 +94,11 @@ public final class ClusterConfig {
     /** Sets {@code detector.link}. */
     public ClusterConfig link(final Link link) {
         return with(copy -> copy.link(link));
+    }
+
+    /** Sets keys and modes. Each member and each client has a keyring of its own. */
+    public ClusterConfig security(final Keyring keys) {
+        return with(copy -> copy.security(keys));
     }
 
     /**

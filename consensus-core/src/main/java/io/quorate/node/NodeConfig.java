@@ -13,6 +13,7 @@ import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.RaftConfig;
+import io.quorate.security.Keyring;
 import io.quorate.session.SessionLimits;
 import io.quorate.wire.EntryFrame;
 import java.nio.file.Path;
@@ -41,10 +42,12 @@ import java.util.Set;
  * @param idle      what its own thread does while there is no work
  * @param seed      of all random numbers
  * @param shards    Raft groups that the keys are spread over; 1 but for {@code ShardedNode}
+ * @param keyring   its own key and the keys that it trusts
  */
 public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles roles,
         Timing timing, Disk disk, Wire wire, Limits limits, SnapshotPolicy snapshots,
-        HealthLimits health, Threading threading, Idle idle, long seed, int shards) {
+        HealthLimits health, Threading threading, Idle idle, long seed, int shards,
+        Keyring keyring) {
 
     /**
      * How a leader serves reads and keeps leadership.
@@ -205,7 +208,16 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
         roles.check(members, memberId, disk.isBootstrap);
     }
 
-    /** The same with one shard. */
+    /** The same without keys. */
+    public NodeConfig(final long clusterId, final int memberId, final List<Peer> members,
+            final Roles roles, final Timing timing, final Disk disk, final Wire wire,
+            final Limits limits, final SnapshotPolicy snapshots, final HealthLimits health,
+            final Threading threading, final Idle idle, final long seed, final int shards) {
+        this(clusterId, memberId, members, roles, timing, disk, wire, limits, snapshots, health,
+                threading, idle, seed, shards, Keyring.OFF);
+    }
+
+    /** The same without keys, and with one shard. */
     public NodeConfig(final long clusterId, final int memberId, final List<Peer> members,
             final Roles roles, final Timing timing, final Disk disk, final Wire wire,
             final Limits limits, final SnapshotPolicy snapshots, final HealthLimits health,
@@ -284,6 +296,6 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
     TransportFactory.Settings transportSettings() {
         return new TransportFactory.Settings(wire.transport, clusterId, memberId, members,
                 wire.options, Math.max(EntryFrame.frameLength(longestPayload()),
-                        limits.maxReplyLength));
+                        limits.maxReplyLength), keyring);
     }
 }

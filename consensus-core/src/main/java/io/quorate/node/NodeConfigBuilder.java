@@ -1,13 +1,15 @@
 package io.quorate.node;
 
 import io.quorate.node.config.DetectionSettings;
+import io.quorate.node.config.DirectoryParser;
+import io.quorate.node.config.SecuritySettings;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.Settings.Range;
 import io.quorate.node.config.Settings;
 import io.quorate.port.Durability;
 import io.quorate.port.TransportFactory.Peer;
+import io.quorate.security.Keyring;
 import io.quorate.session.SessionLimits;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,6 +36,7 @@ public final class NodeConfigBuilder {
     private final Map<Integer, Integer> priorities = new HashMap<>();
     private final Map<String, String> options = new HashMap<>();
     private boolean isLinkedByDefault;
+    private Keyring keyring;                             // null: read from the named files
 
     NodeConfigBuilder() {
     }
@@ -47,6 +50,7 @@ public final class NodeConfigBuilder {
         copy.priorities.putAll(priorities);
         copy.options.putAll(options);
         copy.isLinkedByDefault = isLinkedByDefault;
+        copy.keyring = keyring;
         return copy;
     }
 
@@ -179,6 +183,12 @@ public final class NodeConfigBuilder {
         return set(Settings.THREADING, threading.label());
     }
 
+    /** Sets keys and modes, in place of {@code security} and the keys below it. */
+    public NodeConfigBuilder security(final Keyring keys) {
+        keyring = keys;
+        return this;
+    }
+
     /** Changes the settings for a client, which stores nothing and needs only the members. */
     NodeConfigBuilder forClient() {
         set(Settings.STORAGE, NodeConfig.Disk.MEMORY);
@@ -205,7 +215,9 @@ public final class NodeConfigBuilder {
         return new NodeConfig(clusterId(), memberId(), peers,
                 new Roles(observers, priorities, get(Settings.JOIN)), timing(), disk(), wire(),
                 limits(), snapshots(), health(), get(Settings.THREADING), get(Settings.IDLE),
-                seed(), get(Settings.SHARDS).intValue());
+                given(Settings.SEED, ThreadLocalRandom.current().nextLong()),
+                get(Settings.SHARDS).intValue(),
+                keyring != null ? keyring : SecuritySettings.read(settings));
     }
 
     private List<Peer> peers() {
@@ -263,21 +275,12 @@ public final class NodeConfigBuilder {
     private NodeConfig.Disk disk() {
         final boolean isUnspoken = get(Settings.STORAGE).equals(NodeConfig.Disk.MEMORY)
                 && !settings.containsKey(Settings.DURABILITY.key());
-        final boolean hasDirectory = settings.containsKey(Settings.DIRECTORY.key());
         return new NodeConfig.Disk(get(Settings.STORAGE),
-                hasDirectory ? path(get(Settings.DIRECTORY)) : null,
+                settings.containsKey(Settings.DIRECTORY.key())
+                        ? DirectoryParser.toPath(get(Settings.DIRECTORY)) : null,
                 isUnspoken ? Durability.MEMORY : get(Settings.DURABILITY),
                 get(Settings.BOOTSTRAP), get(Settings.SEGMENT).intValue(),
                 get(Settings.HEALTH_PROBE));
-    }
-
-    private static Path path(final String text) {
-        try {
-            return Path.of(text);
-        } catch (final InvalidPathException e) {
-            throw new ConfigException("directory = " + text + " is no path; name the place for"
-                    + " this node's files, and for letters beyond ASCII set LC_ALL=C.UTF-8", e);
-        }
     }
 
     private NodeConfig.Wire wire() {
@@ -337,11 +340,6 @@ public final class NodeConfigBuilder {
         return new SnapshotPolicy(entries.orElse(auto.entries()), bytes.orElse(auto.bytes()),
                 get(Settings.SNAPSHOT_INTERVAL), keep.orElse(auto.keep()),
                 new SnapshotPolicy.Scaling(entries.isEmpty(), bytes.isEmpty(), keep.isEmpty()));
-    }
-
-    private long seed() {
-        return settings.containsKey(Settings.SEED.key()) ? get(Settings.SEED)
-                : ThreadLocalRandom.current().nextLong();
     }
 
     private <T> T get(final Setting<T> setting) {

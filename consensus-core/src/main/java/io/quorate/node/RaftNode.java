@@ -4,6 +4,7 @@ import io.quorate.Idle;
 import io.quorate.JvmFlags;
 import io.quorate.Uninterrupted;
 import io.quorate.node.config.HeldEntry;
+import io.quorate.node.config.SecuritySettings;
 import io.quorate.node.config.ShardCount;
 import io.quorate.node.config.TransportName;
 import io.quorate.node.events.LifeEvents;
@@ -109,6 +110,7 @@ public final class RaftNode implements AutoCloseable {
         final TransportFactory transports = parts.transportOf(config);
         final Transport transport = transports.open(config.transportSettings());
         try {
+            SecuritySettings.requireUsable(config, transport);
             return launch(config, transport, storages.open(config.storageSettings()), stateMachine,
                     parts, onFailure);
         } catch (final OutOfMemoryError e) {

@@ -47,6 +47,14 @@ public interface ClientTransport extends Wakeable, AutoCloseable {
         // see canChangeMembers
     }
 
+    /**
+     * Whether this transport authenticates and encrypts as the keyring of its settings demands. If
+     * it does not, a client with keys refuses to connect.
+     */
+    default boolean isSealing() {
+        return false;
+    }
+
     /** Closes all connections. Idempotent. */
     @Override
     void close();

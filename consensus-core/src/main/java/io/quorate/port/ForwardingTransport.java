@@ -1,5 +1,7 @@
 package io.quorate.port;
 
+import io.quorate.security.ClearText;
+import io.quorate.security.TrustedKey;
 import io.quorate.wire.Message;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -64,6 +66,31 @@ public abstract class ForwardingTransport implements Transport {
     @Override
     public void wake() {
         transport.wake();
+    }
+
+    @Override
+    public boolean isSealing() {
+        return transport.isSealing();
+    }
+
+    @Override
+    public TrustedKey clientKey(final long client) {
+        return transport.clientKey(client);
+    }
+
+    @Override
+    public String clientAddress(final long client) {
+        return transport.clientAddress(client);
+    }
+
+    @Override
+    public TrustedKey memberKey(final int memberId) {
+        return transport.memberKey(memberId);
+    }
+
+    @Override
+    public List<ClearText> clearText() {
+        return transport.clearText();
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.quorate.port;
 
+import io.quorate.security.ClearText;
+import io.quorate.security.TrustedKey;
 import io.quorate.wire.Message;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -63,6 +65,39 @@ public interface Transport extends Outbound, Wakeable, AutoCloseable {
      * @param peers the other members; one without an address keeps the address it had
      */
     void peers(List<TransportFactory.Peer> peers);
+
+    /**
+     * Whether this transport authenticates and encrypts as the keyring of its settings demands. If
+     * it does not, a member with keys refuses to start.
+     */
+    default boolean isSealing() {
+        return false;
+    }
+
+    /**
+     * The key that a client has proved to hold; null if it sends clear text or is gone. Called for
+     * each frame of a client while security is on, so it allocates nothing.
+     *
+     * @param client the number from {@link ClientHandler#onFrame}, which no later client gets
+     */
+    default TrustedKey clientKey(final long client) {
+        return null;
+    }
+
+    /** The address of a client, for the log; empty if it is not known. */
+    default String clientAddress(final long client) {
+        return "";
+    }
+
+    /** The key that a member has last proved to hold; null if it has proved none. */
+    default TrustedKey memberKey(final int memberId) {
+        return null;
+    }
+
+    /** The members and clients that are connected in clear text although security is on. */
+    default List<ClearText> clearText() {
+        return List.of();
+    }
 
     /** Counts of lost and refused frames. Any thread may read them. */
     TransportCounters counters();

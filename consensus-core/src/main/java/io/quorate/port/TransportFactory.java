@@ -1,5 +1,6 @@
 package io.quorate.port;
 
+import io.quorate.security.Keyring;
 import java.util.List;
 import java.util.Map;
 
@@ -44,16 +45,29 @@ public interface TransportFactory {
      * @param longestBody length of the longest body by this member's own limits, in bytes. An entry
      *                    that another member has accepted may be longer, up to {@link #BODY_MAX}:
      *                    make room for it when it comes
+     * @param keyring the keys of this member or client, and where clear text is allowed
      */
     record Settings(String name, long clusterId, int self, List<Peer> members,
-            Map<String, String> options, int longestBody) {
+            Map<String, String> options, int longestBody, Keyring keyring) {
         /** Length of the longest body that any transport accepts, in bytes. */
         public static final int BODY_MAX = (2 << 20) - 1024;
 
-        /** For bodies of any length. */
+        /** Without keys. */
+        public Settings(final String name, final long clusterId, final int self,
+                final List<Peer> members, final Map<String, String> options,
+                final int longestBody) {
+            this(name, clusterId, self, members, options, longestBody, Keyring.OFF);
+        }
+
+        /** Without keys, for bodies of any length. */
         public Settings(final String name, final long clusterId, final int self,
                 final List<Peer> members, final Map<String, String> options) {
             this(name, clusterId, self, members, options, BODY_MAX);
+        }
+
+        /** The same settings for another cluster. */
+        public Settings withClusterId(final long id) {
+            return new Settings(name, id, self, members, options, longestBody, keyring);
         }
     }
 

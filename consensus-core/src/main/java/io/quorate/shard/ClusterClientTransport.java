@@ -25,7 +25,6 @@ record ClusterClientTransport(long clusterId) implements TransportFactory {
 
     @Override
     public ClientTransport openClient(final Settings group) {
-        return Adapters.transport(group.name()).openClient(new Settings(group.name(), clusterId,
-                group.self(), group.members(), group.options(), group.longestBody()));
+        return Adapters.transport(group.name()).openClient(group.withClusterId(clusterId));
     }
 }

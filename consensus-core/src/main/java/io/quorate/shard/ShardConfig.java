@@ -58,7 +58,7 @@ public final class ShardConfig {
                 disk(node, shard), withoutLinks(node.wire()),
                 limits(node.limits(), shard, shards),
                 node.snapshots(), node.health(), Threading.INLINE, node.idle(),
-                node.seed() + shard);
+                node.seed() + shard, 1, node.keyring());
     }
 
     /** A client of one shard, still without members and without links to processes. */
@@ -66,7 +66,8 @@ public final class ShardConfig {
         final ClientBuilder builder = QuorateClient
                 .builder(ShardMap.groupId(cluster.clusterId(), shard, cluster.shards()))
                 .transport(cluster.wire().transport(),
-                        new ClusterClientTransport(cluster.clusterId()));
+                        new ClusterClientTransport(cluster.clusterId()))
+                .security(cluster.keyring());
         cluster.wire().options().forEach(builder::option);
         return builder;
     }

@@ -109,6 +109,11 @@ final class SharedClientTransport implements TransportFactory, Wakeable {
         }
 
         @Override
+        public boolean isSealing() {
+            return transport.isSealing();
+        }
+
+        @Override
         public boolean canChangeMembers() {
             return transport.canChangeMembers();
         }

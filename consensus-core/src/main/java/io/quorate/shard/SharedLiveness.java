@@ -47,7 +47,7 @@ final class SharedLiveness implements LivenessFactory {
     public synchronized Liveness open(final Settings settings, final int incarnation,
             final boolean isUnshared) {
         if (links == null) {
-            begin(source.open(ofCluster(settings), incarnation, isUnshared));
+            begin(source.open(settings.withClusterId(clusterId), incarnation, isUnshared));
         }
         return join();
     }
@@ -56,14 +56,9 @@ final class SharedLiveness implements LivenessFactory {
     public synchronized Liveness watch(final Settings settings) {
         if (links == null) {
             ofClient = new SharedMembers();
-            begin(source.watch(ofCluster(settings)));
+            begin(source.watch(settings.withClusterId(clusterId)));
         }
         return join();
-    }
-
-    private Settings ofCluster(final Settings group) {
-        return new Settings(group.name(), clusterId, group.self(), group.members(),
-                group.options(), group.longestBody());
     }
 
     private void begin(final Liveness opened) {

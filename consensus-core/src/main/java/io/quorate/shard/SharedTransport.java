@@ -2,7 +2,6 @@ package io.quorate.shard;
 
 import io.quorate.port.ClientHandler;
 import io.quorate.port.Transport;
-import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportFactory;
 import io.quorate.port.Wakeable;
 import io.quorate.wire.Message;
@@ -80,8 +79,7 @@ final class SharedTransport implements TransportFactory, Wakeable {
         lock.lock();
         try {
             if (transport == null) {
-                transport = source.open(new Settings(settings.name(), clusterId, settings.self(),
-                        settings.members(), settings.options(), settings.longestBody()));
+                transport = source.open(settings.withClusterId(clusterId));
             }
             final Group group = new Group(transport);
             groupById.put(settings.clusterId(), group);
@@ -211,8 +209,7 @@ final class SharedTransport implements TransportFactory, Wakeable {
     }
 
     /** What one group has of the transport. */
-    private final class Group implements Transport {
-        private final Transport shared;
+    private final class Group extends SharedConnections {
         private final Backlog frames = new Backlog(lock, backlogBytes, clock);
         private final Backlog requests = new Backlog(lock, backlogBytes, clock);
         private final AtomicLong dropped = new AtomicLong();
@@ -224,7 +221,7 @@ final class SharedTransport implements TransportFactory, Wakeable {
                 (member, frame, offset, length) -> handler.onFrame(frame, offset, length);
 
         Group(final Transport shared) {
-            this.shared = shared;
+            super(shared, lock);
         }
 
         boolean hasInput() {
@@ -294,17 +291,6 @@ final class SharedTransport implements TransportFactory, Wakeable {
             try {
                 peers = List.copyOf(next);
                 connectAll();
-            } finally {
-                lock.unlock();
-            }
-        }
-
-        /** The counts of the whole node. */
-        @Override
-        public TransportCounters counters() {
-            lock.lock();
-            try {
-                return shared.counters();
             } finally {
                 lock.unlock();
             }

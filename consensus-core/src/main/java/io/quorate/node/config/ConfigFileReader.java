@@ -47,6 +47,7 @@ public final class ConfigFileReader {
             final SettingLine line) {
         final String where = "line " + line.number() + ": ";
         try {
+            SecuritySettings.requireNoSecret(line);
             Settings.requireKnown(line.key());
             final String value = value(file + ": " + where, line);
             builder.set(line.key(), value);
@@ -63,8 +64,8 @@ public final class ConfigFileReader {
         if (line.key().equals(Settings.DIRECTORY.key())) {
             return DirectoryParser.read(where, line.text());
         }
-        final boolean isPath = line.key().startsWith(Settings.TRANSPORT_OPTION)
-                && line.key().endsWith("dir");
+        final boolean isPath = SecuritySettings.isPath(line.key())
+                || line.key().startsWith(Settings.TRANSPORT_OPTION) && line.key().endsWith("dir");
         return isPath ? DirectoryParser.readPath(line.text()) : ValueParser.read(line.text(),
                 false);
     }

@@ -1,5 +1,6 @@
 package io.quorate.node.config;
 
+import io.quorate.node.ConfigException;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;
@@ -25,6 +26,16 @@ public final class DirectoryParser {
     /** Whether a member has used this directory. */
     public static boolean holdsMember(final Path directory) {
         return Files.exists(directory.resolve(HARD_STATE)) || ShardCount.isStored(directory);
+    }
+
+    /** The path that the value of {@code directory} names. */
+    public static Path toPath(final String text) {
+        try {
+            return Path.of(text);
+        } catch (final InvalidPathException e) {
+            throw new ConfigException("directory = " + text + " is no path; name the place for"
+                    + " this node's files, and for letters beyond ASCII set LC_ALL=C.UTF-8", e);
+        }
     }
 
     /**

@@ -235,10 +235,11 @@ public final class Settings {
         return entries;
     }
 
-    /** Inserts the settings of failure detection after the election timeout. */
+    /** Inserts the settings of failure detection and of security. */
     private static List<Setting<?>> together(final Setting<?>... settings) {
         final List<Setting<?>> all = new ArrayList<>(List.of(settings));
         all.addAll(all.indexOf(ELECTION_TIMEOUT) + 1, DetectionSettings.ALL);
+        all.addAll(all.indexOf(TRANSPORT) + 1, SecuritySettings.ALL);
         return List.copyOf(all);
     }
 

@@ -98,6 +98,9 @@ class MixedSettingsTest {
     private static final Set<String> CONCERN_NO_OTHER = Set.of("member.id", "member.N",
             "priority.N", "directory", "bootstrap", "join", "threading", "idle", "hold-entries",
             "seed");
+    /** They differ while security is turned on, as docs/SECURITY.md tells. */
+    private static final Set<String> OF_SECURITY =
+            Set.of("security", "security.clients", "security.key", "security.keys");
     /** A member's directory refuses another value by name. */
     private static final Set<String> FIXED = Set.of("cluster.id", "shards", "storage", "transport");
 
@@ -120,6 +123,7 @@ class MixedSettingsTest {
         final Set<String> open = new TreeSet<>(Settings.ALL.stream().map(Setting::key).toList());
         MAY_DIFFER.forEach(row -> open.remove(row[0]));
         open.removeAll(CONCERN_NO_OTHER);
+        open.removeAll(OF_SECURITY);
         open.removeAll(FIXED);
         assertEquals(Set.of(), open, "add them here, and to \"Change a setting\" in OPERATIONS.md");
     }

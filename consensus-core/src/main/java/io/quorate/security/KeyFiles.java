@@ -1,0 +1,86 @@
+package io.quorate.security;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.WRITE;
+import static java.nio.file.attribute.PosixFilePermission.OTHERS_READ;
+import static java.nio.file.attribute.PosixFilePermission.OTHERS_WRITE;
+import static java.nio.file.attribute.PosixFilePermission.OWNER_READ;
+import static java.nio.file.attribute.PosixFilePermission.OWNER_WRITE;
+
+import io.quorate.FileErrors;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collections;
+import java.util.Set;
+
+/** Reads and writes the files of keys, and refuses those that are open to everybody. */
+final class KeyFiles {
+    private static final int BYTES_MAX = 16 << 20;
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+    private KeyFiles() {
+    }
+
+    static String readSecret(final Path file) {
+        return read(file, Set.of(OTHERS_READ, OTHERS_WRITE), "is a private key that everybody may"
+                + " read or write; run chmod 600 on it, and make a new one if others have seen it");
+    }
+
+    static String readList(final Path file) {
+        return read(file, Set.of(OTHERS_WRITE),
+                "is a list of keys that everybody may write; run chmod o-w on it");
+    }
+
+    private static String read(final Path file, final Set<PosixFilePermission> forbidden,
+            final String otherwise) {
+        if (file.toString().contains(KeyText.PRIVATE)) {
+            throw new KeyException("a private key stands in place of a file's name; name its file");
+        }
+        try {
+            if (Files.exists(file)
+                    && (!Files.isRegularFile(file) || Files.size(file) > BYTES_MAX)) {
+                throw new KeyException(file + " is no file of keys; name one");
+            }
+            if (hasPermissions(file)
+                    && !Collections.disjoint(Files.getPosixFilePermissions(file), forbidden)) {
+                throw new KeyException(file + " " + otherwise);
+            }
+            return new String(Files.readAllBytes(file), UTF_8).replace(BYTE_ORDER_MARK, "");
+        } catch (final IOException e) {
+            throw new KeyException(FileErrors.describe(FileErrors.naming(file, e))
+                    + "; name a file of keys that this user may read", e);
+        }
+    }
+
+    /** Creates the file with its permissions, so that nobody else can open it in between. */
+    static void writeSecret(final Path file, final String text) {
+        final FileAttribute<?>[] ownerOnly = !hasPermissions(file) ? new FileAttribute<?>[0]
+                : new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(Set.of(OWNER_READ, OWNER_WRITE))};
+        try (FileChannel channel = FileChannel.open(file, Set.of(CREATE_NEW, WRITE), ownerOnly)) {
+            final ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(UTF_8));
+            while (bytes.hasRemaining()) {
+                channel.write(bytes);
+            }
+            channel.force(true);
+        } catch (final FileAlreadyExistsException e) {
+            throw new KeyException(file + " exists, and a key is never overwritten; name a new"
+                    + " file", e);
+        } catch (final IOException e) {
+            throw new KeyException(FileErrors.describe(FileErrors.naming(file, e))
+                    + "; name a file that this user may create", e);
+        }
+    }
+
+    private static boolean hasPermissions(final Path file) {
+        return file.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+}

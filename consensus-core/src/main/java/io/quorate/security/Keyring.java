@@ -1,0 +1,155 @@
+package io.quorate.security;
+
+import io.quorate.Internal;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * The security of one member or client: its modes, its own key, and the keys that it trusts. The
+ * list may change while the keyring is in use; the rest is fixed. Any thread may call.
+ * <pre>
+ *   Keyring keys = Keyring.load(SecurityMode.REQUIRED, Path.of("shop.key"), Path.of("keys"));
+ *   QuorateClient client = QuorateClient.connect(cluster.security(keys));
+ * </pre>
+ */
+public final class Keyring {
+    /** No keys: {@code security = off}. */
+    public static final Keyring OFF = new Keyring(SecurityMode.OFF, SecurityMode.OFF, null, null);
+
+    private final SecurityMode members;
+    private final SecurityMode clients;
+    private final OwnKey own;                            // null if off
+    private final CurrentList current;                   // null if off
+
+    private Keyring(final SecurityMode members, final SecurityMode clients, final OwnKey own,
+            final CurrentList current) {
+        this.members = members;
+        this.clients = clients;
+        this.own = own;
+        this.current = current;
+    }
+
+    /**
+     * A keyring whose list the program changes by {@link #replace}.
+     *
+     * @throws KeyException if the list has no member
+     */
+    public static Keyring of(final SecurityMode mode, final OwnKey own, final KeyList list) {
+        return mode == SecurityMode.OFF ? OFF
+                : new Keyring(mode, mode, Objects.requireNonNull(own), new CurrentList(list));
+    }
+
+    /**
+     * A keyring from the files of {@code security.key} and {@code security.keys}. While a member or
+     * a client uses it, a change of the list's file is in force within a second.
+     *
+     * @throws KeyException naming the file that cannot be used
+     */
+    public static Keyring load(final SecurityMode mode, final Path ownKey, final Path list) {
+        return mode == SecurityMode.OFF ? OFF
+                : new Keyring(mode, mode, OwnKey.load(ownKey), new CurrentList(list));
+    }
+
+    /**
+     * A keyring with the same list and another mode for clients: {@code security.clients}.
+     *
+     * @throws KeyException if that mode is stricter than the members', or off while theirs is not
+     */
+    public Keyring withClients(final SecurityMode mode) {
+        if (mode == clients) {
+            return this;
+        }
+        if (mode == SecurityMode.OFF || mode.compareTo(members) > 0) {
+            throw new KeyException("security.clients = " + mode.label() + " does not go with"
+                    + " security = " + members.label() + "; the two may differ only as"
+                    + " security = required and security.clients = accepted");
+        }
+        return new Keyring(members, mode, own, current);
+    }
+
+    /** Whether keys are used at all. */
+    public boolean isOn() {
+        return members != SecurityMode.OFF;
+    }
+
+    /** The mode of connections to members: those between members, and those of this client. */
+    public SecurityMode members() {
+        return members;
+    }
+
+    /** The mode of the connections that clients open to this member. */
+    public SecurityMode clients() {
+        return clients;
+    }
+
+    /**
+     * The own key.
+     *
+     * @throws IllegalStateException if security is off
+     */
+    public OwnKey own() {
+        requireOn();
+        return own;
+    }
+
+    /** The list in force; another object after each change, and empty if security is off. */
+    public KeyList list() {
+        return current == null ? KeyList.EMPTY : current.list();
+    }
+
+    /**
+     * Puts another list in force. Connections of keys that it lacks end within a second.
+     *
+     * @throws KeyException          if it would cost a member that uses this keyring its majority;
+     *                               the old list stays
+     * @throws IllegalStateException if the list comes from a file, or security is off
+     */
+    public void replace(final KeyList next) {
+        requireOn();
+        current.replace(next);
+    }
+
+    private void requireOn() {
+        if (!isOn()) {
+            throw new IllegalStateException("security = off has no keys");
+        }
+    }
+
+    /** Why the list in the file is not in force; empty if it is. */
+    public Optional<String> refusal() {
+        return Optional.ofNullable(current == null ? null : current.refusal());
+    }
+
+    /** How many new lists were refused. */
+    public long refusals() {
+        return current == null ? 0 : current.refusals();
+    }
+
+    /**
+     * Keeps the list up to date with its file, and asks the guard about each new list.
+     *
+     * @return ends both; idempotent
+     */
+    @Internal
+    public Runnable watch(final ListGuard guard) {
+        if (current == null) {
+            return () -> {};
+        }
+        final AtomicBoolean isEnded = new AtomicBoolean();
+        current.addUser(guard);
+        return () -> {
+            if (isEnded.compareAndSet(false, true)) {
+                current.removeUser(guard);
+            }
+        };
+    }
+
+    /** Names the modes and the public key. */
+    @Override
+    public String toString() {
+        return "security = " + members.label() + (!isOn() ? ""
+                : ", security.clients = " + clients.label() + ", key " + own.publicKey());
+    }
+}

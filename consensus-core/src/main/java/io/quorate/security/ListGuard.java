@@ -1,0 +1,18 @@
+package io.quorate.security;
+
+import io.quorate.Internal;
+
+/** Decides for one user of a keyring whether a new list of keys may replace the one in force. */
+@Internal
+@FunctionalInterface
+public interface ListGuard {
+    /** Accepts each list. */
+    ListGuard NONE = (current, next) -> null;
+
+    /**
+     * Called on the thread that brings the new list.
+     *
+     * @return why it must not be used, and what to do; null if it may
+     */
+    String objection(KeyList current, KeyList next);
+}

@@ -1,0 +1,25 @@
+package io.quorate.security;
+
+import java.util.Locale;
+
+/** What the holder of a key may do. Each right includes those before it. */
+public enum Right {
+    /** Queries the state machine, and asks for status and members. */
+    READ,
+    /** Opens sessions and submits commands. */
+    WRITE,
+    /** Changes the members and the leader, takes snapshots, upgrades, and all else of operators. */
+    ADMIN,
+    /** Takes part in the cluster. A member may do all, since each one may lead. */
+    MEMBER;
+
+    /** Whether this right allows all that the other one allows. */
+    public boolean includes(final Right other) {
+        return compareTo(other) >= 0;
+    }
+
+    /** Its name in a list of keys. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,70 @@
+package io.quorate.shard;
+
+import io.quorate.port.Transport;
+import io.quorate.port.TransportCounters;
+import io.quorate.security.ClearText;
+import io.quorate.security.TrustedKey;
+import java.util.List;
+import java.util.concurrent.locks.Lock;
+import java.util.function.Supplier;
+
+/** Answers a group's questions about the connections that all groups share, under their lock. */
+abstract class SharedConnections implements Transport {
+    final Transport shared;
+    private final Lock sharedLock;
+
+    SharedConnections(final Transport shared, final Lock lock) {
+        this.shared = shared;
+        sharedLock = lock;
+    }
+
+    @Override
+    public boolean isSealing() {
+        return shared.isSealing();
+    }
+
+    @Override
+    public TrustedKey clientKey(final long client) {
+        sharedLock.lock();
+        try {
+            return shared.clientKey(client);
+        } finally {
+            sharedLock.unlock();
+        }
+    }
+
+    @Override
+    public String clientAddress(final long client) {
+        return locked(() -> shared.clientAddress(client));
+    }
+
+    @Override
+    public TrustedKey memberKey(final int memberId) {
+        return locked(() -> shared.memberKey(memberId));
+    }
+
+    @Override
+    public List<ClearText> clearText() {
+        return locked(shared::clearText);
+    }
+
+    /** The counts of the whole node. */
+    @Override
+    public TransportCounters counters() {
+        sharedLock.lock();
+        try {
+            return shared.counters();
+        } finally {
+            sharedLock.unlock();
+        }
+    }
+
+    private <T> T locked(final Supplier<T> question) {
+        sharedLock.lock();
+        try {
+            return question.get();
+        } finally {
+            sharedLock.unlock();
+        }
+    }
+}
