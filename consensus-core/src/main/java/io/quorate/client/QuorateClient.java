@@ -12,11 +12,13 @@ import io.quorate.node.MemberStatus;
 import io.quorate.node.MembershipView;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.Outcome;
+import io.quorate.node.ProcessReport;
 import io.quorate.node.RaftNode;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
 import io.quorate.node.UpgradeState;
 import io.quorate.node.health.ExplanationCodec;
+import io.quorate.node.health.ReportCodec;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MembershipChange;
 import io.quorate.wire.ClientRequest;
@@ -218,6 +220,18 @@ public final class QuorateClient implements AutoCloseable {
     public CompletableFuture<Explanation> explain() {
         return future(CallKind.STATUS, ExplanationCodec.LEVEL, NOTHING)
                 .thenApply(reply -> ExplanationCodec.decode(reply.bytes()));
+    }
+
+    /** The counters of the member that this client asks, by label; none if it is too old. */
+    public CompletableFuture<Map<String, Long>> counters() {
+        return future(CallKind.STATUS, ReportCodec.COUNTERS_LEVEL, NOTHING)
+                .thenApply(reply -> ReportCodec.decodeCounters(reply.bytes()));
+    }
+
+    /** What a bug report needs of the process of the member that this client asks. */
+    public CompletableFuture<ProcessReport> report() {
+        return future(CallKind.STATUS, ReportCodec.REPORT_LEVEL, NOTHING)
+                .thenApply(reply -> ReportCodec.decode(reply.bytes()));
     }
 
     /** The configuration of the cluster, as the member knows it that this client asks. */

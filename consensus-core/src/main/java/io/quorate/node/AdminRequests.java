@@ -2,7 +2,10 @@ package io.quorate.node;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.quorate.Quorate;
 import io.quorate.node.health.ExplanationCodec;
+import io.quorate.node.health.ProcessNotes;
+import io.quorate.node.health.ReportCodec;
 import io.quorate.node.membership.MembershipRequests;
 import io.quorate.node.membership.TransferRequests;
 import io.quorate.node.requests.RequestRecord;
@@ -25,6 +28,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * forwarded. It allocates.
  */
 final class AdminRequests {
+    private static final String VERSION = Quorate.version();
+
     private final int self;
     private final Raft raft;
     private final RequestPipeline pipeline;
@@ -60,13 +65,7 @@ final class AdminRequests {
         final int body = at + RequestRecord.HEAD_LENGTH;
         final int bodyLength = length - RequestRecord.HEAD_LENGTH;
         switch (RequestRecord.kind(record, at)) {
-            case ClientRequest.STATUS -> {
-                if (RequestRecord.level(record, at) == ExplanationCodec.LEVEL) {
-                    tell(token, 0, new UnsafeBuffer(ExplanationCodec.encode(explanation.get())));
-                } else {
-                    tellStatus(token);
-                }
-            }
+            case ClientRequest.STATUS -> describe(token, RequestRecord.level(record, at));
             case ClientRequest.MEMBERS -> tellMembers(token);
             case ClientRequest.CHANGE -> change(token, record, body, bodyLength);
             case ClientRequest.TRANSFER -> transfer(token, record, body, bodyLength);
@@ -81,11 +80,24 @@ final class AdminRequests {
         }
     }
 
+    /** The level of a request for the status chooses what is told. */
+    private void describe(final long token, final int level) {
+        switch (level) {
+            case ExplanationCodec.LEVEL ->
+                tell(token, 0, new UnsafeBuffer(ExplanationCodec.encode(explanation.get())));
+            case ReportCodec.COUNTERS_LEVEL ->
+                tell(token, 0, new UnsafeBuffer(ReportCodec.encodeCounters(counters::get)));
+            case ReportCodec.REPORT_LEVEL ->
+                tell(token, 0, new UnsafeBuffer(ReportCodec.encode(ProcessNotes.report())));
+            default -> tellStatus(token);
+        }
+    }
+
     private void tellStatus(final long token) {
         final UnsafeBuffer status = new UnsafeBuffer(new byte[MemberStatus.LENGTH]);
         final Configuration.Member member = raft.configuration().member(self);
         MemberStatus.write(status, self, member == null ? MemberRole.NONE : member.before(),
-                counters);
+                counters, VERSION);
         answer(token, Outcome.ANSWERED, counters.get(NodeCounter.APPLIED_INDEX), status);
     }
 

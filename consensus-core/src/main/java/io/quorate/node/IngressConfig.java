@@ -27,7 +27,7 @@ public record IngressConfig(int maxCommandLength, int maxReplyLength, int ringBy
         SessionLimits sessions, long stalenessNs, boolean isForwarding,
         AdmissionLimits admission, List<Long> held, int oldMaxReply) {
     private static final int RING_BYTES_MIN = 4096;
-    private static final int OWN_REPLY_BYTES = Math.max(MemberStatus.LENGTH,
+    private static final int OWN_REPLY_BYTES = Math.max(MemberStatus.LENGTH_MIN,
             Math.max(SessionApplier.OPENED_LENGTH, Overload.LENGTH));
     private static final long STALENESS_NS = 1_000_000_000;
 

@@ -20,6 +20,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *  +-------+-------+---------------+---------------+---------------+ 88: an old build's ends
  *  |upgrade|   0   |  state items  |  state bytes  |  state limit  |
  *  +-------+-------+---------------+---------------+---------------+ 120
+ *  |snapshot length|   received    |   restored    | version, 32 bytes of ASCII, 0 behind it
+ *  +---------------+---------------+---------------+---------------+ 176
  * </pre>
  *
  * @param id        the member
@@ -33,16 +35,30 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param positions the positions in its log
  * @param upgrade   whether it runs an old build, and whether its cluster is upgraded
  * @param state     the size of its state machine
+ * @param loading   how far it is with a snapshot that it receives or restores
+ * @param version   its version of Quorate; empty if it does not tell
  */
 public record MemberStatus(int id, Role role, MemberRole seat, int leaderId, Health health,
         ClusterHealth cluster, long term, Positions positions, UpgradeState upgrade,
-        StateSize state) {
+        StateSize state, Loading loading, String version) {
     /** Creates the status of a member that runs an old build. */
     public MemberStatus(final int id, final Role role, final MemberRole seat, final int leaderId,
             final Health health, final ClusterHealth cluster, final long term,
             final Positions positions) {
         this(id, role, seat, leaderId, health, cluster, term, positions, UpgradeState.OLD_BUILD,
-                StateSize.UNKNOWN);
+                StateSize.UNKNOWN, Loading.NONE, "");
+    }
+
+    /**
+     * The progress of a snapshot that a member receives, and then restores.
+     *
+     * @param bytes         its length; 0 while there is no such snapshot
+     * @param receivedBytes how much of it the member has
+     * @param restoredBytes how much of it the state machine has
+     */
+    public record Loading(long bytes, long receivedBytes, long restoredBytes) {
+        /** Of a member that loads no snapshot. */
+        public static final Loading NONE = new Loading(0, 0, 0);
     }
 
     /**
@@ -72,7 +88,9 @@ public record MemberStatus(int id, Role role, MemberRole seat, int leaderId, Hea
             long snapshot, long configuration) {
     }
 
-    static final int LENGTH = 120;
+    static final int LENGTH = 176;
+    /** The part that each reply has room for; a submitter with short replies gets no more. */
+    static final int LENGTH_MIN = 120;
     private static final int ID = 0;
     private static final int ROLE = 4;
     private static final int SEAT = 8;
@@ -85,6 +103,11 @@ public record MemberStatus(int id, Role role, MemberRole seat, int leaderId, Hea
     private static final int STATE_ITEMS = 96;
     private static final int STATE_BYTES = 104;
     private static final int STATE_LIMIT = 112;
+    private static final int LOADING = 120;
+    private static final int RECEIVED = 128;
+    private static final int RESTORED = 136;
+    private static final int VERSION = 144;
+    private static final int VERSION_BYTES = 32;
     private static final Role[] ROLES = Role.values();
     private static final MemberRole[] SEATS = MemberRole.values();
     private static final Health[] HEALTHS = Health.values();
@@ -95,7 +118,7 @@ public record MemberStatus(int id, Role role, MemberRole seat, int leaderId, Hea
 
     @SuppressWarnings("EnumOrdinal")
     static void write(final MutableDirectBuffer target, final int id, final MemberRole seat,
-            final NodeCounters counters) {
+            final NodeCounters counters, final String version) {
         putInt(target, ID, id);
         putInt(target, ROLE, counters.get(NodeCounter.ROLE));
         putInt(target, SEAT, seat.ordinal());
@@ -106,6 +129,10 @@ public record MemberStatus(int id, Role role, MemberRole seat, int leaderId, Hea
         target.putLong(STATE_ITEMS, counters.get(NodeCounter.STATE_ITEMS), LITTLE_ENDIAN);
         target.putLong(STATE_BYTES, counters.get(NodeCounter.STATE_BYTES), LITTLE_ENDIAN);
         target.putLong(STATE_LIMIT, counters.get(NodeCounter.STATE_LIMIT), LITTLE_ENDIAN);
+        target.putLong(LOADING, counters.get(NodeCounter.SNAPSHOT_LOADING_BYTES), LITTLE_ENDIAN);
+        target.putLong(RECEIVED, counters.get(NodeCounter.SNAPSHOT_RECEIVED_BYTES), LITTLE_ENDIAN);
+        target.putLong(RESTORED, counters.get(NodeCounter.SNAPSHOT_RESTORED_BYTES), LITTLE_ENDIAN);
+        target.putStringWithoutLengthAscii(VERSION, version, 0, VERSION_BYTES);
         target.putLong(TERM, counters.get(NodeCounter.TERM), LITTLE_ENDIAN);
         for (int i = 0; i < COUNTERS.length; i++) {
             target.putLong(POSITIONS + i * Long.BYTES, counters.get(COUNTERS[i]), LITTLE_ENDIAN);
@@ -136,6 +163,9 @@ public record MemberStatus(int id, Role role, MemberRole seat, int leaderId, Hea
             case STATE_ITEMS -> state.items;
             case STATE_BYTES -> state.bytes;
             case STATE_LIMIT -> state.limitBytes;
+            case SNAPSHOT_LOADING_BYTES -> loading.bytes;
+            case SNAPSHOT_RECEIVED_BYTES -> loading.receivedBytes;
+            case SNAPSHOT_RESTORED_BYTES -> loading.restoredBytes;
             default -> 0;
         };
     }
@@ -160,7 +190,19 @@ public record MemberStatus(int id, Role role, MemberRole seat, int leaderId, Hea
                 oneOf(HEALTHS, body, HEALTH), oneOf(CLUSTERS, body, CLUSTER),
                 body.getLong(TERM, LITTLE_ENDIAN),
                 new Positions(at[0], at[1], at[2], at[3], at[4], at[5], at[6]), upgradeIn(body),
-                stateIn(body));
+                stateIn(body), loadingIn(body), versionIn(body));
+    }
+
+    private static Loading loadingIn(final DirectBuffer body) {
+        return body.capacity() < VERSION ? Loading.NONE
+                : new Loading(body.getLong(LOADING, LITTLE_ENDIAN),
+                        body.getLong(RECEIVED, LITTLE_ENDIAN),
+                        body.getLong(RESTORED, LITTLE_ENDIAN));
+    }
+
+    private static String versionIn(final DirectBuffer body) {
+        return body.capacity() < VERSION + VERSION_BYTES ? ""
+                : body.getStringWithoutLengthAscii(VERSION, VERSION_BYTES).trim();
     }
 
     private static StateSize stateIn(final DirectBuffer body) {

@@ -35,6 +35,7 @@ final class ChangeAttempts {
     private boolean wasInterrupted;      // a change that was sent may have taken effect
     private boolean isFinishing;
 
+    /** @param difference returns its argument itself if the members are as wanted */
     ChangeAttempts(final UnaryOperator<MembershipChange> difference) {
         this.difference = difference;
     }
@@ -43,17 +44,18 @@ final class ChangeAttempts {
      * Returns when the members are as wanted.
      *
      * @param timeout no attempt begins after it
+     * @return false if they were so before
      * @throws BadInputException     if the difference does not fit the members
      * @throws IllegalStateException if the change was refused, or has not ended in time
      */
-    void run(final Sender leader, final Duration timeout) {
+    boolean run(final Sender leader, final Duration timeout) {
         final long beganNs = System.nanoTime();
         while (true) {
             IllegalStateException failure;
             try {
                 leader.send(this::next);
                 if (!isFinishing) {
-                    return;
+                    return sent != null;
                 }
                 failure = new IllegalStateException("the change has not ended in time, and goes"
                         + " on; see \"members\"");
@@ -78,7 +80,13 @@ final class ChangeAttempts {
             return null;
         }
         try {
-            sent = difference.apply(view.change());
+            final MembershipChange members = view.change();
+            final MembershipChange wanted = difference.apply(members);
+            if (wanted.equals(members)) {
+                isFinishing = view.configuration().isJoint();
+                return null;
+            }
+            sent = wanted;
             return sent;
         } catch (final IllegalArgumentException e) {
             throw new BadInputException(e.getMessage(), e);
@@ -89,6 +97,7 @@ final class ChangeAttempts {
         final boolean isInterrupted = failure.startsWith(REFUSED + ChangeState.LOST)
                 || failure.startsWith(Outcome.INDETERMINATE + ":");
         wasInterrupted |= isInterrupted;
-        return isInterrupted || failure.startsWith(REFUSED + "STALE_CONFIGURATION");
+        return isInterrupted || failure.startsWith(REFUSED + "STALE_CONFIGURATION")
+                || failure.startsWith(REFUSED + "CHANGE_IN_FLIGHT");
     }
 }

@@ -7,7 +7,6 @@ import io.quorate.node.MembershipView;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.shard.ShardMap;
 import io.quorate.shard.ShardedClient;
-import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,6 +50,14 @@ final class ClusterAccess {
         return shard;
     }
 
+    /** Refuses a {@code --shard} that the cluster does not have. */
+    void requireShard(final int number) {
+        if (number < 0 || number >= shards()) {
+            throw new BadInputException("--shard " + number + " is not there; the file says"
+                    + " shards = " + shards() + ", and they are numbered from 0");
+        }
+    }
+
     /** The same for that shard, from 0. */
     ClusterAccess shard(final int other) {
         return new ClusterAccess(cluster, timeout, other);
@@ -67,16 +74,15 @@ final class ClusterAccess {
      * @param action returns what was done
      * @throws IllegalStateException if a shard refuses; the message names it and those done before
      */
-    void eachShard(final PrintWriter out, final Function<ClusterAccess, String> action) {
+    void eachShard(final Output out, final Function<ClusterAccess, String> action) {
         for (int next = 0; next < shards(); next++) {
             try {
                 final String done = action.apply(shard(next));
-                out.println(shards() == 1 ? done : "shard " + next + ": " + done);
-                out.flush();
+                out.print(shards() == 1 ? done : "shard " + next + ": " + done);
             } catch (final IllegalStateException e) {
-                throw shards() == 1 ? e : new IllegalStateException("shard " + next + " of "
-                        + shards() + ": " + e.getMessage() + "; the shards before it are done,"
-                        + " run the command again for the others", e);
+                throw shards() == 1 ? e : new NotDoneException(Failure.of(e), "shard " + next
+                        + " of " + shards() + ": " + e.getMessage() + "; the shards before it are"
+                        + " done, run the command again for the others");
             }
         }
     }
@@ -127,7 +133,12 @@ final class ClusterAccess {
     /** Asks that member. */
     <T> T askMember(final Peer member,
             final Function<QuorateClient, CompletableFuture<T>> question) {
-        return ask(connect(List.of(member)), question);
+        try {
+            return ask(connect(List.of(member)), question);
+        } catch (final NotDoneException e) {
+            throw e.failure() == Failure.NO_LEADER
+                    ? new NotDoneException(Failure.MEMBER_DOWN, e.getMessage()) : e;
+        }
     }
 
     private static <T> T ask(final QuorateClient client,
@@ -154,7 +165,7 @@ final class ClusterAccess {
 
     private static RuntimeException inWords(final CompletionException failure) {
         return failure.getCause() instanceof ClientException refusal
-                ? new IllegalStateException(refusal.getMessage()) : failure;
+                ? NotDoneException.of(refusal) : failure;
     }
 
     /** A client of all shards, which share their connections to the members of the log. */
@@ -172,6 +183,11 @@ final class ClusterAccess {
     /** Asks all members that the file names for the status of all shards, and waits that long. */
     List<MemberAnswer> answers(final Duration silence) {
         return MemberAnswer.ofAll(cluster, silence);
+    }
+
+    /** A client of all shards that asks that member alone. */
+    ShardedClient connectToAllShardsOf(final Peer member) {
+        return cluster.connectTo(member, timeout);
     }
 
     /** A client that starts with those members, and learns of the others. */

@@ -5,12 +5,10 @@ import io.quorate.raft.MemberRole;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code quorate client FILE found}: founds the cluster without the members that are silent. */
 @Command(name = "found",
         header = "Founds a new cluster without the members that do not answer.",
-        synopsisHeading = "%nUsage: ",
         description = """
 
         Empty members found their cluster by themselves once all that are listed have answered.
@@ -20,24 +18,30 @@ import picocli.CommandLine.ParentCommand;
         The members that do not answer must never have held data of this cluster. If one has, and
         starts again, there are two clusters, and both take writes.
         """)
-final class FoundCommand extends Verb {
+final class FoundCommand extends ClientVerb {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration SILENCE = Duration.ofSeconds(3);
 
-    @ParentCommand
-    private ClientCommand client;
     private boolean hasFounded;
 
     @Override
-    public Integer call() {
-        final ClusterAccess cluster = client.cluster(TIMEOUT);
+    Duration usualTimeout() {
+        return TIMEOUT;
+    }
+
+    @Override
+    void run(final ClusterAccess cluster, final Output out) {
         final List<MemberAnswer> answers = cluster.answers(SILENCE);
-        cluster.eachShard(out(), group -> found(group, answers));
-        if (hasFounded) {
-            warn(answers.stream().filter(MemberAnswer::isSilent)
-                    .map(answer -> "member " + answer.member().id()).toList());
+        cluster.eachShard(out, group -> found(group, answers));
+        if (!hasFounded) {
+            throw new IllegalStateException("nothing was founded; \"members add\" brings empty"
+                    + " members into a cluster that exists");
         }
-        return hasFounded ? ExitCode.OK : ExitCode.FAILED;
+        final List<Integer> silent = new ClusterStatus(cluster.shards(), answers).silent();
+        out.set("missing", silent);
+        silent.forEach(id -> out.note("WARNING: member " + id + " did not answer, and must never"
+                + " have held data of this cluster. Otherwise empty its directory before its next"
+                + " start, or there are two clusters"));
     }
 
     private String found(final ClusterAccess group, final List<MemberAnswer> answers) {
@@ -47,7 +51,7 @@ final class FoundCommand extends Verb {
         for (final MemberAnswer answer : answering) {
             if (answer.of(shard).positions().last() > 0) {
                 return "not founded: member " + answer.member().id() + " has a log, so the cluster"
-                        + " exists already; \"members add\" brings the others into it";
+                        + " exists already";
             }
         }
         final MemberAnswer voter = answering.stream()
@@ -57,13 +61,5 @@ final class FoundCommand extends Verb {
         group.askMember(voter.member(), QuorateClient::found);
         hasFounded = true;
         return "founded";
-    }
-
-    private void warn(final List<String> silent) {
-        if (!silent.isEmpty()) {
-            out().println("WARNING: " + String.join(", ", silent) + " did not answer, and must"
-                    + " never have held data of this cluster. Otherwise empty the directory before"
-                    + " the next start, or there are two clusters");
-        }
     }
 }

@@ -5,7 +5,6 @@ import io.quorate.client.QuorateClient;
 import io.quorate.node.Outcome;
 import io.quorate.raft.Refusal;
 import io.quorate.shard.ShardedClient;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -18,11 +17,13 @@ final class LeadershipTransfers {
 
     private final ClusterAccess cluster;
     private final int id;
+    private final Output out;
 
     /** @param id the member that is to lead; 0 for the best one */
-    LeadershipTransfers(final ClusterAccess cluster, final int id) {
+    LeadershipTransfers(final ClusterAccess cluster, final int id, final Output out) {
         this.cluster = cluster;
         this.id = id;
+        this.out = out;
     }
 
     /**
@@ -30,27 +31,29 @@ final class LeadershipTransfers {
      *
      * @throws IllegalStateException if something was not; the message says why
      */
-    void run(final PrintWriter out) {
+    void run() {
         try (ShardedClient client = cluster.connectToAllShards()) {
             if (cluster.shards() == 1) {
-                out.println(transfer(client.shard(0)));
+                out.print(transfer(client, 0));
             } else {
-                new ShardTransfers(cluster.shards(), shard -> transfer(client.shard(shard)),
+                new ShardTransfers(cluster.shards(), shard -> transfer(client, shard),
                         this::isHopeless).run(out);
             }
         }
     }
 
-    private String transfer(final QuorateClient group) {
+    private String transfer(final ShardedClient client, final int shard) {
+        final QuorateClient group = client.shard(shard);
         try {
             await(group.status());       // finds a member that runs: a transfer is never resent
             final boolean isMoved =
                     new TransferAttempts(cluster.timeout(), () -> await(group.transfer(id)),
                             () -> id != 0 && await(group.status()).leaderId() == id).run();
+            out.add("shards", new Json().with("shard", shard).with("transferred", isMoved));
             return isMoved ? "handed over" + (id == 0 ? "" : " to member " + id)
                     : "member " + id + " leads already";
         } catch (final IllegalStateException e) {
-            throw new IllegalStateException(e.getMessage() + remedy(e));
+            throw new NotDoneException(Failure.of(e), e.getMessage() + remedy(e));
         }
     }
 
@@ -60,9 +63,9 @@ final class LeadershipTransfers {
             return call.join();
         } catch (final CompletionException e) {
             if (e.getCause() instanceof ClientException failure) {
-                throw new IllegalStateException(failure.outcome() == Outcome.REFUSED
-                        ? ASKED.matcher(failure.getMessage()).replaceFirst("")
-                        : failure.getMessage());
+                throw failure.outcome() != Outcome.REFUSED ? NotDoneException.of(failure)
+                        : new NotDoneException(Failure.FAILED,
+                                ASKED.matcher(failure.getMessage()).replaceFirst(""));
             }
             throw e;
         }

@@ -6,7 +6,6 @@ import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyPage;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.ReadLevel;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,23 +16,16 @@ import org.agrona.CloseHelper;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code quorate client FILE list}: prints the keys of all shards in order, page by page. */
 @Command(name = "list",
         header = "Prints the keys, or those with a prefix, one a line.",
-        synopsisHeading = "%nUsage: ",
         description = """
 
         Keys come in the order of their bytes. They are read in pages of up to 1000, each as
         fresh as a get; a key that is put or deleted meanwhile may be listed or not.
         """)
-final class ListCommand extends Verb {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
-    @ParentCommand
-    private ClientCommand client;
-
+final class ListCommand extends ClientVerb {
     @Parameters(paramLabel = "PREFIX", arity = "0..1", defaultValue = "",
             description = "What the keys begin with; all keys unless given.")
     private String prefix;
@@ -46,30 +38,31 @@ final class ListCommand extends Verb {
     private long limit = Long.MAX_VALUE;
 
     @Override
-    public Integer call() {
+    void run(final ClusterAccess cluster, final Output out) {
         if (limit < 1) {
             throw new BadInputException("--limit " + limit + " lists nothing; say 1 or more");
         }
-        final ClusterAccess cluster = client.cluster(TIMEOUT);
+        out.set("keys", List.of());
         final List<QuorateClient> shards = new ArrayList<>();
         try {
             for (int shard = 0; shard < cluster.shards(); shard++) {
                 shards.add(cluster.shard(shard).connect(cluster.members(0)));
             }
-            print(shards);
+            print(shards, out);
         } finally {
             CloseHelper.closeAll(shards);
         }
-        return ExitCode.OK;
     }
 
-    private void print(final List<QuorateClient> shards) {
+    private void print(final List<QuorateClient> shards, final Output out) {
         final PriorityQueue<Cursor> next = new PriorityQueue<>((one, other) ->
                 Arrays.compareUnsigned(one.keys.peek(), other.keys.peek()));
         shards.stream().map(Cursor::new).filter(Cursor::hasKey).forEach(next::add);
         for (long printed = 0; printed < limit && !next.isEmpty(); printed++) {
             final Cursor cursor = next.remove();
-            out().println(new String(cursor.keys.remove(), UTF_8));
+            final String key = new String(cursor.keys.remove(), UTF_8);
+            out.print(key);
+            out.add("keys", key);
             if (cursor.hasKey()) {
                 next.add(cursor);
             }

@@ -26,6 +26,7 @@ import picocli.CommandLine;
               quorate client FILE put KEY VALUE
               quorate status FILE               short for: quorate client FILE status
               quorate members FILE              short for: quorate client FILE members
+              quorate --version
 
             "quorate VERB --help" tells more of each.""")
 public final class Main {
@@ -43,6 +44,10 @@ public final class Main {
 
     /** Runs the verb that the arguments begin with, and returns its exit code. */
     static int run(final PrintWriter out, final PrintWriter err, final String... arguments) {
+        if (arguments.length > 0 && arguments[0].equals("--version")) {
+            out.println(Version.line());
+            return ExitCode.OK;
+        }
         final CommandLine commands = new CommandLine(new Main());
         if (arguments.length == 0 || HELP.contains(arguments[0])) {
             commands.usage(out);

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -131,6 +132,12 @@ record MemberAnswer(Peer member, List<MemberStatus> shards, String problem,
     /** The status of the member's copy of a shard; null if it did not answer. */
     MemberStatus of(final int shard) {
         return shards.isEmpty() ? null : shards.get(shard);
+    }
+
+    /** The member's version of Quorate, if it has told it. */
+    Optional<String> version() {
+        return shards.stream().filter(Objects::nonNull).map(MemberStatus::version)
+                .filter(version -> !version.isEmpty()).findFirst();
     }
 
     /** Whether the member answered for no shard. */

@@ -1,11 +1,13 @@
 package io.quorate.server;
 
 import io.quorate.CompilerThreads;
+import io.quorate.Quorate;
 import io.quorate.liveness.LinkRehearsal;
 import io.quorate.node.ClusterConfig;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.Threading;
+import io.quorate.node.health.ProcessNotes;
 import io.quorate.port.StorageException;
 import io.quorate.port.TransportException;
 import io.quorate.sim.Drill;
@@ -85,6 +87,7 @@ public final class NodeCommand extends Verb {
         } catch (final ConfigException | StorageException e) {
             throw new BadInputException(e.getMessage(), e);
         }
+        ProcessNotes.keepSettings(PublicSettings.of(file));
         final boolean isMemberThere = config.disk().holdsMember();
         final RunningMember node = launch(config);
         try (node) {
@@ -121,7 +124,8 @@ public final class NodeCommand extends Verb {
                 .map(member -> member.id() + (member.address().isEmpty() ? ""
                         : " at " + member.address()))
                 .collect(Collectors.joining(", "));
-        say("member " + config.memberId() + " of cluster " + config.clusterId() + ": "
+        say("Quorate " + Quorate.version() + ", member " + config.memberId() + " of cluster "
+                + config.clusterId() + ": "
                 + (config.members().size() == 1 ? "standalone" : "members " + members) + "; "
                 + config.wire().transport() + ", " + config.disk().storage() + ", "
                 + config.disk().durability().label()
@@ -172,6 +176,7 @@ public final class NodeCommand extends Verb {
 
     private void say(final String what) {
         final LocalTime now = LocalTime.now(ZoneId.systemDefault());
+        ProcessNotes.keepLogLine(now + "  " + what);
         out().println(now.truncatedTo(ChronoUnit.MILLIS) + "  " + what);
         out().flush();
     }

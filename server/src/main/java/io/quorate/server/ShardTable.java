@@ -2,12 +2,12 @@ package io.quorate.server;
 
 import io.quorate.node.ClusterHealth;
 import io.quorate.node.MemberStatus;
-import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The status of a cluster with shards: a line for each shard with its health and leader, and which
@@ -22,8 +22,8 @@ final class ShardTable {
         this.answers = answers;
     }
 
-    /** Prints the table and a summary; returns 1 if a shard has no leader or does not answer. */
-    int print(final PrintWriter out) {
+    /** Prints the table and a summary, and the members' versions. */
+    void print(final Output out) {
         final Columns table = new Columns("shard", "health", "leader", "term", "committed", "keys",
                 "bytes", "copies");
         final Map<Integer, Integer> ledBy = new TreeMap<>();
@@ -38,16 +38,18 @@ final class ShardTable {
             } else {
                 ledBy.merge(leader.id(), 1, Integer::sum);
                 table.row(shard, health, leader.id(), leader.term(), leader.positions().commit(),
-                        StatusCommand.keysOf(leader), StatusCommand.bytesOf(leader),
+                        MemberTable.keysOf(leader), MemberTable.bytesOf(leader),
                         missing(shard, leader.positions().commit()));
             }
         }
-        table.print(out);
+        out.print(table);
         final StringJoiner summary = new StringJoiner(", ");
         healths.forEach((health, count) -> summary.add(count + " " + health));
         ledBy.forEach((member, count) -> summary.add("member " + member + " leads " + count));
-        out.println(shards + " shards: " + summary);
-        return healths.containsKey(ClusterHealth.RED) ? ExitCode.FAILED : ExitCode.OK;
+        out.print(shards + " shards: " + summary);
+        out.print("versions: " + answers.stream().map(answer ->
+                "member " + answer.member().id() + " " + answer.version().orElse("-"))
+                .collect(Collectors.joining(", ")));
     }
 
     /** The member that says it leads, in the highest term; null if none does. */

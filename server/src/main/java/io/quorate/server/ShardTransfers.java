@@ -1,6 +1,5 @@
 package io.quorate.server;
 
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,23 +34,24 @@ final class ShardTransfers {
      *
      * @throws IllegalStateException at the end, if some were not done, with a line for each reason
      */
-    void run(final PrintWriter out) {
+    void run(final Output out) {
         final Map<String, List<Integer>> refused = new LinkedHashMap<>();
         int next = 0;
+        Failure failure = Failure.FAILED;
         boolean goesOn = true;
         while (goesOn && next < shards) {
             final int shard = next++;
             try {
-                out.println("shard " + shard + ": " + transfer.apply(shard));
+                out.print("shard " + shard + ": " + transfer.apply(shard));
             } catch (final IllegalStateException e) {
-                out.println("shard " + shard + ": not handed over");
+                out.print("shard " + shard + ": not handed over");
                 refused.computeIfAbsent(e.getMessage(), reason -> new ArrayList<>()).add(shard);
+                failure = Failure.of(e);
                 goesOn = !isHopeless.test(e.getMessage());
             }
-            out.flush();
         }
         if (!refused.isEmpty()) {
-            throw new IllegalStateException(describe(refused, shards - next));
+            throw new NotDoneException(failure, describe(refused, shards - next));
         }
     }
 

@@ -1,8 +1,10 @@
 package io.quorate.server;
 
+import io.quorate.node.MemberStatus.Loading;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import java.util.List;
+import java.util.Optional;
 
 /** Says how far a member is with the snapshots that it receives or restores. */
 final class SnapshotLoading {
@@ -26,13 +28,25 @@ final class SnapshotLoading {
     }
 
     static String of(final long length, final long received, final long restored) {
-        if (length < SHOWN_BYTES_MIN) {
-            return "";
-        }
+        return length < SHOWN_BYTES_MIN ? ""
+                : "; " + words(length, received, restored, STEP_PERCENT);
+    }
+
+    /** What a member does whose shards tell that; empty if it loads no snapshot. */
+    static Optional<String> words(final List<Loading> shards) {
+        final long length = shards.stream().mapToLong(Loading::bytes).sum();
+        return length == 0 ? Optional.empty() : Optional.of(words(length,
+                shards.stream().mapToLong(Loading::receivedBytes).sum(),
+                shards.stream().mapToLong(Loading::restoredBytes).sum(), 1));
+    }
+
+    private static String words(final long length, final long received, final long restored,
+            final int stepPercent) {
         final boolean isReceiving = received < length || restored == 0;
         final long percent = Math.min(100, 100 * (isReceiving ? received : restored) / length);
-        return "; " + (isReceiving ? "receives" : "restores") + " a snapshot: "
-                + percent / STEP_PERCENT * STEP_PERCENT + " % of " + length / MIB + " MiB";
+        return (isReceiving ? "receives" : "restores") + " a snapshot: "
+                + percent / stepPercent * stepPercent + " % of "
+                + (length < MIB ? length + " bytes" : length / MIB + " MiB");
     }
 
     private static long sum(final List<NodeCounters> groups, final NodeCounter counter) {

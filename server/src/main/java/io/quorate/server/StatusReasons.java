@@ -2,7 +2,6 @@ package io.quorate.server;
 
 import io.quorate.node.Explanation;
 import io.quorate.raft.Role;
-import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -13,15 +12,12 @@ final class StatusReasons {
     }
 
     /** Prints nothing if all members that answer see everything green, and no clone. */
-    static void print(final List<MemberAnswer> answers, final int shards, final PrintWriter out) {
+    static void print(final List<MemberAnswer> answers, final int shards, final Output out) {
         IntStream.range(0, shards)
                 .filter(shard -> answers.stream().anyMatch(answer -> explains(answer, shard)))
-                .findFirst().ifPresent(shard -> {
-                    out.println();
-                    out.print((shards == 1 ? "" : "shard      " + shard + "\n")
-                            + best(answers, shard));
-                    out.flush();
-                });
+                .findFirst().ifPresent(shard -> out.note("\n"
+                        + (shards == 1 ? "" : "shard      " + shard + "\n")
+                        + best(answers, shard).toString().stripTrailing()));
     }
 
     /** A member of an older build has no findings. */

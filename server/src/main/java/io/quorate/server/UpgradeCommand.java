@@ -10,12 +10,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code quorate client FILE upgrade}: lets the cluster write the formats of this build. */
 @Command(name = "upgrade",
         header = "Lets the cluster write the new formats, once all members run the new build.",
-        synopsisHeading = "%nUsage: ",
         description = """
 
         A cluster that an old build has founded keeps the old formats, so that each member can
@@ -23,24 +21,24 @@ import picocli.CommandLine.ParentCommand;
         while any member runs an old build or is down. It does nothing if the cluster is
         upgraded already, as every cluster is that this build has founded.
         """)
-final class UpgradeCommand extends Verb {
+final class UpgradeCommand extends ClientVerb {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    @ParentCommand
-    private ClientCommand client;
+    @Override
+    Duration usualTimeout() {
+        return TIMEOUT;
+    }
 
     @Override
-    public Integer call() {
-        final ClusterAccess cluster = client.cluster(TIMEOUT);
+    void run(final ClusterAccess cluster, final Output out) {
         // The clients of all shards use one media driver, which ends with the last of them.
         final QuorateClient keepsDriver = cluster.connect(cluster.members(0));
         try (keepsDriver) {
-            cluster.eachShard(out(), shard -> {
+            cluster.eachShard(out, shard -> {
                 shard.askLeader((leader, members) -> leader.upgrade());
                 return cluster.shards() == 1 ? "the cluster is upgraded" : "upgraded";
             });
         }
-        return ExitCode.OK;
     }
 
     /** What {@code status} says of old builds and of an upgrade that is still to be made. */

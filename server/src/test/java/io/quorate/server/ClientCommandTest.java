@@ -84,16 +84,16 @@ class ClientCommandTest {
 
     @Test
     void whatIsPutIsGotAtAnyLevelAndReplacedOnlyByWhoKnowsIt() {
-        assertEquals("1 there is no such key", client("get first"));
+        assertEquals("1 quorate: there is no such key", client("get first"));
         assertEquals("0 ok", client("put first hello"));
         assertEquals("0 hello", client("get first"));
         assertEquals("0 hello", client("get first --level lease"));
         assertEquals("0 ok", client("cas first hello goodbye"));
-        assertEquals("1 the value is goodbye", client("cas first hello goodbye"));
-        assertEquals("1 the value is goodbye", client("cas first other"));
+        assertEquals("1 quorate: the value is goodbye", client("cas first hello goodbye"));
+        assertEquals("1 quorate: the value is goodbye", client("cas first other"));
         assertEquals("0 ok", client("cas second value"));
         assertEquals("0 ok", client("delete first"));
-        assertEquals("1 there is no such key", client("get first"));
+        assertEquals("1 quorate: there is no such key", client("get first"));
     }
 
     @Test
@@ -103,7 +103,7 @@ class ClientCommandTest {
         final String status = client("status --timeout 1m");
         final List<String> lines = out.toString().lines().toList();
         assertEquals(MEMBERS + 1, lines.size(), status);
-        assertTrue(lines.get(0).matches("member +address +role +term +leader +first .* cluster"),
+        assertTrue(lines.get(0).matches("member +address +role +term +leader +first .* version"),
                 status);
         assertEquals(1, lines.stream().filter(line -> line.matches("\\d +\\S+ +leader .*"))
                 .count(), status);
@@ -138,7 +138,12 @@ class ClientCommandTest {
         assertEquals(MEMBERS + 1, client("members").lines().count(), out.toString());
         assertTrue(client("members add 5 here").startsWith("1 quorate: REFUSED: member.5 = here"
                 + " must be host:port"), err.toString());
-        assertTrue(client("members remove 9").startsWith("2 quorate: there is no member 9"),
+        assertTrue(client("members remove 4").matches("(?s)0 .*nothing was changed.*"),
+                out + "" + err);
+        assertTrue(client("members add 2 " + cluster.address(2)).startsWith("0 "), out + "" + err);
+        assertTrue(client("members add 2 " + cluster.address(4))
+                .startsWith("2 quorate: there is a member 2 already"), err.toString());
+        assertTrue(client("members promote 9").startsWith("2 quorate: there is no member 9"),
                 err.toString());
     }
 

@@ -22,7 +22,8 @@ class ShardTransfersTest {
             }
             return DONE;
         }, DOWN::equals);
-        return assertThrows(IllegalStateException.class, () -> transfers.run(new PrintWriter(out)))
+        final Output text = new Output(new PrintWriter(out), new PrintWriter(out), false);
+        return assertThrows(IllegalStateException.class, () -> transfers.run(text))
                 .getMessage().lines().map(String::strip).toList();
     }
 

@@ -71,7 +71,7 @@ public final class Quorate {
     /** Verbs that the launcher hands to other jars. */
     private static final List<String> ELSEWHERE =
             List.of("peers", "paper", "selftest", "detectors", "status", "members");
-    private static final Set<String> QUESTIONS = Set.of("--help", "help", "--version");
+    private static final Set<String> QUESTIONS = Set.of("--help", "help");
 
     private final PrintWriter out;
     private final PrintWriter err;
@@ -88,6 +88,10 @@ public final class Quorate {
     public int run(final String... typed) {
         final String[] arguments = meant(typed);
         final String first = arguments.length == 0 ? "help" : arguments[0];
+        if (first.equals("--version")) {
+            out.println("quorate " + io.quorate.Quorate.version());
+            return ExitCode.OK;
+        }
         if (QUESTIONS.contains(first)) {
             commands(FIRST_VERBS.stream().map(Quorate::name).toList()::contains).usage(out);
             return ExitCode.OK;

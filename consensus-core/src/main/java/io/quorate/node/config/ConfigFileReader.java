@@ -6,7 +6,9 @@ import io.quorate.node.NodeConfigBuilder;
 import io.quorate.node.SettingsText;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Reads a configuration from a {@code .properties} file. A key must not occur twice. */
@@ -41,6 +43,17 @@ public final class ConfigFileReader {
         } catch (final ConfigException e) {
             throw new ConfigException(file + ": " + e.getMessage(), e);
         }
+    }
+
+    /** The settings of a file that {@link #load} has accepted, as they are written. */
+    public static List<SettingLine> lines(final Path file) {
+        return SettingLine.parse(SettingsText.read(file));
+    }
+
+    /** The value of a setting that is no path, from a file that {@link #load} has accepted. */
+    public static <T> Optional<T> value(final Path file, final Setting<T> setting) {
+        return lines(file).stream().filter(line -> line.key().equals(setting.key())).findFirst()
+                .map(line -> setting.parse(ValueParser.read(line.text(), false)));
     }
 
     private static void set(final NodeConfigBuilder builder, final Path file,

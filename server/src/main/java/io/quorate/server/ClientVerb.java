@@ -1,0 +1,61 @@
+package io.quorate.server;
+
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine;
+
+/**
+ * An action of {@code quorate client FILE}. A subclass declares its words with picocli, and is
+ * listed in {@link ClientCommand}. It gets {@code --help}, {@code --timeout}, {@code --json} and
+ * the exit codes from here.
+ */
+@Command(mixinStandardHelpOptions = true, versionProvider = Version.class,
+        synopsisHeading = "%nUsage: ")
+abstract class ClientVerb implements Callable<Integer> {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    @Spec
+    private CommandSpec spec;
+
+    /**
+     * Does the action, and gives its answer as text and as JSON.
+     *
+     * @throws NotDoneException  if it was not done, or the answer is a no
+     * @throws BadInputException if the words do not fit the cluster
+     */
+    abstract void run(ClusterAccess cluster, Output out);
+
+    /** How long the action is tried without {@code --timeout}. */
+    Duration usualTimeout() {
+        return TIMEOUT;
+    }
+
+    @Override
+    public final Integer call() {
+        final ClientCommand client = client();
+        final CommandLine line = spec.commandLine();
+        final Output out = new Output(line.getOut(), line.getErr(), client.isJson());
+        try {
+            run(client.cluster(usualTimeout()), out);
+            out.endAsDone();
+            return ExitCode.OK;
+        } catch (final RuntimeException e) {
+            out.endAsFailed(Failure.of(e), e.getMessage());
+            new CommandRunner(line.getOut(), line.getErr(), UnaryOperator.identity()).report(e);
+            return Failure.of(e).exitCode(client.hasDetailedExitCodes());
+        }
+    }
+
+    /** The command that has the file and the common options. */
+    final ClientCommand client() {
+        CommandSpec parent = spec.parent();
+        while (!(parent.userObject() instanceof ClientCommand)) {
+            parent = parent.parent();
+        }
+        return (ClientCommand) parent.userObject();
+    }
+}

@@ -1,0 +1,74 @@
+package io.quorate.server;
+
+import io.quorate.node.ClusterHealth;
+import io.quorate.node.MemberStatus;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** What all members of a file have said of themselves, as {@code status} prints and judges it. */
+record ClusterStatus(int shards, List<MemberAnswer> answers) {
+    /** Asks the members. */
+    static ClusterStatus of(final ClusterAccess cluster) {
+        return new ClusterStatus(cluster.shards(), cluster.answers(cluster.timeout()));
+    }
+
+    /** Gives the answer in both forms, and notes what an operator should look at. */
+    void print(final Output out) {
+        if (shards == 1) {
+            out.print(MemberTable.of(answers));
+        } else {
+            new ShardTable(shards, answers).print(out);
+        }
+        out.set("shards", IntStream.range(0, shards).mapToObj(this::shardJson).toList());
+        out.set("members", answers.stream().map(StatusJson::of).toList());
+        StatusReasons.print(answers, shards, out);
+        answers.forEach(answer -> noteLoading(answer, out));
+        UpgradeCommand.advice(shards, answers).ifPresent(out::note);
+        answers.stream().map(MemberAnswer::problem).filter(Objects::nonNull)
+                .forEach(problem -> out.note("quorate: " + problem));
+    }
+
+    private Json shardJson(final int shard) {
+        final Optional<MemberStatus> witness = witness(shard);
+        return new Json().with("shard", shard)
+                .with("health", witness.map(MemberStatus::cluster).orElse(ClusterHealth.RED))
+                .with("leader", witness.map(MemberStatus::leaderId).orElse(null));
+    }
+
+    /** The member that knows the leader of the newest term: the leader itself, if it answers. */
+    private Optional<MemberStatus> witness(final int shard) {
+        return answers.stream().map(answer -> answer.of(shard))
+                .filter(copy -> copy != null && copy.leaderId() != 0)
+                .max(Comparator.comparingLong(MemberStatus::term)
+                        .thenComparing(copy -> copy.leaderId() == copy.id()));
+    }
+
+    private static void noteLoading(final MemberAnswer answer, final Output out) {
+        SnapshotLoading.words(answer.shards().stream().filter(Objects::nonNull)
+                .map(MemberStatus::loading).toList())
+                .ifPresent(words -> out.note("member " + answer.member().id() + " " + words));
+    }
+
+    /** The ids of the members that did not answer. */
+    List<Integer> silent() {
+        return answers.stream().filter(MemberAnswer::isSilent).map(answer -> answer.member().id())
+                .toList();
+    }
+
+    /** Throws unless each shard has a leader, and each member has answered. */
+    void requireLeadersAndMembers() {
+        final long leaderless =
+                IntStream.range(0, shards).filter(shard -> witness(shard).isEmpty()).count();
+        if (leaderless > 0) {
+            throw new NotDoneException(Failure.NO_LEADER, "no leader is known"
+                    + (shards == 1 ? "" : " for " + leaderless + " of " + shards + " shards")
+                    + "; a majority of the voters must run and reach each other");
+        }
+        if (!silent().isEmpty()) {
+            throw MemberQuestion.silenceOf(silent());
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.quorate.server;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * A JSON object, with its fields in the order in which they were set. A value is null, text, a
+ * whole number, a boolean, an enum constant, a list, a map or another object. The constant
+ * {@code PRE_CANDIDATE} is written as {@code "pre-candidate"}.
+ */
+final class Json {
+    private final Map<String, Object> fields = new LinkedHashMap<>();
+
+    /** Sets a field. */
+    Json with(final String name, final Object value) {
+        fields.put(name, value);
+        return this;
+    }
+
+    /** Sets all fields of another object. */
+    Json withAll(final Json other) {
+        fields.putAll(other.fields);
+        return this;
+    }
+
+    /** The object in one line. */
+    @Override
+    public String toString() {
+        final StringWriter text = new StringWriter();
+        try (JsonGenerator out = new JsonFactory().createGenerator(text)) {
+            write(fields, out);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return text.toString();
+    }
+
+    private static void write(final Object value, final JsonGenerator out) throws IOException {
+        if (value instanceof Json object) {
+            write(object.fields, out);
+        } else if (value instanceof Map<?, ?> map) {
+            out.writeStartObject();
+            for (final Map.Entry<?, ?> field : map.entrySet()) {
+                out.writeFieldName(field.getKey().toString());
+                write(field.getValue(), out);
+            }
+            out.writeEndObject();
+        } else if (value instanceof Collection<?> list) {
+            out.writeStartArray();
+            for (final Object element : list) {
+                write(element, out);
+            }
+            out.writeEndArray();
+        } else if (value instanceof Enum<?> constant) {
+            out.writeString(constant.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        } else {
+            out.writeObject(value);
+        }
+    }
+}

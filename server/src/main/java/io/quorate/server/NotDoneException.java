@@ -1,0 +1,28 @@
+package io.quorate.server;
+
+import io.quorate.client.ClientException;
+
+/** A client verb was not done. The message is one sentence: why, and what to do. */
+final class NotDoneException extends IllegalStateException {
+    private static final long serialVersionUID = 1L;
+
+    private final Failure failure;
+
+    NotDoneException(final Failure failure, final String sentence) {
+        super(sentence);
+        this.failure = failure;
+    }
+
+    /** The failure of a call. */
+    static NotDoneException of(final ClientException refusal) {
+        return new NotDoneException(switch (refusal.outcome()) {
+            case NOT_LEADER -> Failure.NO_LEADER;
+            case INDETERMINATE -> Failure.IN_DOUBT;
+            default -> Failure.FAILED;
+        }, refusal.getMessage());
+    }
+
+    Failure failure() {
+        return failure;
+    }
+}

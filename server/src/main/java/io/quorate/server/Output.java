@@ -1,0 +1,85 @@
+package io.quorate.server;
+
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a client verb prints. Standard output gets the answer: text for people, or with {@code
+ * --json} one object when the verb ends. Standard error gets reasons, warnings and progress. A verb
+ * gives both forms of its answer, and need not know which one is wanted.
+ */
+final class Output {
+    private final PrintWriter out;
+    private final PrintWriter err;
+    private final boolean isJson;
+    private final Json answer = new Json();
+    private final Map<String, List<Object>> lists = new HashMap<>();
+
+    Output(final PrintWriter out, final PrintWriter err, final boolean isJson) {
+        this.out = out;
+        this.err = err;
+        this.isJson = isJson;
+    }
+
+    /** Prints a line of the answer for people, at once. */
+    void print(final String text) {
+        if (!isJson) {
+            out.println(text);
+            out.flush();
+        }
+    }
+
+    /** Prints a table of the answer for people. */
+    void print(final Columns table) {
+        if (!isJson) {
+            table.print(out);
+        }
+    }
+
+    /** Sets a field of the answer for machines; {@link Json} tells what a value may be. */
+    void set(final String name, final Object value) {
+        answer.with(name, value);
+    }
+
+    /** Appends to a list of the answer for machines. Set it to an empty one first if it may be. */
+    void add(final String name, final Object element) {
+        if (isJson) {
+            final List<Object> list = lists.computeIfAbsent(name, absent -> new ArrayList<>());
+            list.add(element);
+            answer.with(name, list);
+        }
+    }
+
+    /** Prints one line of a verb that goes on, in the form that is wanted and at once. */
+    void event(final String text, final Json object) {
+        out.println(isJson ? object : text);
+        out.flush();
+    }
+
+    /** Prints a reason, a warning or progress. */
+    void note(final String words) {
+        out.flush();
+        err.println(words);
+        err.flush();
+    }
+
+    /** Ends the answer of a verb that was done. */
+    void endAsDone() {
+        end(new Json().with("ok", true));
+    }
+
+    /** Ends the answer of a verb that was not done. What it has set so far stays in it. */
+    void endAsFailed(final Failure failure, final String message) {
+        end(new Json().with("ok", false).with("error", failure).with("message", message));
+    }
+
+    private void end(final Json verdict) {
+        if (isJson) {
+            out.println(verdict.withAll(answer));
+        }
+        out.flush();
+    }
+}

@@ -1,0 +1,22 @@
+package io.quorate.server;
+
+import io.quorate.node.config.ConfigFileReader;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+/** The settings of a file as others may see them: without keys and other secrets. */
+final class PublicSettings {
+    private static final Pattern SECRET = Pattern.compile("(?i)key|secret|password|token");
+
+    private PublicSettings() {
+    }
+
+    /** A line for each setting of a file that was accepted before. */
+    static String of(final Path file) {
+        final StringBuilder lines = new StringBuilder();
+        ConfigFileReader.lines(file).forEach(line -> lines.append(line.key()).append(" = ")
+                .append(SECRET.matcher(line.key()).find() ? "(left out)" : line.text())
+                .append('\n'));
+        return lines.toString();
+    }
+}

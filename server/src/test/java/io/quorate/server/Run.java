@@ -1,0 +1,37 @@
+package io.quorate.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/** One run of the command line in this JVM, with its two streams kept apart. */
+record Run(int code, String out, String err) {
+    static Run of(final String... words) {
+        final StringWriter out = new StringWriter();
+        final StringWriter err = new StringWriter();
+        final int code = Main.run(new PrintWriter(out, true), new PrintWriter(err, true), words);
+        return new Run(code, out.toString(), err.toString());
+    }
+
+    /** Runs {@code quorate client FILE} with words that blanks separate. */
+    static Run client(final Path file, final String words) {
+        return of(Stream.concat(Stream.of("client", file.toString()), Stream.of(words.split(" ")))
+                .toArray(String[]::new));
+    }
+
+    /** Standard output, which must be one line of JSON. */
+    JsonNode json() {
+        assertEquals(1, out.lines().count(), toString());
+        try {
+            return new ObjectMapper().readTree(out);
+        } catch (final IOException e) {
+            throw new AssertionError(toString(), e);
+        }
+    }
+}
