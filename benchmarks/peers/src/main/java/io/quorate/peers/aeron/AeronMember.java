@@ -29,8 +29,9 @@ import org.agrona.concurrent.status.CountersReader;
  * members may share. What a member says to itself over IPC has streams of its own.
  */
 final class AeronMember implements PeerNode {
+    static final int SEGMENT_BYTES = 64 << 20;
+
     private static final int PORTS = 5;
-    private static final int SEGMENT_BYTES = 64 << 20;
     private static final long BALLOT_HEARTBEATS = 10;        // that a ballot may last
     private static final int FILE_IO_BYTES = 1 << 20;
     private static final int FRAGMENTS = 500;            // in a cycle; 50 unless set

@@ -5,7 +5,7 @@ import io.quorate.peers.PeerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  */
 final class LogPurger implements AutoCloseable {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
-    private static final int KEPT = 3;                   // as many files as Quorate's log has
+    /** Behind the slowest member's newest segment: three files in all, as Quorate's log has. */
+    private static final long KEPT_BYTES = 2L * AeronMember.SEGMENT_BYTES;
 
     private final PeerConfig config;
     private final Thread thread = new Thread(this::run, "aeron-purger");
@@ -31,23 +32,35 @@ final class LogPurger implements AutoCloseable {
 
     private void run() {
         while (!isClosed) {
-            for (int node = 0; node < Peer.NODES; node++) {
-                purge(AeronMember.archiveDirectory(config, node));
+            try {
+                purge();
+            } catch (final IOException e) {
+                // an archive is not there yet: the next round finds what this one did not
             }
             LockSupport.parkNanos(PAUSE_NS);
         }
     }
 
-    private static void purge(final Path archive) {
-        try (Stream<Path> files = Files.list(archive)) {
-            final List<Path> newestFirst = files
-                    .filter(file -> file.toString().endsWith(".rec"))
-                    .sorted(Comparator.comparingLong(LogPurger::position).reversed()).toList();
-            for (int i = KEPT; i < newestFirst.size(); i++) {
-                Files.deleteIfExists(newestFirst.get(i));
+    /** A member that has fallen behind replays the leader's archive, so the slowest one decides. */
+    private void purge() throws IOException {
+        final List<Path> all = new ArrayList<>();
+        long slowest = Long.MAX_VALUE;
+        for (int node = 0; node < Peer.NODES; node++) {
+            final List<Path> segments = segments(node);
+            slowest = Math.min(slowest,
+                    segments.stream().mapToLong(LogPurger::position).max().orElse(0));
+            all.addAll(segments);
+        }
+        for (final Path segment : all) {
+            if (position(segment) < slowest - KEPT_BYTES) {
+                Files.deleteIfExists(segment);
             }
-        } catch (final IOException e) {
-            return;     // the next round finds what this one did not
+        }
+    }
+
+    private List<Path> segments(final int node) throws IOException {
+        try (Stream<Path> files = Files.list(AeronMember.archiveDirectory(config, node))) {
+            return files.filter(file -> file.toString().endsWith(".rec")).toList();
         }
     }
 
