@@ -43,7 +43,7 @@ public final class Uninterrupted {
         final Thread thread = new Thread(() -> result.set(work.get()), name);
         thread.setUncaughtExceptionHandler((ended, thrown) -> failure.set(thrown));
         thread.start();
-        Threads.awaitEnd(thread);
+        ThreadEnd.awaitEnd(thread);
         if (failure.get() != null) {
             LangUtil.rethrowUnchecked(failure.get());
         }

@@ -73,7 +73,7 @@ final class DepthFirstSearch<S, C> implements HistorySearch<S, C> {
     public Verdict.Result run(final long maxSteps) {
         int candidate = timeline.first();
         while (!timeline.isEmpty()) {
-            candidate = settleOn(candidate);
+            candidate = nextCandidate(candidate);
             if (candidate >= 0) {
                 if (asked >= maxSteps) {
                     return Verdict.Result.UNDECIDED;
@@ -89,9 +89,9 @@ final class DepthFirstSearch<S, C> implements HistorySearch<S, C> {
     }
 
     /** The next operation, from there on, that may come now; negative if there is none. */
-    private int settleOn(final int from) {
+    private int nextCandidate(final int from) {
         if (from < timeline.end()) {
-            return CallReturnList.isCall(from) ? from : settleOn(timeline.end() + 1);
+            return CallReturnList.isCall(from) ? from : nextCandidate(timeline.end() + 1);
         }
         final long limitNs = answered.get(timeline.firstToReturn()).returnNs();
         int index = from - timeline.end() - 1;

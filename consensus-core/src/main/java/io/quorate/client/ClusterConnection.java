@@ -27,7 +27,7 @@ final class ClusterConnection {
     private final ClientSettings settings;
     private final AskedMembers asked;
     private final ClientRequest request;
-    private final StatelessCalls stateless;
+    private final SessionlessCalls stateless;
     private final ClientEffort effort = new ClientEffort();
     private final Deque<Call> waiting = new ArrayDeque<>();
     private final CommandWindow window;
@@ -65,7 +65,7 @@ final class ClusterConnection {
         request.speaker(settings.clusterId(), 0, 0);
         window = new CommandWindow(settings.window());
         commands = new CommandSender(request, channel, window, effort);
-        stateless = new StatelessCalls(request, channel, settings.retriesOverload());
+        stateless = new SessionlessCalls(request, channel, settings.retriesOverload());
     }
 
     private static int[] idsOf(final Map<Integer, String> members) {
@@ -131,7 +131,7 @@ final class ClusterConnection {
         lastReplyNs = nowNs;
         asked.answered(nowNs);
         final long correlation = reply.correlation();
-        if (StatelessCalls.ownsCorrelation(correlation)) {
+        if (SessionlessCalls.ownsCorrelation(correlation)) {
             statelessReplyNs = nowNs;
             if (stateless.awaits(correlation)) {
                 deadMembers.answered(target);

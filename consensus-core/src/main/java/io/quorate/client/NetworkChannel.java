@@ -146,7 +146,7 @@ final class NetworkChannel implements Channel {
     }
 
     private void onFrame(final DirectBuffer buffer, final int offset, final int length) {
-        if (Message.check(buffer, offset, length, clusterId) != Message.Verdict.SOUND
+        if (Message.validate(buffer, offset, length, clusterId) != Message.Validity.SOUND
                 || Message.typeOf(buffer, offset) != MessageType.CLIENT_REPLIES) {
             return;
         }

@@ -326,7 +326,8 @@ public final class QuorateClient implements AutoCloseable {
             final boolean isWhole = reply.outcome().isDone()
                     && reply.outcome() != Outcome.ANSWER_TOO_LONG;
             future.completeOn(callbacks, reply, isWhole ? null
-                    : new FailedCall(kind, reply, asked, connection.target()).exception(isClosed));
+                    : new CallExceptions(kind, reply, asked, connection.target())
+                            .exception(isClosed));
         });
         return future;
     }

@@ -67,7 +67,7 @@ public record ElectionSettings(Kind kind, long initialNs, long backOffNs, long m
     @Internal
     public ElectionSchedule schedule(final long minNs, final long maxNs, final long spreadNs,
             final SplittableRandom random) {
-        return kind == Kind.RANDOM ? new RandomTimeouts(minNs, maxNs, spreadNs, random)
-                : new LinearBackOff(this, random);
+        return kind == Kind.RANDOM ? new RandomTimeoutSchedule(minNs, maxNs, spreadNs, random)
+                : new LinearBackOffSchedule(this, random);
     }
 }

@@ -7,7 +7,7 @@ import io.quorate.Internal;
  * as inactive until it answers again; it is never removed for that.
  */
 @Internal
-public final class FollowerCheck extends ConsecutiveFailures {
+public final class FollowerCheck extends FailedChecksDetector {
     /**
      * Creates the check.
      *

@@ -8,7 +8,7 @@ import io.quorate.Internal;
  * too.
  */
 @Internal
-public final class LeaderCheck extends ConsecutiveFailures {
+public final class LeaderCheck extends FailedChecksDetector {
     /**
      * Creates the check.
      *

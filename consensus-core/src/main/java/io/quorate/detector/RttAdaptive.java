@@ -12,7 +12,7 @@ import io.quorate.Internal;
  */
 @Internal
 public final class RttAdaptive extends DetectorBase {
-    private final CheckTimer timer;
+    private final HealthCheckTimer timer;
     private final long silenceNsMax;
     private final long firstGuessNs;
     private boolean isMeasured;
@@ -31,7 +31,7 @@ public final class RttAdaptive extends DetectorBase {
      */
     public RttAdaptive(final long heartbeatNs, final int losses, final long intervalNs,
             final long timeoutNs, final long nowNs) {
-        timer = new CheckTimer(intervalNs, timeoutNs);
+        timer = new HealthCheckTimer(intervalNs, timeoutNs);
         silenceNsMax = (losses + 1) * heartbeatNs;
         firstGuessNs = timeoutNs;
         reset(nowNs);

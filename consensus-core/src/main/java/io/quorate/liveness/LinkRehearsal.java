@@ -28,7 +28,7 @@ public final class LinkRehearsal {
     private final Selector selector;
     private SocketChannel accepted;
     /** As {@link TcpLiveness} passes them on. */
-    private final OneToOneConcurrentArrayQueue<Outage> lost =
+    private final OneToOneConcurrentArrayQueue<ConnectionOutage> lost =
             new OneToOneConcurrentArrayQueue<>(2);
     private int noticed;
 
@@ -73,7 +73,7 @@ public final class LinkRehearsal {
             accepted = null;
         }
         await(link, () -> !lost.isEmpty());
-        final Outage outage = lost.poll();
+        final ConnectionOutage outage = lost.poll();
         noticed += outage != null && outage.report(0) ? 1 : 0;
         link.close();
     }

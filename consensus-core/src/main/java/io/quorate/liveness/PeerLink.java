@@ -22,8 +22,9 @@ import java.util.function.LongConsumer;
  *     └─────────────────────────────────┴── connects again, after a delay that doubles
  * </pre>
  * An end of stream alone proves nothing, as connections break for many reasons. A peer counts as
- * lost if the next connection is refused and the {@link Outage} takes that as proof, or if the next
- * handshake has another incarnation. A peer that was never connected is never reported as lost.
+ * lost if the next connection is refused and the {@link ConnectionOutage} takes that as proof, or
+ * if the next handshake has another incarnation. A peer that was never connected is never reported
+ * as lost.
  */
 final class PeerLink {
     private static final long DELAY_NS_MIN = TimeUnit.MICROSECONDS.toNanos(500);
@@ -39,7 +40,7 @@ final class PeerLink {
      * @param onEnded  receives the time at which an open connection ended
      * @param resolver looks up host:port, and may block
      */
-    record Callbacks(Consumer<Outage> onLost, LongConsumer onEnded,
+    record Callbacks(Consumer<ConnectionOutage> onLost, LongConsumer onEnded,
             Function<String, InetSocketAddress> resolver) {
     }
 
@@ -58,8 +59,8 @@ final class PeerLink {
     private final ByteBuffer received = Handshake.buffer();
     private volatile State state = State.DOWN;      // only the liveness thread writes it
     private SocketChannel channel;
-    private volatile Outage outage;                  // null while it is up, and before that
-    private Outage nextOutage;
+    private volatile ConnectionOutage outage;                // null while it is up, and before that
+    private ConnectionOutage nextOutage;
     private Handshake known;                         // null until the first connection
     private long dueNs;
     private long delayNs = DELAY_NS_MIN;
@@ -84,9 +85,12 @@ final class PeerLink {
         return state == State.UP;
     }
 
-    /** A message of the peer has arrived; see {@link Outage#onHeard}. Any thread may call it. */
+    /**
+     * A message of the peer has arrived; see {@link ConnectionOutage#onHeard}. Any thread may call
+     * it.
+     */
     boolean onHeard() {
-        final Outage current = outage;
+        final ConnectionOutage current = outage;
         return current != null && current.onHeard();
     }
 
@@ -127,7 +131,7 @@ final class PeerLink {
         try {
             if (state == State.CONNECTING) {
                 channel.finishConnect();
-                KeepAlive.enable(channel);
+                TcpKeepAlive.enable(channel);
                 channel.write(self.encode());
                 channel.keyFor(selector).interestOps(SelectionKey.OP_READ);
                 received.clear();
@@ -161,7 +165,7 @@ final class PeerLink {
             callbacks.onLost.accept(outage);     // it has restarted already
         }
         outage = null;
-        nextOutage = new Outage(peer.id());
+        nextOutage = new ConnectionOutage(peer.id());
         known = handshake;
         received.clear();
         state = State.UP;

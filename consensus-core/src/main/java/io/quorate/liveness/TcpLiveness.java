@@ -1,7 +1,7 @@
 package io.quorate.liveness;
 
 import io.quorate.Internal;
-import io.quorate.Threads;
+import io.quorate.ThreadEnd;
 import io.quorate.port.Liveness;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
@@ -35,7 +35,7 @@ public final class TcpLiveness implements Liveness {
     private final Selector selector;
     private final ServerSocketChannel listener;          // null for a client, which nobody watches
     private final boolean isUnshared;
-    private final OneToOneConcurrentArrayQueue<Outage> lost =
+    private final OneToOneConcurrentArrayQueue<ConnectionOutage> lost =
             new OneToOneConcurrentArrayQueue<>(QUEUE);
     private final PeerLink.Callbacks callbacks;
     private final WatcherConnection.Registry watchers;
@@ -136,7 +136,7 @@ public final class TcpLiveness implements Liveness {
     public int poll(final LostHandler handler) {
         int count = 0;
         polls++;
-        for (Outage outage = lost.poll(); outage != null; outage = lost.poll()) {
+        for (ConnectionOutage outage = lost.poll(); outage != null; outage = lost.poll()) {
             if (outage.report(polls)) {
                 handler.onLost(outage.peer());
                 count++;
@@ -314,7 +314,7 @@ public final class TcpLiveness implements Liveness {
         }
     }
 
-    private void onLost(final Outage outage) {
+    private void onLost(final ConnectionOutage outage) {
         lost.offer(outage);
         waker.run();
     }
@@ -328,6 +328,6 @@ public final class TcpLiveness implements Liveness {
     @Override
     public void close() {
         end();
-        Threads.awaitEnd(thread);
+        ThreadEnd.awaitEnd(thread);
     }
 }

@@ -49,7 +49,7 @@ final class WatcherConnection {
             watchers.add(watcher);
             try {
                 channel.configureBlocking(false);
-                KeepAlive.enable(channel);
+                TcpKeepAlive.enable(channel);
                 channel.register(selector, SelectionKey.OP_READ, watcher);
             } catch (final IOException e) {
                 close(watcher);

@@ -1,6 +1,6 @@
 package io.quorate.liveness;
 
-import io.quorate.Threads;
+import io.quorate.ThreadEnd;
 import io.quorate.linux.LinuxCalls;
 import io.quorate.linux.SystemCallFilter;
 import java.io.IOException;
@@ -42,7 +42,7 @@ final class WatcherServer {
     private static final int RETRY_MS = 10;              // after a connection could not be accepted
 
     private final LinuxCalls linux;
-    private final KeepAlive keepAlive;
+    private final TcpKeepAlive keepAlive;
     private final Handshake self;
     private final Pipe.SinkChannel control;   // a byte closes connections, its end the server
     private final Thread thread;
@@ -60,7 +60,7 @@ final class WatcherServer {
             final Pipe pipe) throws ReflectiveOperationException {
         this.self = self;
         this.linux = linux;
-        keepAlive = new KeepAlive(linux);
+        keepAlive = new TcpKeepAlive(linux);
         keepAlive.enable(FREE);                          // fails, and links what it calls
         control = pipe.sink();
         handshake.put(self.encode());
@@ -119,7 +119,7 @@ final class WatcherServer {
         for (int i = 0; i < LAST_THREADS; i++) {
             final Thread last = new Thread(() -> {
                 linux.setNice(0, LAST_NICE);
-                Threads.awaitEnd(thread);
+                ThreadEnd.awaitEnd(thread);
             }, "quorate-last-" + self.member());
             last.setDaemon(true);
             last.start();
@@ -134,7 +134,7 @@ final class WatcherServer {
     /** Closes the listening socket, then the connections. Returns when that is done. */
     void close() {
         CloseHelper.quietClose(control);
-        Threads.awaitEnd(thread);
+        ThreadEnd.awaitEnd(thread);
     }
 
     // ---- the thread -----------------------------------------------------------------------------

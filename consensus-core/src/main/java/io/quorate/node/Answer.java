@@ -1,5 +1,7 @@
 package io.quorate.node;
 
+import io.quorate.Internal;
+import io.quorate.node.local.LongReplies;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -37,11 +39,13 @@ public final class Answer {
     }
 
     /** Bytes that an answer takes in the ring. */
-    static int lengthOf(final int replyLength) {
+    @Internal
+    public static int lengthOf(final int replyLength) {
         return BitUtil.align(REPLY + replyLength, Long.BYTES);
     }
 
-    static void write(final MutableDirectBuffer target, final int at, final int slot,
+    @Internal
+    public static void write(final MutableDirectBuffer target, final int at, final int slot,
             final Outcome outcome, final int leaderId, final long index, final DirectBuffer reply,
             final int replyLength) {
         target.putInt(at + SLOT, slot);

@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.Internal;
 import io.quorate.raft.Raft;
 
 /**
@@ -20,7 +21,8 @@ public enum ClusterHealth {
         this.sentence = sentence;
     }
 
-    static ClusterHealth of(final Raft raft) {
+    @Internal
+    public static ClusterHealth of(final Raft raft) {
         if (raft.leaderId() == 0) {
             return RED;
         }

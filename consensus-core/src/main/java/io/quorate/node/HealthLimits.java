@@ -6,15 +6,15 @@ package io.quorate.node;
  * @param diskNs     the age of the oldest entry that is appended and not durable
  * @param applyNs    the age of the oldest entry that is known to be committed and not applied
  * @param loopNs     how late a duty cycle is
- * @param patienceNs the time from the first measurement beyond a limit to the one that makes the
+ * @param delayNs    the time from the first measurement beyond a limit to the one that makes the
  *                   node unhealthy
  * @param quietNs    the time without such a measurement after which the node is healthy again; also
  *                   the shortest time between two transfers of leadership for its health; more than
- *                   {@code patienceNs}
+ *                   {@code delayNs}
  * @param standAfter election timeouts without a leader after which an unhealthy node starts an
  *                   election all the same; at least 1
  */
-public record HealthLimits(long diskNs, long applyNs, long loopNs, long patienceNs, long quietNs,
+public record HealthLimits(long diskNs, long applyNs, long loopNs, long delayNs, long quietNs,
         int standAfter) {
     private static final int STAND_AFTER = 3;
     private static final int QUIET_TIMEOUTS = 10;
@@ -24,9 +24,9 @@ public record HealthLimits(long diskNs, long applyNs, long loopNs, long patience
         if (diskNs < 0 || applyNs < 0 || loopNs < 0) {
             throw new IllegalArgumentException("a bound of health must not be negative");
         }
-        if (patienceNs < 0 || quietNs <= patienceNs) {
+        if (delayNs < 0 || quietNs <= delayNs) {
             throw new IllegalArgumentException("the quiet time of health must be longer than its"
-                    + " delay (" + patienceNs + " ns), not " + quietNs);
+                    + " delay (" + delayNs + " ns), not " + quietNs);
         }
         if (standAfter < 1) {
             throw new IllegalArgumentException("an unhealthy node must stand after 1 timeout or"
@@ -48,5 +48,11 @@ public record HealthLimits(long diskNs, long applyNs, long loopNs, long patience
             final long electionTimeoutNsMax) {
         return new HealthLimits(electionTimeoutNsMax, electionTimeoutNsMax, electionTimeoutNsMin,
                 electionTimeoutNsMin, QUIET_TIMEOUTS * electionTimeoutNsMax, STAND_AFTER);
+    }
+
+    /** @deprecated use {@link #delayNs} */
+    @Deprecated
+    public long patienceNs() {
+        return delayNs;
     }
 }

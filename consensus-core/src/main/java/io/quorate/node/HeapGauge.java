@@ -50,7 +50,7 @@ public final class HeapGauge {
     }
 
     /** Measures the heap, if it is time to. */
-    public void settle(final long nowNs) {
+    public void measureIfDue(final long nowNs) {
         if (!isDue && nowNs - dueNs < 0) {
             return;
         }
@@ -78,5 +78,12 @@ public final class HeapGauge {
     /** Bytes of garbage that the newest measurement has created. */
     int garbageBytes() {
         return garbage instanceof byte[] bytes ? bytes.length : 0;
+    }
+
+    /** @deprecated use {@link #measureIfDue} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public void settle(final long nowNs) {
+        measureIfDue(nowNs);
     }
 }

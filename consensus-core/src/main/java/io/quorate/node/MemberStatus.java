@@ -2,6 +2,7 @@ package io.quorate.node;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.quorate.Internal;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.Role;
 import org.agrona.DirectBuffer;
@@ -14,7 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <pre>
  *  0       4       8       12      16      20      24      28      32
  *  +-------+-------+-------+-------+-------+-------+-------+-------+
- *  |  id   | role  | seat  |leader | health|cluster|     term      |
+ *  |  id   | role  |voting |leader | health|cluster|     term      |
  *  +-------+-------+-------+-------+-------+-------+---------------+
  *  |first, last, durable, commit, applied, snapshot, configuration |
  *  +-------+-------+---------------+---------------+---------------+ 88: an old build's ends
@@ -26,7 +27,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * @param id        the member
  * @param role      its role
- * @param seat      whether it is a voter, as far as it knows; {@link MemberRole#NONE} if it is no
+ * @param memberRole whether it votes, as far as it knows; {@link MemberRole#NONE} if it is no
  *                  member
  * @param leaderId  the leader as far as it knows; 0 if it knows none
  * @param health    its health
@@ -38,15 +39,15 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param loading   how far it is with a snapshot that it receives or restores
  * @param version   its version of Quorate; empty if it does not tell
  */
-public record MemberStatus(int id, Role role, MemberRole seat, int leaderId, Health health,
+public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderId, Health health,
         ClusterHealth cluster, long term, Positions positions, UpgradeState upgrade,
         StateSize state, Loading loading, String version) {
     /** Creates the status of a member that runs an old build. */
-    public MemberStatus(final int id, final Role role, final MemberRole seat, final int leaderId,
-            final Health health, final ClusterHealth cluster, final long term,
+    public MemberStatus(final int id, final Role role, final MemberRole memberRole,
+            final int leaderId, final Health health, final ClusterHealth cluster, final long term,
             final Positions positions) {
-        this(id, role, seat, leaderId, health, cluster, term, positions, UpgradeState.OLD_BUILD,
-                StateSize.UNKNOWN, Loading.NONE, "");
+        this(id, role, memberRole, leaderId, health, cluster, term, positions,
+                UpgradeState.OLD_BUILD, StateSize.UNKNOWN, Loading.NONE, "");
     }
 
     /**
@@ -88,12 +89,14 @@ public record MemberStatus(int id, Role role, MemberRole seat, int leaderId, Hea
             long snapshot, long configuration) {
     }
 
-    static final int LENGTH = 176;
+    @Internal
+    public static final int LENGTH = 176;
     /** The part that each reply has room for; a submitter with short replies gets no more. */
-    static final int LENGTH_MIN = 120;
+    @Internal
+    public static final int LENGTH_MIN = 120;
     private static final int ID = 0;
     private static final int ROLE = 4;
-    private static final int SEAT = 8;
+    private static final int MEMBER_ROLE = 8;
     private static final int LEADER = 12;
     private static final int HEALTH = 16;
     private static final int CLUSTER = 20;
@@ -109,7 +112,7 @@ public record MemberStatus(int id, Role role, MemberRole seat, int leaderId, Hea
     private static final int VERSION = 144;
     private static final int VERSION_BYTES = 32;
     private static final Role[] ROLES = Role.values();
-    private static final MemberRole[] SEATS = MemberRole.values();
+    private static final MemberRole[] MEMBER_ROLES = MemberRole.values();
     private static final Health[] HEALTHS = Health.values();
     private static final ClusterHealth[] CLUSTERS = ClusterHealth.values();
     private static final NodeCounter[] COUNTERS = {NodeCounter.FIRST_INDEX, NodeCounter.LAST_INDEX,
@@ -117,11 +120,12 @@ public record MemberStatus(int id, Role role, MemberRole seat, int leaderId, Hea
         NodeCounter.SNAPSHOT_INDEX, NodeCounter.CONFIGURATION_INDEX};
 
     @SuppressWarnings("EnumOrdinal")
-    static void write(final MutableDirectBuffer target, final int id, final MemberRole seat,
-            final NodeCounters counters, final String version) {
+    @Internal
+    public static void write(final MutableDirectBuffer target, final int id,
+            final MemberRole memberRole, final NodeCounters counters, final String version) {
         putInt(target, ID, id);
         putInt(target, ROLE, counters.get(NodeCounter.ROLE));
-        putInt(target, SEAT, seat.ordinal());
+        putInt(target, MEMBER_ROLE, memberRole.ordinal());
         putInt(target, LEADER, counters.get(NodeCounter.LEADER));
         putInt(target, HEALTH, counters.get(NodeCounter.HEALTH));
         putInt(target, CLUSTER, counters.get(NodeCounter.CLUSTER));
@@ -186,7 +190,7 @@ public record MemberStatus(int id, Role role, MemberRole seat, int leaderId, Hea
             at[i] = body.getLong(POSITIONS + i * Long.BYTES, LITTLE_ENDIAN);
         }
         return new MemberStatus(body.getInt(ID, LITTLE_ENDIAN), oneOf(ROLES, body, ROLE),
-                oneOf(SEATS, body, SEAT), body.getInt(LEADER, LITTLE_ENDIAN),
+                oneOf(MEMBER_ROLES, body, MEMBER_ROLE), body.getInt(LEADER, LITTLE_ENDIAN),
                 oneOf(HEALTHS, body, HEALTH), oneOf(CLUSTERS, body, CLUSTER),
                 body.getLong(TERM, LITTLE_ENDIAN),
                 new Positions(at[0], at[1], at[2], at[3], at[4], at[5], at[6]), upgradeIn(body),
@@ -227,5 +231,11 @@ public record MemberStatus(int id, Role role, MemberRole seat, int leaderId, Hea
                     + ", which this version does not know");
         }
         return all[ordinal];
+    }
+
+    /** @deprecated use {@link #memberRole} */
+    @Deprecated
+    public MemberRole seat() {
+        return memberRole;
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.Internal;
 import java.util.Map;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
@@ -24,7 +25,8 @@ public final class Metric {
     private final DoubleSupplier value;
     private final LongSupplier count;
 
-    Metric(final Kind kind, final String name, final String unit, final String description,
+    @Internal
+    public Metric(final Kind kind, final String name, final String unit, final String description,
             final Map<String, String> tags, final DoubleSupplier value, final LongSupplier count) {
         this.kind = kind;
         this.name = name;

@@ -1,6 +1,13 @@
 package io.quorate.node;
 
 import io.quorate.Internal;
+import io.quorate.node.admin.AdminRequests;
+import io.quorate.node.cycle.ApplyPipeline;
+import io.quorate.node.cycle.CounterPublisher;
+import io.quorate.node.cycle.IdleShortcut;
+import io.quorate.node.cycle.IdleWait;
+import io.quorate.node.cycle.RandomPollOrder;
+import io.quorate.node.cycle.RequestPipeline;
 import io.quorate.node.health.ExplainRequests;
 import io.quorate.node.health.ExplanationBuilder;
 import io.quorate.node.health.HealthPolicy;
@@ -8,6 +15,7 @@ import io.quorate.node.membership.AddressWarnings;
 import io.quorate.node.membership.MembershipRequests;
 import io.quorate.node.membership.PeerAddresses;
 import io.quorate.node.membership.TransferRequests;
+import io.quorate.node.metrics.MetricsSampler;
 import io.quorate.node.requests.MessageReceiver;
 import io.quorate.port.ClientHandler;
 import io.quorate.port.DiskProbe;
@@ -52,13 +60,13 @@ public final class NodeAgent implements Agent {
     private final PeerAddresses peerAddresses;
     private final AddressWarnings addressWarnings;
     private final MembershipRequests membershipRequests;
-    private final ApplyPipeline state;
+    private final ApplyPipeline apply;
     private final TransferRequests transferRequests;
     private final CounterPublisher counterPublisher;
     private final RaftConfig config;
     private final Clocks clocks;
     private final IdleShortcut idleShortcut = new IdleShortcut();
-    private final CoinFlip coinFlip = new CoinFlip();
+    private final RandomPollOrder pollOrder = new RandomPollOrder();
     private final ExplainRequests explainRequests = new ExplainRequests();
     private final Supplier<Explanation> onExplain = this::explain;
     private final Liveness.LostHandler onLost;
@@ -112,16 +120,16 @@ public final class NodeAgent implements Agent {
         addressWarnings = new AddressWarnings(raft, peerAddresses);
         membershipRequests = new MembershipRequests(raft);
         membershipRequests.followAddresses(peerAddresses);
-        state = new ApplyPipeline(config, limits, policy, storage, stateMachine, clocks, pipeline,
+        apply = new ApplyPipeline(config, limits, policy, storage, stateMachine, clocks, pipeline,
                 raft);
         onLost = raft.condition()::onConnectionLost;
         transferRequests = new TransferRequests(raft);
         pipeline.requests.adminHandler(new AdminRequests(config.self(), raft, pipeline,
-                membershipRequests, transferRequests, state.snapshots, counters, limits)
+                membershipRequests, transferRequests, apply.snapshots, counters, limits)
                 .explainingBy(onExplain)::take);
         health = new HealthPolicy(HealthLimits.off(), raft, config, nowNs);
         counterPublisher = new CounterPublisher(counters, raft, storage, transport, pipeline,
-                state.applier, state.snapshots);
+                apply.applier, apply.snapshots);
         counterPublisher.publish(health, liveness, nowNs);
         idleWait = new IdleWait(storage, raft, pipeline,
                 () -> nextDeadlineNs() - clocks.monotonic().nanoTime());
@@ -151,7 +159,7 @@ public final class NodeAgent implements Agent {
 
     /** Sets the logger for what the duty cycle reports in words. It must not block. */
     public void reportTo(final BiConsumer<System.Logger.Level, String> logger) {
-        state.notices.sendTo(logger);
+        apply.notices.sendTo(logger);
     }
 
     /** Sets the heap whose use is limited. Call it before the first cycle; without it none is. */
@@ -205,7 +213,7 @@ public final class NodeAgent implements Agent {
     /** Reads all input, and sends nothing. */
     private int poll() {
         pipeline.proposer.nextCycle();
-        final boolean isLocalFirst = coinFlip.isHeads();
+        final boolean isLocalFirst = pollOrder.nextIsLocalFirst();
         int work = isLocalFirst ? pipeline.ingress.poll(CLIENT_LIMIT) : 0;
         work += transport.poll(receiver, PEER_LIMIT);                    // messages of members
         work += transport.pollClients(onClient, CLIENT_LIMIT);           // requests of clients
@@ -213,34 +221,34 @@ public final class NodeAgent implements Agent {
         work += isLocalFirst ? 0 : pipeline.ingress.poll(CLIENT_LIMIT);
         work += liveness.poll(onLost);                                   // processes that are gone
         work += membershipRequests.poll();
-        work += transferRequests.settle();
+        work += transferRequests.advance();
         work += isAskedByOthers() || raft.lastIndex() != seenIndex ? 1 : 0;
         return work + raft.onDurable();                                  // what the disk wrote
     }
 
     private boolean isAskedByOthers() {
-        return state.snapshots.isAsked() || explainRequests.isOpen() || pipeline.founding.isAsked();
+        return apply.snapshots.isAsked() || explainRequests.isOpen() || pipeline.founding.isAsked();
     }
 
     /** Handles what is due at this time, and sends everything, once. */
     private int act() {
-        pipeline.reads.watch().settle(nowNs);                    // was the machine suspended?
+        pipeline.reads.watch().checkForSuspend(nowNs);                 // was the machine suspended?
         int work = raft.onTime(nowNs);                           // elections, heartbeats
-        work += pipeline.founding.settle();
-        work += health.settle(nowNs,
-                state.applier.appliedIndex());    // is this member fit to lead?
-        peerAddresses.settle(nowNs);                             // where are the members?
-        addressWarnings.settle(state.notices);
+        work += pipeline.founding.advance();
+        work += health.checkHealth(nowNs,
+                apply.applier.appliedIndex());    // is this member fit to lead?
+        peerAddresses.refresh(nowNs);                             // where are the members?
+        addressWarnings.logNew(apply.notices);
         work += raft.emit(transport);                            // messages to members
         transport.flush();                                       // peers need not wait for the rest
-        work += state.doWork(nowNs);                             // snapshots, state machine
-        work += pipeline.settle(nowNs);                          // requests of unknown outcome
-        work += pipeline.reads.settle(state.applier.appliedIndex(), !state.snapshots.isRestoring(),
-                CLIENT_LIMIT);
+        work += apply.doWork(nowNs);                             // snapshots, state machine
+        work += pipeline.expireRequests(nowNs);                       // requests of unknown outcome
+        work += pipeline.reads.answerReads(apply.applier.appliedIndex(),
+                !apply.snapshots.isRestoring(), CLIENT_LIMIT);
         pipeline.router.flush();                                 // replies to clients
         transport.flush();
-        pipeline.limit(nowNs, state.applier);                    // bytes in use
-        explainRequests.settle(onExplain);
+        pipeline.limit(nowNs, apply.applier);                    // bytes in use
+        explainRequests.answer(onExplain);
         counterPublisher.publish(health, liveness, nowNs);
         return work;
     }
@@ -248,7 +256,7 @@ public final class NodeAgent implements Agent {
     /** Explains why the cluster makes no progress; other threads call {@link RaftNode#explain}. */
     public Explanation explain() {
         return addressWarnings.addTo(ExplanationBuilder.of(raft.condition().standing(),
-                health.waiting(nowNs, state.applier.appliedIndex(), pipeline.reads.waiting(),
+                health.waiting(nowNs, apply.applier.appliedIndex(), pipeline.reads.waiting(),
                         pipeline.admission.recent(nowNs)),
                 ClusterHealth.of(raft)));
     }
@@ -259,10 +267,10 @@ public final class NodeAgent implements Agent {
     }
 
     /** Stops for good with that reason, unless there is an earlier one. */
-    void fail(final Throwable reason) {
+    public void fail(final Throwable reason) {
         failure = failure == null ? reason : failure;
         stop();
-        state.stop(reason);
+        apply.stop(reason);
     }
 
     /** Stops for good without sending anything, as a crash would. All files stay open. */
@@ -278,7 +286,7 @@ public final class NodeAgent implements Agent {
     }
 
     /** Any thread: makes the next cycle throw instead of run. */
-    void askToStop() {
+    public void askToStop() {
         isAskedToStop = true;
     }
 
@@ -289,7 +297,7 @@ public final class NodeAgent implements Agent {
         final Liveness links = liveness;
         final DiskProbe probe = health.probe();
         try (storage; counters; transport; links; probe) {
-            state.close();           // then the probe is closed first, and the storage last
+            apply.close();           // then the probe is closed first, and the storage last
         } catch (final RuntimeException e) {
             fail(e);
             throw e;
@@ -303,7 +311,7 @@ public final class NodeAgent implements Agent {
 
     /** Any thread: requests a snapshot of the applied state as soon as possible. */
     public void takeSnapshot() {
-        state.snapshots.ask();
+        apply.snapshots.ask();
     }
 
     /** Any thread: see {@link RaftNode#change}. */
@@ -312,8 +320,8 @@ public final class NodeAgent implements Agent {
     }
 
     /** Adds members to connect to, whatever the log says. Call it before the first cycle. */
-    public void acquaint(final List<Peer> others) {
-        peerAddresses.acquaint(others);
+    public void connectAlsoTo(final List<Peer> others) {
+        peerAddresses.connectAlsoTo(others);
     }
 
     /** Any thread: the members as this node knows them. */
@@ -348,7 +356,7 @@ public final class NodeAgent implements Agent {
     }
 
     /** For an inline node: see {@link RaftNode#idleNs}. */
-    long idleNs() {
+    public long idleNs() {
         return idleWait.lengthNs();
     }
 
@@ -360,8 +368,8 @@ public final class NodeAgent implements Agent {
 
     /** When the node has something to do even if no message comes, by its own clock. */
     public long nextDeadlineNs() {
-        return state.isBusy() ? nowNs
-                : pipeline.timeEntries.nextDeadlineNs(state.applier.appliedIndex(),
+        return apply.isBusy() ? nowNs
+                : pipeline.timeEntries.nextDeadlineNs(apply.applier.appliedIndex(),
                         pipeline.forwarded.nextDeadlineNs(
                                 peerAddresses.nextDeadlineNs(health.nextDeadlineNs(nowNs))));
     }
@@ -372,8 +380,8 @@ public final class NodeAgent implements Agent {
     }
 
     /** Any thread: what measures the node for its metrics. */
-    NodeSampler sampler() {
-        return state.sampler;
+    MetricsSampler sampler() {
+        return apply.sampler;
     }
 
     /** The table of sessions, to be inspected. */
@@ -383,7 +391,7 @@ public final class NodeAgent implements Agent {
 
     /** The last entry that was applied to the state machine. */
     public long appliedIndex() {
-        return state.applier.appliedIndex();
+        return apply.applier.appliedIndex();
     }
 
     /** Any thread: why the node stopped; null while it runs, or if it was closed normally. */
@@ -399,5 +407,12 @@ public final class NodeAgent implements Agent {
     @Override
     public String roleName() {
         return name;
+    }
+
+    /** @deprecated use {@link #connectAlsoTo} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public void acquaint(final List<Peer> others) {
+        connectAlsoTo(others);
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.Internal;
 import io.quorate.node.config.DetectionSettings;
 import io.quorate.node.config.DirectoryParser;
 import io.quorate.node.config.SecuritySettings;
@@ -233,7 +234,8 @@ public final class NodeConfigBuilder {
         return peers;
     }
 
-    static void requireAddress(final int id, final String address) {
+    @Internal
+    public static void requireAddress(final int id, final String address) {
         final int colon = address.lastIndexOf(':');
         final String port = address.substring(colon + 1);
         if (colon < 1 || !port.matches("\\d{1,5}") || Integer.parseInt(port) < 1
@@ -316,7 +318,7 @@ public final class NodeConfigBuilder {
         final Range timeout = get(Settings.ELECTION_TIMEOUT);
         final HealthLimits usual = HealthLimits.of(timeout.minNs(), timeout.maxNs());
         final long quietNs = given(Settings.HEALTH_QUIET, usual.quietNs());
-        if (quietNs <= usual.patienceNs()) {
+        if (quietNs <= usual.delayNs()) {
             throw new ConfigException("health.quiet = " + Units.duration(quietNs)
                     + " must be longer than the shortest election timeout = "
                     + Units.duration(timeout.minNs())
@@ -324,7 +326,7 @@ public final class NodeConfigBuilder {
         }
         return new HealthLimits(given(Settings.HEALTH_DISK, usual.diskNs()),
                 given(Settings.HEALTH_APPLY, usual.applyNs()),
-                given(Settings.HEALTH_LOOP, usual.loopNs()), usual.patienceNs(), quietNs,
+                given(Settings.HEALTH_LOOP, usual.loopNs()), usual.delayNs(), quietNs,
                 get(Settings.HEALTH_STAND_AFTER).intValue());
     }
 

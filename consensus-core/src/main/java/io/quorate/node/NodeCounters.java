@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.Internal;
 import io.quorate.node.counters.CounterValues;
 import io.quorate.node.counters.CountersFile;
 import io.quorate.node.counters.CountersFileCreator;
@@ -118,12 +119,14 @@ public final class NodeCounters implements AutoCloseable {
     }
 
     /** The values that the node's thread writes. */
-    CounterValues values() {
+    @Internal
+    public CounterValues values() {
         return values;
     }
 
     /** The node's thread, once in a cycle: lets any thread see what has changed. */
-    void publish() {
+    @Internal
+    public void publish() {
         if (isFileDue) {
             moveToFile();
         }

@@ -1,5 +1,7 @@
 package io.quorate.node;
 
+import io.quorate.node.metrics.MetricCatalog;
+import io.quorate.node.metrics.MetricsSampler;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,12 +15,12 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class NodeMetrics {
     private final String group;
     private final int member;
-    private final NodeSampler sampler;
+    private final MetricsSampler sampler;
     private final List<Metric> fixed;
     private final Map<Integer, Metric> lags = new ConcurrentHashMap<>();
 
     NodeMetrics(final String group, final int member, final NodeCounters counters,
-            final NodeSampler sampler) {
+            final MetricsSampler sampler) {
         this.group = group;
         this.member = member;
         this.sampler = sampler;

@@ -3,12 +3,15 @@ package io.quorate.node;
 import io.quorate.Idle;
 import io.quorate.JvmFlags;
 import io.quorate.Uninterrupted;
-import io.quorate.node.config.HeldEntry;
+import io.quorate.node.apply.StateMachineCloser;
+import io.quorate.node.config.HoldEntriesValue;
 import io.quorate.node.config.SecuritySettings;
-import io.quorate.node.config.ShardCount;
-import io.quorate.node.config.TransportName;
-import io.quorate.node.events.LifeEvents;
+import io.quorate.node.config.ShardCountFile;
+import io.quorate.node.config.TransportNameFile;
 import io.quorate.node.events.NodeEventLogger;
+import io.quorate.node.events.StartAndCloseEvents;
+import io.quorate.node.launch.LeaseClockGuard;
+import io.quorate.node.launch.NodeRunner;
 import io.quorate.port.Durability;
 import io.quorate.port.Liveness;
 import io.quorate.port.LivenessFactory;
@@ -41,12 +44,12 @@ public final class RaftNode implements AutoCloseable {
     private final NodeAgent agent;
     private final NodeCounters counters;
     private final NodeRunner runner;
-    private final LifeEvents life;
+    private final StartAndCloseEvents life;
     private final NodeMetrics metrics;
     private final long transferNsMax;
 
     private RaftNode(final NodeAgent agent, final NodeCounters counters, final NodeRunner runner,
-            final LifeEvents life, final NodeMetrics metrics, final long transferNsMax) {
+            final StartAndCloseEvents life, final NodeMetrics metrics, final long transferNsMax) {
         this.life = life;
         this.metrics = metrics;
         this.agent = agent;
@@ -103,7 +106,7 @@ public final class RaftNode implements AutoCloseable {
             final NodeParts parts, final ErrorHandler onFailure) {
         requireOneGroup(config);
         if (keepsTransport(config)) {
-            TransportName.require(config.disk().directory(), config.wire().transport());
+            TransportNameFile.require(config.disk().directory(), config.wire().transport());
         }
         final StorageFactory storages = parts.storageOf(config);
         JvmFlags.requireCore(storages.jdkPackages());
@@ -134,8 +137,8 @@ public final class RaftNode implements AutoCloseable {
             throw new ConfigException("shards = " + config.shards() + " asks for as many groups;"
                     + " launch them by ShardedNode, or remove the line");
         }
-        HeldEntry.requireWithoutShard(config.limits().held());
-        ShardCount.require(config.disk().directory(), 1);
+        HoldEntriesValue.requireWithoutShard(config.limits().held());
+        ShardCountFile.require(config.disk().directory(), 1);
     }
 
     private static RaftNode launch(final NodeConfig config, final Transport transport,
@@ -145,17 +148,17 @@ public final class RaftNode implements AutoCloseable {
         NodeCounters counters = null;
         try {
             if (keepsTransport(config)) {
-                TransportName.store(config.disk().directory(), config.wire().transport());
+                TransportNameFile.store(config.disk().directory(), config.wire().transport());
             }
             counters = NodeCounters.of(config.disk().directory(),
                     config.disk().durability() == Durability.MEMORY);
-            final NodeAgent agent = new NodeAgent(LeaseClock.raftOf(config), config.ingress(),
+            final NodeAgent agent = new NodeAgent(LeaseClockGuard.raftOf(config), config.ingress(),
                     config.snapshots(), storage,
                     transport, stateMachine, parts.clocks(), counters);
             agent.watchHealth(config.health());
             agent.watchHeap(HeapGauge.ofJvm(config.limits().admission().heapPercent()));
             agent.limitState(config.limits().maxStateBytes());
-            agent.acquaint(config.members());
+            agent.connectAlsoTo(config.members());
             final LivenessFactory watchers = parts.livenessOf(config);
             if (watchers != null) {
                 links = watchers.open(config.transportSettings(),
@@ -171,7 +174,8 @@ public final class RaftNode implements AutoCloseable {
                     config.raft(), agent.raft(), links, counters::get, agent::membership,
                     agent::explain);
             agent.reportTo(events::log);
-            final LifeEvents life = LifeEvents.started(parts.groupOf(config), config);
+            final StartAndCloseEvents life = StartAndCloseEvents.started(parts.groupOf(config),
+                    config);
             return new RaftNode(agent, counters, run(agent, events, config, parts, onFailure), life,
                     new NodeMetrics(parts.groupOf(config), config.memberId(), counters,
                             agent.sampler()),

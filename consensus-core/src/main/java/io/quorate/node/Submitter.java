@@ -1,5 +1,8 @@
 package io.quorate.node;
 
+import io.quorate.Internal;
+import io.quorate.node.local.LocalSubmitters;
+import io.quorate.node.local.LongReplies;
 import io.quorate.node.requests.RequestRecord;
 import io.quorate.wire.ClientRequest;
 import org.agrona.BitUtil;
@@ -37,7 +40,7 @@ public final class Submitter implements AutoCloseable {
     private static final int RING_REPLY_MIN = 128;
     private static final int ANSWERS = 1;
 
-    private final int seat;
+    private final int number;
     private final LocalSubmitters submitters;
     private final ManyToOneRingBuffer commands;
     private final OneToOneRingBuffer answers;
@@ -58,9 +61,11 @@ public final class Submitter implements AutoCloseable {
     private Throwable thrown;                   // by the handler
     private volatile boolean isClosed;
 
-    Submitter(final int seat, final LocalSubmitters submitters, final ManyToOneRingBuffer commands,
+    @Internal
+    public Submitter(final int number, final LocalSubmitters submitters,
+            final ManyToOneRingBuffer commands,
             final IngressConfig config, final int window, final LongReplies longReplies) {
-        this.seat = seat;
+        this.number = number;
         this.longReplies = longReplies;
         answer = new Answer(longReplies);
         this.submitters = submitters;
@@ -176,7 +181,7 @@ public final class Submitter implements AutoCloseable {
      */
     private int claim(final int head, final int length) {
         return length > maxCommandLength || isOver() || free == 0 ? -1
-                : commands.tryClaim(LocalSubmitters.typeOf(seat), head + length);
+                : commands.tryClaim(LocalSubmitters.typeOf(number), head + length);
     }
 
     private boolean isOver() {
@@ -277,43 +282,50 @@ public final class Submitter implements AutoCloseable {
         isClosed = true;
     }
 
-    int seat() {
-        return seat;
+    int number() {
+        return number;
     }
 
-    boolean isClosed() {
+    @Internal
+    public boolean isClosed() {
         return isClosed;
     }
 
     /** Node's thread: notes the bytes of the command in that slot. */
-    void charge(final int slot, final int bytes) {
+    @Internal
+    public void charge(final int slot, final int bytes) {
         charges[slot] = bytes;
     }
 
     /** Node's thread: returns the bytes of the command in that slot, which is answered. */
-    int discharge(final int slot) {
+    @Internal
+    public int discharge(final int slot) {
         final int bytes = charges[slot];
         charges[slot] = 0;
         return bytes;
     }
 
     /** Bytes of the longest reply that travels in the ring. */
-    int ringReplyLength() {
+    @Internal
+    public int ringReplyLength() {
         return ringReplyLength;
     }
 
     /** Node's thread: copies a longer reply, before its answer; false if there is no room. */
-    boolean keepLong(final DirectBuffer reply, final int length) {
+    @Internal
+    public boolean keepLong(final DirectBuffer reply, final int length) {
         return longReplies.write(reply, length);
     }
 
     /** Node's thread: bytes of the longest batch of answers. */
-    int maxBatchLength() {
+    @Internal
+    public int maxBatchLength() {
         return answers.maxMsgLength();
     }
 
     /** Node's thread: adds a batch of answers. There is always room, as the window reserves it. */
-    void answer(final DirectBuffer batch, final int length) {
+    @Internal
+    public void answer(final DirectBuffer batch, final int length) {
         if (!answers.write(ANSWERS, batch, 0, length)) {
             throw new IllegalStateException("no room for an answer that was promised it");
         }

@@ -2,7 +2,7 @@ package io.quorate.raft;
 
 import io.quorate.port.Outbound;
 import io.quorate.port.VoteStore;
-import io.quorate.raft.Founding.Answer;
+import io.quorate.raft.ClusterFounding.Answer;
 import io.quorate.wire.Message;
 import io.quorate.wire.RequestVote;
 import io.quorate.wire.VoteReply;
@@ -12,7 +12,7 @@ import java.util.Arrays;
  * Prevents members with empty logs from founding a second cluster beside one that is paused, starts
  * late or has lost disks. An empty candidate wins only if all other listed members have answered,
  * in that very election, that they are empty and list the same members. Only an operator's order
- * lets it go on without the silent ones: see {@link Founding}.
+ * lets it go on without the silent ones: see {@link ClusterFounding}.
  *
  * <p>A member that hears of a log stores who has it. It then starts no election, and votes for no
  * empty candidate, until its own log names the members: the list in its file may not be the
@@ -119,7 +119,7 @@ final class BootstrapGuard {
     /** A member without a vote takes part in an election by its answer to this. */
     private RequestVote inquiryTo(final Configuration.Member member) {
         return inquiry.term(state.term() + 1).inquiry(true).preVote(true).ordered(isOrdered())
-                .campaign(member.isVoter() ? NO_ELECTION : electionNumber)
+                .electionNumber(member.isVoter() ? NO_ELECTION : electionNumber)
                 .identity(state.identity());
     }
 
@@ -142,7 +142,7 @@ final class BootstrapGuard {
             return;
         }
         final boolean isOfElection =
-                electionNumber != NO_ELECTION && reply.campaign() == electionNumber;
+                electionNumber != NO_ELECTION && reply.electionNumber() == electionNumber;
         answers[slot] = answerIn(reply);
         answeredNs[slot] = state.nowNs() + reply.remainingNs();    // a refusal holds so long
         askAtNs[slot] = answeredNs[slot] + retryNs;

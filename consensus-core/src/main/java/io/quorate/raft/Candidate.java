@@ -197,7 +197,7 @@ final class Candidate {
 
     /** Whether a reply belongs to another election, or comes from a voter that has granted. */
     private boolean isStale(final VoteReply reply, final int slot) {
-        return reply.campaign() != electionNumber
+        return reply.electionNumber() != electionNumber
                 || reply.isPreVote() != (state.role() == Role.PRE_CANDIDATE)
                 || state.role() != Role.PRE_CANDIDATE && state.role() != Role.CANDIDATE
                 || reply.isGranted() && !reply.isPreVote() && reply.term() != state.term()
@@ -247,7 +247,8 @@ final class Candidate {
         for (int slot = 0; slot < slots.limit(); slot++) {
             if (isUnanswered(slot) && state.nowNs() - askAtNs[slot] >= 0) {
                 request.term(isPreVote ? state.term() + 1 : state.term()).preVote(isPreVote)
-                        .last(state.lastIndex(), state.log().lastTerm()).campaign(electionNumber)
+                        .last(state.lastIndex(), state.log().lastTerm())
+                        .electionNumber(electionNumber)
                         .transfer(!isPreVote && state.term() == transferTerm)
                         .askedAll(!isPreVote && state.lastIndex() == 0)
                         .ordered(bootstrap.isOrdered())

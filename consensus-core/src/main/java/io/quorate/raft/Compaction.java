@@ -70,7 +70,15 @@ public final class Compaction {
      * The lowest last entry of the snapshots that this leader is sending: later entries must stay
      * in the log. {@link Long#MAX_VALUE} if there is none.
      */
+    public long lowestIndexInTransfer() {
+        return parts.state.role() == Role.LEADER ? parts.leader.lowestIndexInTransfer()
+                : Long.MAX_VALUE;
+    }
+
+    /** @deprecated use {@link #lowestIndexInTransfer} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public long lowestShipped() {
-        return parts.state.role() == Role.LEADER ? parts.leader.lowestShipped() : Long.MAX_VALUE;
+        return lowestIndexInTransfer();
     }
 }

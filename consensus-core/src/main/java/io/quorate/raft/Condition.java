@@ -65,7 +65,7 @@ public final class Condition {
     /** The last entry that a follower is known to have stored; 0 unless this member leads. */
     public long matchIndex(final int followerId) {
         if (state.role() == Role.LEADER) {
-            for (final Progress peer : parts.leader.tracker().peers()) {
+            for (final ReplicationProgress peer : parts.leader.tracker().peers()) {
                 if (peer.id == followerId) {
                     return peer.matchIndex();
                 }
@@ -90,7 +90,7 @@ public final class Condition {
     /**
      * The member whose log this one has heard of; 0 if there is none.
      *
-     * @deprecated use {@link Founding#logHolder}
+     * @deprecated use {@link ClusterFounding#logHolder}
      */
     @Deprecated
     public int memberWithLog() {

@@ -44,12 +44,12 @@ final class EntrySender {
     }
 
     /** Sends what is due to each peer; returns the number of messages. */
-    int emit(final Progress[] peers, final Outbound outbound) {
+    int emit(final ReplicationProgress[] peers, final Outbound outbound) {
         final long lastIndex = state.log().lastIndex();
         final long appended = lastIndex - seenIndex;
         seenIndex = lastIndex;
         int sent = 0;
-        for (final Progress peer : peers) {
+        for (final ReplicationProgress peer : peers) {
             if (peer.isHeartbeatDue() && sendHeartbeat(peer, outbound)) {
                 sent++;
             }
@@ -61,7 +61,7 @@ final class EntrySender {
         return sent;
     }
 
-    private boolean sendHeartbeat(final Progress peer, final Outbound outbound) {
+    private boolean sendHeartbeat(final ReplicationProgress peer, final Outbound outbound) {
         final long prev = peer.heartbeatPrev(state.log().lastIndex());
         fill(prev >= state.log().firstIndex() - 1 ? prev : 0).commitIndex(state.commitIndex())
                 .upgraded(false);
@@ -73,7 +73,7 @@ final class EntrySender {
     }
 
     /** Sends it with an empty body, so that it travels behind the entries and not ahead of them. */
-    private boolean sendLossCheck(final Progress peer, final Outbound outbound) {
+    private boolean sendLossCheck(final ReplicationProgress peer, final Outbound outbound) {
         final long prev = peer.lastSentIndex();
         if (prev < state.log().firstIndex() - 1) {
             peer.giveUpInFlight();
@@ -87,7 +87,8 @@ final class EntrySender {
         return true;
     }
 
-    private int sendEntries(final Progress peer, final long appended, final Outbound outbound) {
+    private int sendEntries(final ReplicationProgress peer, final long appended,
+            final Outbound outbound) {
         final int allowed = appended == 0 ? IDLE_MESSAGES : 0;
         long credit = Math.min(credits[peer.slot], 0) + GAIN * appended;
         int sent = 0;
@@ -104,7 +105,7 @@ final class EntrySender {
         return sent;
     }
 
-    private boolean sendNext(final Progress peer, final Outbound outbound) {
+    private boolean sendNext(final ReplicationProgress peer, final Outbound outbound) {
         final RaftLog log = state.log();
         final long next = peer.nextIndex();
         if (next < log.firstIndex()) {

@@ -14,7 +14,7 @@ final class Follower {
 
     private final RaftState state;
     private final AppendReply reply;
-    private final VoterClocks clocks;
+    private final VoterWallClocks clocks;
     private final ReceivedEntries received = new ReceivedEntries();
     private long agreedIndex;        // up to here the log is the leader's
     private long agreedTerm = NONE;
@@ -30,7 +30,7 @@ final class Follower {
     private BooleanSupplier isRestoring = () -> false;
     private boolean wasRestoring;    // as last reported
 
-    Follower(final RaftState state, final AppendReply reply, final VoterClocks clocks) {
+    Follower(final RaftState state, final AppendReply reply, final VoterWallClocks clocks) {
         this.clocks = clocks;
         this.state = state;
         this.reply = reply;

@@ -49,7 +49,7 @@ final class FollowerHealthChecks {
         }
         int sent = 0;
         int failed = 0;
-        for (final Progress peer : tracker.peers()) {
+        for (final ReplicationProgress peer : tracker.peers()) {
             final FollowerCheck follower = checkOf(peer);
             failed += follower.isSuspicious(state.nowNs()) ? 1 : 0;
             final long number = follower.dueCheck();
@@ -65,7 +65,7 @@ final class FollowerHealthChecks {
     }
 
     /** The check of a follower; starts again in a new term or for another member. */
-    private FollowerCheck checkOf(final Progress peer) {
+    private FollowerCheck checkOf(final ReplicationProgress peer) {
         if (checks[peer.slot] == null) {
             checks[peer.slot] = settings.followerCheck(state.nowNs());
         } else if (term != state.term() || ids[peer.slot] != peer.id) {

@@ -29,7 +29,7 @@ final class Leader {
     private final EntrySender entries;
     private final SnapshotSender snapshots;
     private final Reconfiguration reconfiguration;
-    private final VoterClocks clocks;
+    private final VoterWallClocks clocks;
     private final long[] positions = new long[MemberSlots.CAPACITY];     // one per slot, reused
     private long heartbeatDueNs;
     private boolean hasAppendedNoOp;
@@ -46,7 +46,7 @@ final class Leader {
         this.readRequests = readRequests;
         this.transfer = transfer;
         this.snapshots = snapshots;
-        clocks = new VoterClocks(state, config);
+        clocks = new VoterWallClocks(state, config);
         tracker = new ProgressTracker(state, config, message);
         entries = new EntrySender(state, config, message, lease, tracker, snapshots);
         preferredLeader = new PreferredLeader(state, config, transfer);
@@ -82,7 +82,7 @@ final class Leader {
 
     /** A follower reports how far its log agrees with this leader's, or that it does not. */
     void onAppendReply(final AppendReply reply, final int slot) {
-        final Progress peer = tracker.progress(slot, reply.from());
+        final ReplicationProgress peer = tracker.progress(slot, reply.from());
         if (peer == null || isImpossible(reply)) {
             return;
         }
@@ -108,7 +108,7 @@ final class Leader {
 
     /** A follower reports how much of a snapshot it has written, which also counts as contact. */
     void onSnapshotReply(final SnapshotReply reply, final int slot) {
-        final Progress peer = tracker.progress(slot, reply.from());
+        final ReplicationProgress peer = tracker.progress(slot, reply.from());
         if (peer == null || reply.round() > lease.rounds().newest()) {
             return;
         }
@@ -127,7 +127,7 @@ final class Leader {
      * Whether a reply tells of the storage that the peer has open now. If the peer has restarted,
      * the next round asks it at once how far its log goes.
      */
-    private boolean isFromCurrentStorage(final Progress peer, final Message reply,
+    private boolean isFromCurrentStorage(final ReplicationProgress peer, final Message reply,
             final long round) {
         final boolean isCurrent =
                 peer.checkIncarnation(reply.incarnation(), round, lease.rounds().newest() + 1);
@@ -143,8 +143,8 @@ final class Leader {
         return staleReplies;
     }
 
-    private void acknowledge(final Progress peer, final long round) {
-        final HeartbeatRounds rounds = lease.rounds();
+    private void acknowledge(final ReplicationProgress peer, final long round) {
+        final HeartbeatSendTimes rounds = lease.rounds();
         if (rounds.isRemembered(round)) {
             peer.acknowledged(round, rounds.sentNs(round));
         }
@@ -171,7 +171,7 @@ final class Leader {
 
     /** Commits what a quorum has on disk, if its last entry is of this term (§5.4.2). */
     void advanceCommit() {
-        for (final Progress peer : tracker.peers()) {
+        for (final ReplicationProgress peer : tracker.peers()) {
             positions[peer.slot] = peer.matchIndex();
         }
         positions[MemberSlots.SELF] = state.durableIndex();
@@ -183,7 +183,7 @@ final class Leader {
     }
 
     private void confirmRounds() {
-        for (final Progress peer : tracker.peers()) {
+        for (final ReplicationProgress peer : tracker.peers()) {
             positions[peer.slot] = peer.acknowledgedRound();
         }
         positions[MemberSlots.SELF] = lease.rounds().newest();
@@ -220,7 +220,7 @@ final class Leader {
     private void beginRound(final long nowNs) {
         heartbeatDueNs = nowNs + config.heartbeatNs();
         lease.rounds().begin(nowNs);
-        for (final Progress peer : tracker.peers()) {
+        for (final ReplicationProgress peer : tracker.peers()) {
             peer.onHeartbeatRound();
             snapshots.onHeartbeatRound(peer);
         }
@@ -234,7 +234,7 @@ final class Leader {
     }
 
     private void requestHeartbeats() {
-        for (final Progress peer : tracker.peers()) {
+        for (final ReplicationProgress peer : tracker.peers()) {
             if (state.membership().quorum().includes(peer.slot)) {
                 peer.requestHeartbeat();
             }
@@ -243,7 +243,7 @@ final class Leader {
 
     /** When the newest round was sent that a quorum has acknowledged. */
     private long quorumContactNs(final long nowNs) {
-        for (final Progress peer : tracker.peers()) {
+        for (final ReplicationProgress peer : tracker.peers()) {
             positions[peer.slot] = peer.contactNs() - nowNs;   // differences, as nanoTime may wrap
         }
         positions[MemberSlots.SELF] = 0;
@@ -254,7 +254,7 @@ final class Leader {
         return reconfiguration;
     }
 
-    VoterClocks clocks() {
+    VoterWallClocks clocks() {
         return clocks;
     }
 
@@ -274,7 +274,7 @@ final class Leader {
     /** Sends heartbeats, entries, then snapshots, so that these delay nobody's entries. */
     int emit(final Outbound outbound) {
         int sent = entries.emit(tracker.peers(), outbound);
-        for (final Progress peer : tracker.peers()) {
+        for (final ReplicationProgress peer : tracker.peers()) {
             sent += snapshots.emit(peer, lease.rounds().newest(), outbound);
         }
         return sent + readRequests.emit(outbound) + transfer.emit(outbound);
@@ -287,15 +287,15 @@ final class Leader {
     /** Ends what only a leader does: a change of members, and snapshots being sent. */
     void onSteppedDown() {
         reconfiguration.onSteppedDown();
-        for (final Progress peer : tracker.peers()) {
+        for (final ReplicationProgress peer : tracker.peers()) {
             peer.cancelSnapshot();
         }
     }
 
     /** The lowest last entry of the snapshots being sent; {@link Long#MAX_VALUE} for none. */
-    long lowestShipped() {
+    long lowestIndexInTransfer() {
         long lowest = Long.MAX_VALUE;
-        for (final Progress peer : tracker.peers()) {
+        for (final ReplicationProgress peer : tracker.peers()) {
             final Snapshot snapshot = peer.snapshotTransfer().snapshot();
             lowest = snapshot == null ? lowest : Math.min(lowest, snapshot.lastIndex());
         }
@@ -305,7 +305,7 @@ final class Leader {
     /** The lowest index that every peer has on disk. */
     long matchedByAll() {
         long lowest = state.durableIndex();
-        for (final Progress peer : tracker.peers()) {
+        for (final ReplicationProgress peer : tracker.peers()) {
             lowest = Math.min(lowest, peer.matchIndex());
         }
         return lowest;

@@ -20,7 +20,7 @@ final class LeaderLease {
      */
     static final long ROUND_SPACING_NS = 250_000;
 
-    private final HeartbeatRounds rounds;
+    private final HeartbeatSendTimes rounds;
     private final long leaseNs;
     private long firstIndex;
     private long requestedRound;
@@ -36,7 +36,7 @@ final class LeaderLease {
      * @param leaseNs how long a lease lasts; 0 for no leases
      */
     LeaderLease(final long spanNs, final long leaseNs) {
-        rounds = new HeartbeatRounds(spanNs);
+        rounds = new HeartbeatSendTimes(spanNs);
         this.leaseNs = leaseNs;
     }
 
@@ -56,7 +56,7 @@ final class LeaderLease {
         return Math.max(commitIndex, firstIndex);
     }
 
-    HeartbeatRounds rounds() {
+    HeartbeatSendTimes rounds() {
         return rounds;
     }
 

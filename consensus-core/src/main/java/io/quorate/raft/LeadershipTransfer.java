@@ -14,7 +14,7 @@ import io.quorate.wire.TimeoutNow;
  * after the longest election timeout.
  */
 final class LeadershipTransfer {
-    private static final Progress[] NOBODY = {};
+    private static final ReplicationProgress[] NOBODY = {};
 
     /** A peer that has not acknowledged a round of the last this many heartbeats is silent. */
     private static final int MISSED_HEARTBEATS_MAX = 2;
@@ -27,8 +27,8 @@ final class LeadershipTransfer {
     private final long retryNs;
     private final long silenceNsMax;
     private TransferOutcome outcome = TransferOutcome.ABORTED; // nothing under way
-    private Progress[] candidates = NOBODY;                    // if the caller named no target
-    private Progress target;
+    private ReplicationProgress[] candidates = NOBODY;              // if the caller named no target
+    private ReplicationProgress target;
     private long attempts;
     private long term;
     private boolean isTimerStarted;                            // at the first onTime after begin
@@ -53,14 +53,14 @@ final class LeadershipTransfer {
      * @param id the member that is to lead; 0 for the best one
      * @return the number of the attempt, from 1 on, or a {@link Refusal}
      */
-    long begin(final int id, final Progress[] peers) {
+    long begin(final int id, final ReplicationProgress[] peers) {
         if (isUnderWay()) {
             return Refusal.TRANSFER_IN_FLIGHT;
         }
         if (state.membership().isChanging(state.commitIndex())) {
             return Refusal.CHANGE_IN_FLIGHT;
         }
-        final Progress to = id == 0 ? bestTarget(peers) : votingPeer(id, peers);
+        final ReplicationProgress to = id == 0 ? bestTarget(peers) : votingPeer(id, peers);
         if (to == null) {
             return Refusal.NO_SUCCESSOR;
         }
@@ -73,8 +73,8 @@ final class LeadershipTransfer {
         return ++attempts;
     }
 
-    private Progress votingPeer(final int id, final Progress[] peers) {
-        for (final Progress peer : peers) {
+    private ReplicationProgress votingPeer(final int id, final ReplicationProgress[] peers) {
+        for (final ReplicationProgress peer : peers) {
             if (peer.id == id && remainsVoter(peer)) {
                 return peer;
             }
@@ -83,16 +83,16 @@ final class LeadershipTransfer {
     }
 
     /** Whether a peer is a voter, and remains one if the members are changing. */
-    private boolean remainsVoter(final Progress peer) {
+    private boolean remainsVoter(final ReplicationProgress peer) {
         final Configuration.Member member = state.configuration().member(peer.id);
         return member != null && member.after() == MemberRole.VOTER
                 && state.membership().quorum().includes(peer.slot);
     }
 
     /** The best healthy voter in contact that may start elections; null if there is none. */
-    private Progress bestTarget(final Progress[] peers) {
-        Progress best = null;
-        for (final Progress peer : peers) {
+    private ReplicationProgress bestTarget(final ReplicationProgress[] peers) {
+        ReplicationProgress best = null;
+        for (final ReplicationProgress peer : peers) {
             if (remainsVoter(peer)
                     && ElectionPriority.mayStartElection(state.configuration(), peer.id)
                     && !peer.isUnhealthy()
@@ -107,12 +107,12 @@ final class LeadershipTransfer {
     /**
      * Prefers a peer that is not silent, then the longer log, which takes less time to complete.
      */
-    private boolean isBetter(final Progress peer, final Progress than) {
+    private boolean isBetter(final ReplicationProgress peer, final ReplicationProgress than) {
         return isSilent(peer) == isSilent(than) ? peer.matchIndex() > than.matchIndex()
                 : isSilent(than);
     }
 
-    private boolean isSilent(final Progress peer) {
+    private boolean isSilent(final ReplicationProgress peer) {
         return state.nowNs() - peer.contactNs() > silenceNsMax;
     }
 
@@ -158,7 +158,8 @@ final class LeadershipTransfer {
      * Chooses another target if this one is silent. The timeout runs on, as clients are waiting.
      */
     private void replaceSilentTarget(final long nowNs) {
-        final Progress other = isSilent(target) || !remainsVoter(target) ? bestTarget(candidates)
+        final ReplicationProgress other = isSilent(target) || !remainsVoter(target)
+                ? bestTarget(candidates)
                 : null;
         if (other != null && !isSilent(other)) {
             target = other;

@@ -21,7 +21,7 @@ final class LearnerCatchUp {
      */
     private static final int TIMEOUTS_TO_LOAD = 120;
 
-    private final Progress member;
+    private final ReplicationProgress member;
     private final long timeoutNs;
     private long goalIndex;
     private long roundBeganNs;
@@ -32,7 +32,7 @@ final class LearnerCatchUp {
     private int rounds;
     private boolean wasFast;
 
-    LearnerCatchUp(final Progress member, final long lastIndex, final long nowNs,
+    LearnerCatchUp(final ReplicationProgress member, final long lastIndex, final long nowNs,
             final long timeoutNs) {
         this.member = member;
         this.timeoutNs = timeoutNs;
@@ -47,7 +47,7 @@ final class LearnerCatchUp {
         final long match = member.matchIndex();
         final long bytes = member.snapshotTransfer().written();
         final boolean isLoadingNow =
-                member.isRestoring() || member.state() == Progress.State.SNAPSHOT;
+                member.isRestoring() || member.state() == ReplicationProgress.State.SNAPSHOT;
         if (match > matchIndex || bytes != snapshotBytes || isLoadingNow != isLoading
                 || (match >= lastIndex || member.isRestoring()) && isHeard(nowNs)) {
             progressNs = nowNs;

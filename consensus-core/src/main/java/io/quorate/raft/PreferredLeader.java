@@ -17,7 +17,7 @@ final class PreferredLeader {
     private final LeadershipTransfer transfer;
     private final long holdNs;
     private final long silenceNsMax;
-    private Progress preferred;
+    private ReplicationProgress preferred;
     private long sinceNs;
     private long agreedBefore;           // the commit index a heartbeat ago
     private boolean isInterim;           // elected as a last resort
@@ -52,9 +52,10 @@ final class PreferredLeader {
     }
 
     /** At a heartbeat: the member to transfer leadership to now; 0 for none. */
-    int transferTarget(final long nowNs, final Progress[] peers) {
+    int transferTarget(final long nowNs, final ReplicationProgress[] peers) {
         isInterim &= nowNs - sinceNs < silenceNsMax;
-        final Progress next = isInterim ? bestSuccessor(peers) : steadyPreferred(nowNs, peers);
+        final ReplicationProgress next = isInterim ? bestSuccessor(peers)
+                : steadyPreferred(nowNs, peers);
         if (next == null || transfer.outcome() == TransferOutcome.UNDER_WAY
                 || state.membership().isChanging(state.commitIndex())) {
             return 0;
@@ -67,9 +68,9 @@ final class PreferredLeader {
     }
 
     /** The healthy voter with the longest log that has answered and may lead. */
-    private Progress bestSuccessor(final Progress[] peers) {
-        Progress best = null;
-        for (final Progress peer : peers) {
+    private ReplicationProgress bestSuccessor(final ReplicationProgress[] peers) {
+        ReplicationProgress best = null;
+        for (final ReplicationProgress peer : peers) {
             if (state.membership().quorum().includes(peer.slot) && peer.acknowledgedRound() > 0
                     && !peer.isUnhealthy()
                     && ElectionPriority.mayStartElection(state.configuration(), peer.id)
@@ -81,8 +82,9 @@ final class PreferredLeader {
     }
 
     /** The preferred member, if it has kept up for the hold time; else null. */
-    private Progress steadyPreferred(final long nowNs, final Progress[] peers) {
-        final Progress most = mostPreferred(nowNs, peers);
+    private ReplicationProgress steadyPreferred(final long nowNs,
+            final ReplicationProgress[] peers) {
+        final ReplicationProgress most = mostPreferred(nowNs, peers);
         agreedBefore = state.commitIndex();
         if (most == null || most != preferred) {
             preferred = most;
@@ -93,10 +95,10 @@ final class PreferredLeader {
     }
 
     /** The member with the highest priority above this leader's, of those that keep up. */
-    private Progress mostPreferred(final long nowNs, final Progress[] peers) {
-        Progress most = null;
+    private ReplicationProgress mostPreferred(final long nowNs, final ReplicationProgress[] peers) {
+        ReplicationProgress most = null;
         int priority = ElectionPriority.priority(state.configuration(), state.id());
-        for (final Progress peer : peers) {
+        for (final ReplicationProgress peer : peers) {
             final int its = ElectionPriority.priority(state.configuration(), peer.id);
             if (its > priority && state.membership().quorum().includes(peer.slot)
                     && !peer.isUnhealthy() && keepsUp(nowNs, peer)) {
@@ -107,7 +109,7 @@ final class PreferredLeader {
         return most;
     }
 
-    private boolean keepsUp(final long nowNs, final Progress peer) {
+    private boolean keepsUp(final long nowNs, final ReplicationProgress peer) {
         return peer.matchIndex() >= agreedBefore && nowNs - peer.contactNs() < silenceNsMax;
     }
 }

@@ -7,19 +7,19 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The {@link Progress} of every member that a leader replicates to: voters first, then learners,
- * then observers, so that members without a vote never delay a commit. A removed member stays for a
- * while at the end, to receive the entry that removes it (thesis §4.2.2).
+ * The {@link ReplicationProgress} of every member that a leader replicates to: voters first, then
+ * learners, then observers, so that members without a vote never delay a commit. A removed member
+ * stays for a while at the end, to receive the entry that removes it (thesis §4.2.2).
  */
 final class ProgressTracker {
-    private static final Progress[] NOBODY = {};
+    private static final ReplicationProgress[] NOBODY = {};
 
     private final RaftState state;
     private final RaftConfig config;
-    private final Progress[] bySlot = new Progress[MemberSlots.CAPACITY];
+    private final ReplicationProgress[] bySlot = new ReplicationProgress[MemberSlots.CAPACITY];
     private final Trouble[] troubles = new Trouble[MemberSlots.CAPACITY];  // of the peers, by slot
     private final AppendEntries message;
-    private Progress[] peers = NOBODY;
+    private ReplicationProgress[] peers = NOBODY;
     private int named;                // the position of the peer that messages name as troubled
     private long removedSinceNs;
     private boolean isDegraded;
@@ -53,11 +53,11 @@ final class ProgressTracker {
      * @param nextRound the next heartbeat round to begin
      */
     void update(final Configuration before, final long nextRound, final long nowNs) {
-        final List<Progress> next = new ArrayList<>();
+        final List<ReplicationProgress> next = new ArrayList<>();
         state.configuration().inReplicationOrder().filter(member -> member.id() != state.id())
                 .forEach(member -> next.add(startProgress(member.id(),
                         before.member(member.id()) == null, nextRound, nowNs)));
-        for (final Progress peer : peers) {
+        for (final ReplicationProgress peer : peers) {
             if (!next.contains(peer)) {
                 next.add(peer);
                 removedSinceNs = nowNs;
@@ -66,12 +66,12 @@ final class ProgressTracker {
         peers = next.toArray(NOBODY);
     }
 
-    private Progress startProgress(final int id, final boolean isNew, final long nextRound,
-            final long nowNs) {
+    private ReplicationProgress startProgress(final int id, final boolean isNew,
+            final long nextRound, final long nowNs) {
         final int slot = state.membership().slots().slotOf(id);
         if (isNew || progress(slot, id) == null) {
             if (bySlot[slot] == null || bySlot[slot].id != id) {
-                bySlot[slot] = new Progress(id, slot, config);
+                bySlot[slot] = new ReplicationProgress(id, slot, config);
             }
             troubles[slot] = Trouble.NONE;
             bySlot[slot].begin(state.lastIndex() + 1, nextRound, nowNs);
@@ -80,23 +80,23 @@ final class ProgressTracker {
     }
 
     /** All peers, in the order of replication; an array, so that loops allocate no iterator. */
-    Progress[] peers() {
+    ReplicationProgress[] peers() {
         return peers;
     }
 
     /** The progress of the member with that id and slot; null if it is not tracked. */
-    Progress progress(final int slot, final int id) {
-        final Progress progress = bySlot[slot];
+    ReplicationProgress progress(final int slot, final int id) {
+        final ReplicationProgress progress = bySlot[slot];
         return progress != null && progress.id == id && isTracked(progress) ? progress : null;
     }
 
     /** The progress of a member of the newest configuration. */
-    Progress progress(final int id) {
+    ReplicationProgress progress(final int id) {
         return progress(state.membership().slots().slotOf(id), id);
     }
 
-    private boolean isTracked(final Progress progress) {
-        for (final Progress peer : peers) {
+    private boolean isTracked(final ReplicationProgress progress) {
+        for (final ReplicationProgress peer : peers) {
             if (peer == progress) {
                 return true;
             }
@@ -116,7 +116,7 @@ final class ProgressTracker {
             sampledNs = nowNs;
         }
         isDegraded = false;
-        for (final Progress peer : peers) {
+        for (final ReplicationProgress peer : peers) {
             final boolean isVoter = state.membership().quorum().includes(peer.slot);
             troubles[peer.slot] = trouble(peer, isVoter, nowNs - peer.contactNs() > spanNs);
             isDegraded |= isVoter && troubles[peer.slot] != Trouble.NONE;
@@ -124,7 +124,8 @@ final class ProgressTracker {
         nameNextTroubled();
     }
 
-    private Trouble trouble(final Progress peer, final boolean isVoter, final boolean isSilent) {
+    private Trouble trouble(final ReplicationProgress peer, final boolean isVoter,
+            final boolean isSilent) {
         if (isSilent && state.membership().hasOtherStorage(peer.slot, peer.id)) {
             return Trouble.DISPLACED;
         }
@@ -137,7 +138,7 @@ final class ProgressTracker {
     /** A message has room for one troubled member, so they take turns. */
     private void nameNextTroubled() {
         for (int step = 1; step <= peers.length; step++) {
-            final Progress peer = peers[(named + step) % peers.length];
+            final ReplicationProgress peer = peers[(named + step) % peers.length];
             if (troubles[peer.slot] != Trouble.NONE) {
                 named = (named + step) % peers.length;
                 message.trouble(peer.id, troubles[peer.slot]);
@@ -149,7 +150,7 @@ final class ProgressTracker {
 
     /** What was wrong with that member at the last {@link #updateDegraded}. */
     Trouble troubleOf(final int id) {
-        for (final Progress peer : peers) {
+        for (final ReplicationProgress peer : peers) {
             if (peer.id == id) {
                 return troubles[peer.slot];
             }
@@ -171,16 +172,16 @@ final class ProgressTracker {
             removedSinceNs = nowNs;
         } else if (nowNs - removedSinceNs > config.electionTimeoutNsMin()
                 && peers.length > 0 && !isMember(peers[peers.length - 1])) {
-            for (final Progress peer : peers) {
+            for (final ReplicationProgress peer : peers) {
                 if (!isMember(peer)) {
                     peer.cancelSnapshot();
                 }
             }
-            peers = Arrays.stream(peers).filter(this::isMember).toArray(Progress[]::new);
+            peers = Arrays.stream(peers).filter(this::isMember).toArray(ReplicationProgress[]::new);
         }
     }
 
-    private boolean isMember(final Progress peer) {
+    private boolean isMember(final ReplicationProgress peer) {
         return state.configuration().member(peer.id) != null;
     }
 }

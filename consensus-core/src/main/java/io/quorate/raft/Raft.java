@@ -116,7 +116,7 @@ public final class Raft {
     }
 
     /** What keeps a member with an empty log from founding a cluster, and the order to do it. */
-    public Founding founding() {
+    public ClusterFounding founding() {
         return parts.founding;
     }
 
@@ -126,7 +126,7 @@ public final class Raft {
     }
 
     /** How many bytes the members' state machines may hold. */
-    public StateLimits stateLimits() {
+    public StateSizeLimits stateLimits() {
         return state.stateLimits();
     }
 
@@ -136,7 +136,7 @@ public final class Raft {
     }
 
     /** The members that the leader cannot count on, and why. */
-    public Troubles troubles() {
+    public TroubledMembers troubles() {
         return parts.troubles;
     }
 
@@ -272,7 +272,7 @@ public final class Raft {
     }
 
     /** The wall clocks of the voters, for the log's date. */
-    public VoterClocks clocks() {
+    public VoterWallClocks clocks() {
         return parts.leader.clocks();
     }
 

@@ -43,7 +43,7 @@ final class RaftLog {
             if (!holds(disk.log(), newest.lastIndex(), newest.lastTerm())) {
                 disk.log().resetTo(newest.lastIndex(), newest.lastTerm());
             }
-            SnapshotReader.readConfiguration(newest, membership);
+            SnapshotBlockReader.readConfiguration(newest, membership);
         }
         final RaftLog log = new RaftLog(disk.log(), membership);
         if (newest != null && log.upgradeIndex == NOT_UPGRADED) {
@@ -76,13 +76,13 @@ final class RaftLog {
     void resetTo(final Snapshot snapshot) {
         storage.resetTo(snapshot.lastIndex(), snapshot.lastTerm());
         terms.resetTo(snapshot.lastIndex(), snapshot.lastTerm());
-        SnapshotReader.readConfiguration(snapshot, membership);
+        SnapshotBlockReader.readConfiguration(snapshot, membership);
         noteUpgradeIn(snapshot);
     }
 
     /** Sets {@link #upgradeIndex} for a log that does not hold the upgrade's entry. */
     private void noteUpgradeIn(final Snapshot snapshot) {
-        upgradeIndex = SnapshotReader.isUpgraded(snapshot) ? firstIndex() - 1 : NOT_UPGRADED;
+        upgradeIndex = SnapshotBlockReader.isUpgraded(snapshot) ? firstIndex() - 1 : NOT_UPGRADED;
     }
 
     private void noteUpgrade(final long index, final int type, final DirectBuffer payload,

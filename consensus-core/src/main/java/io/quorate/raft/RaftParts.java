@@ -33,8 +33,8 @@ final class RaftParts {
     final RoleTransitions roles;
     final VoteResponder votes;
     final Candidate candidate;
-    final Founding founding;
-    final Troubles troubles;
+    final ClusterFounding founding;
+    final TroubledMembers troubles;
     final StaleLeaderNotice staleLeaders;
     final FollowerHealthChecks followerChecks;
     final PeerHealthChecks checks;
@@ -65,8 +65,8 @@ final class RaftParts {
                 fromSelf(VoteReply.allocated()));
         candidate = new Candidate(state, config, electionTimer, roles, votes, bootstrap,
                 fromSelf(RequestVote.allocated()));
-        founding = new Founding(state, bootstrap, candidate);
-        troubles = new Troubles(state, config, leader.tracker());
+        founding = new ClusterFounding(state, bootstrap, candidate);
+        troubles = new TroubledMembers(state, config, leader.tracker());
         staleLeaders = new StaleLeaderNotice(state, fromSelf(AppendReply.allocated()));
         followerChecks = new FollowerHealthChecks(state, leader.tracker(),
                 config.detection().detector());

@@ -15,7 +15,7 @@ final class RaftState {
     private final Membership membership;
     private final RaftLog log;
     private final Upgrade upgrade;
-    private final StateLimits stateLimits;
+    private final StateSizeLimits stateLimits;
     private Role role = Role.FOLLOWER;
     private long term;
     private int votedFor;
@@ -41,7 +41,7 @@ final class RaftState {
         final Snapshot newest = disk.snapshots().newest();
         log = RaftLog.open(disk, membership);
         upgrade = new Upgrade(log, votes, membership);
-        stateLimits = new StateLimits(id, membership);
+        stateLimits = new StateSizeLimits(id, membership);
         commitIndex = Math.max(log.firstIndex() - 1, newest == null ? 0 : newest.lastIndex());
         durableIndex = log.storage().durableIndex();
     }
@@ -132,7 +132,7 @@ final class RaftState {
         return log;
     }
 
-    StateLimits stateLimits() {
+    StateSizeLimits stateLimits() {
         return stateLimits;
     }
 

@@ -138,7 +138,8 @@ final class Reconfiguration {
         return alive > voters / 2;
     }
 
-    private boolean isAlive(final Progress peer, final long heldIndex, final long nowNs) {
+    private boolean isAlive(final ReplicationProgress peer, final long heldIndex,
+            final long nowNs) {
         return nowNs - peer.contactNs() <= timeoutNs && peer.matchIndex() >= heldIndex;
     }
 

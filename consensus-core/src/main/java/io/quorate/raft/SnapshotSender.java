@@ -31,7 +31,7 @@ final class SnapshotSender {
     }
 
     /** Starts to send the newest snapshot to a peer, if there is one and the peer is alive. */
-    void begin(final Progress peer) {
+    void begin(final ReplicationProgress peer) {
         final Snapshot newest = store.newest();
         if (newest != null && isAlive(peer)) {
             peer.becomeSnapshot(newest);
@@ -42,17 +42,17 @@ final class SnapshotSender {
      * A heartbeat round begins: stops sending to a peer that is dead, so that the snapshot and the
      * log after it need not be kept for it.
      */
-    void onHeartbeatRound(final Progress peer) {
+    void onHeartbeatRound(final ReplicationProgress peer) {
         if (!isAlive(peer)) {
             peer.cancelSnapshot();
         }
     }
 
-    private boolean isAlive(final Progress peer) {
+    private boolean isAlive(final ReplicationProgress peer) {
         return state.nowNs() - peer.contactNs() <= config.electionTimeoutNsMax();
     }
 
-    int emit(final Progress peer, final long round, final Outbound outbound) {
+    int emit(final ReplicationProgress peer, final long round, final Outbound outbound) {
         int sent = 0;
         while (sent < CHUNKS_PER_CYCLE && peer.snapshotTransfer().isDue(windowBytes)
                 && send(peer, round, outbound)) {
@@ -61,23 +61,24 @@ final class SnapshotSender {
         return sent;
     }
 
-    private boolean send(final Progress peer, final long round, final Outbound outbound) {
-        final SnapshotTransfer shipment = peer.snapshotTransfer();
-        final Snapshot snapshot = shipment.snapshot();
+    private boolean send(final ReplicationProgress peer, final long round,
+            final Outbound outbound) {
+        final SnapshotTransfer transfer = peer.snapshotTransfer();
+        final Snapshot snapshot = transfer.snapshot();
         final int room = Math.max(1, outbound.frameCapacity() - message.fixedLength());
-        final int length = shipment.nextLength(room);
+        final int length = transfer.nextLength(room);
         if (chunk.capacity() < length) {
             chunk.wrap(new byte[room]);
         }
-        snapshot.read(shipment.sent(), chunk, 0, length);
+        snapshot.read(transfer.sent(), chunk, 0, length);
         message.term(state.term()).last(snapshot.lastIndex(), snapshot.lastTerm())
-                .content(snapshot.length(), snapshot.digest()).offset(shipment.sent())
+                .content(snapshot.length(), snapshot.digest()).offset(transfer.sent())
                 .round(round).promiseNs(config.promiseNs()).body(chunk, 0, length);
         message.upgraded(state.upgrade().isInLog());
         if (!outbound.send(peer.id, message, chunk, 0, length)) {
             return false;
         }
-        shipment.sent(length);
+        transfer.sent(length);
         return true;
     }
 }

@@ -45,14 +45,25 @@ public record Standing(int id, Role role, long term, int leaderId, Positions log
      *
      * @param isVoter       whether it is a voter
      * @param isDisplaced   whether the cluster knows it by another storage
-     * @param isWordDurable whether its term and vote are on disk; it sends nothing before
+     * @param isVoteDurable whether its term and vote are on disk; it sends nothing before
      * @param promisedNs    how long a promise still keeps it from starting an election; 0 or less
      *                      if none does
      * @param fitness       whether it is healthy enough to lead
-     * @param patienceNs    until its election timer expires
+     * @param electionInNs  until its election timer expires
      */
-    public record Member(boolean isVoter, boolean isDisplaced, boolean isWordDurable,
-            long promisedNs, Fitness fitness, long patienceNs) {
+    public record Member(boolean isVoter, boolean isDisplaced, boolean isVoteDurable,
+            long promisedNs, Fitness fitness, long electionInNs) {
+        /** @deprecated use {@link #isVoteDurable} */
+        @Deprecated
+        public boolean isWordDurable() {
+            return isVoteDurable;
+        }
+
+        /** @deprecated use {@link #electionInNs} */
+        @Deprecated
+        public long patienceNs() {
+            return electionInNs;
+        }
     }
 
     /**
@@ -93,7 +104,7 @@ public record Standing(int id, Role role, long term, int leaderId, Positions log
      */
     public record Peer(int id, boolean isCounted, long matchIndex, long agreedIndex, Pace pace,
             boolean isWindowFull, long silentNs, long round, boolean isUnfit) {
-        static Peer of(final Progress peer, final boolean isCounted, final long nowNs) {
+        static Peer of(final ReplicationProgress peer, final boolean isCounted, final long nowNs) {
             return new Peer(peer.id, isCounted, peer.matchIndex(), peer.agreedIndex(),
                     switch (peer.state()) {
                         case PROBE -> Pace.PROBED;

@@ -105,7 +105,7 @@ final class VoteResponder {
         replyTo[slot] = request.from();
         isPreVote[slot] = request.isPreVote();
         refusals[slot] = refusal;
-        electionNumbers[slot] = request.campaign();
+        electionNumbers[slot] = request.electionNumber();
     }
 
     /** A vote of an older term is worth nothing: its candidate asks again. */
@@ -204,7 +204,8 @@ final class VoteResponder {
                         .preVote(isPreVote[slot]).granted(refusals[slot] == VoteRefusal.NONE)
                         .hasLog(hasLog())
                         .refusal(refusals[slot]).remainingNs(retryAfterNs(refusals[slot]))
-                        .logVolatile(state.durableIndex() == 0).campaign(electionNumbers[slot]);
+                        .logVolatile(state.durableIndex() == 0)
+                        .electionNumber(electionNumbers[slot]);
                 if (!hasLog() && !refusals[slot].isForAWhile()) {
                     reply.listDigest(bootstrap.listDigest());
                 }

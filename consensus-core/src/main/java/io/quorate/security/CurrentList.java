@@ -1,6 +1,6 @@
 package io.quorate.security;
 
-import io.quorate.Threads;
+import io.quorate.ThreadEnd;
 import java.lang.System.Logger.Level;
 import java.lang.System.Logger;
 import java.nio.file.Path;
@@ -114,7 +114,7 @@ final class CurrentList {
         }
         if (ending != null) {
             LockSupport.unpark(ending);
-            Threads.awaitEnd(ending);
+            ThreadEnd.awaitEnd(ending);
         }
     }
 

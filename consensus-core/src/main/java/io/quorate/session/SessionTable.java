@@ -70,9 +70,9 @@ public final class SessionTable implements SnapshotPart {
      * Applies an entry of a session.
      *
      * @param type a session's entry type; the payload must be {@link SessionEntry#isWhole whole}
-     * @return what to do; after {@link Verdict#EXECUTE}, call {@link #keepReply}
+     * @return what to do; after {@link SessionAction#EXECUTE}, call {@link #keepReply}
      */
-    public Verdict apply(final long index, final int type, final DirectBuffer payload,
+    public SessionAction onEntry(final long index, final int type, final DirectBuffer payload,
             final int at) {
         nowMs = Math.max(nowMs, SessionEntry.stampMs(payload, at));
         if (type == EntryType.SESSION_OPEN) {
@@ -83,11 +83,11 @@ public final class SessionTable implements SnapshotPart {
         expire();
         slot = sessions.find(SessionEntry.session(payload, at));
         if (slot == SessionRegistry.NONE) {
-            return Verdict.EXPIRED;
+            return SessionAction.EXPIRED;
         }
         if (type == EntryType.SESSION_CLOSE) {
             remove(slot);
-            return Verdict.DONE;
+            return SessionAction.DONE;
         }
         sessions.touch(slot, nowMs);
         sessions.firstOutstanding(slot, Math.max(sessions.firstOutstanding(slot),
@@ -96,12 +96,12 @@ public final class SessionTable implements SnapshotPart {
         if (!isCommand || replies.longBytes() > 0) {
             replies.freeBelow(slot, sessions.firstOutstanding(slot));
         }
-        return isCommand ? classify(SessionEntry.seq(payload, at)) : Verdict.DONE;
+        return isCommand ? classify(SessionEntry.seq(payload, at)) : SessionAction.DONE;
     }
 
     /** Applies the next command in the same frame as the last one. */
-    public Verdict applyNext() {
-        return slot == SessionRegistry.NONE ? Verdict.EXPIRED : classify(seq + 1);
+    public SessionAction onNextCommand() {
+        return slot == SessionRegistry.NONE ? SessionAction.EXPIRED : classify(seq + 1);
     }
 
     private void updateLimits(final DirectBuffer payload, final int at) {
@@ -165,32 +165,32 @@ public final class SessionTable implements SnapshotPart {
         sessions.remove(session);
     }
 
-    private Verdict open(final long index) {
+    private SessionAction open(final long index) {
         if (sessions.size() >= maxSessions) {
-            return Verdict.FULL;
+            return SessionAction.FULL;
         }
         slot = sessions.add(index, nowMs);
         replies.ensureCapacity(sessions.capacity());
-        return Verdict.OPENED;
+        return SessionAction.OPENED;
     }
 
     /** Numbers that the client no longer waits for are passed over and never executed. */
-    private Verdict classify(final long number) {
+    private SessionAction classify(final long number) {
         seq = number;
         final long first = sessions.firstOutstanding(slot);
         final long next = Math.max(sessions.lastExecuted(slot) + 1, first);
         if (number < first || number > next || number - first >= window) {
-            return Verdict.OUT_OF_SEQUENCE;
+            return SessionAction.OUT_OF_SEQUENCE;
         }
         if (number < next) {
             repeatedReply = replies.find(slot, number);
-            return Verdict.REPEAT;
+            return SessionAction.REPEAT;
         }
-        return Verdict.EXECUTE;
+        return SessionAction.EXECUTE;
     }
 
     /**
-     * After {@link Verdict#EXECUTE}: keeps the reply of the executed command, or
+     * After {@link SessionAction#EXECUTE}: keeps the reply of the executed command, or
      * {@link #TOO_LONG} or {@link #NOT_KEPT} in its place.
      *
      * @return the length of the reply for the client that waits, or {@link #TOO_LONG}
@@ -222,14 +222,14 @@ public final class SessionTable implements SnapshotPart {
         keepReply(index, reply, length);
     }
 
-    /** After {@link Verdict#REPEAT}: the index at which the command was executed. */
+    /** After {@link SessionAction#REPEAT}: the index at which the command was executed. */
     public long repeatedIndex() {
         return replies.index(repeatedReply);
     }
 
     /**
-     * After {@link Verdict#REPEAT}: copies the kept reply, and returns its length or what was kept
-     * in its place.
+     * After {@link SessionAction#REPEAT}: copies the kept reply, and returns its length or what was
+     * kept in its place.
      */
     public int repeat(final MutableDirectBuffer reply) {
         replies.copyTo(repeatedReply, reply, 0);
@@ -323,5 +323,18 @@ public final class SessionTable implements SnapshotPart {
     public int hash() {
         final ExpandableArrayBuffer all = new ExpandableArrayBuffer();
         return Crc32c.of(all, 0, encode(all));
+    }
+
+    /** @deprecated use {@link #onEntry} */
+    @Deprecated
+    public Verdict apply(final long index, final int type, final DirectBuffer payload,
+            final int at) {
+        return Verdict.valueOf(onEntry(index, type, payload, at).name());
+    }
+
+    /** @deprecated use {@link #onNextCommand} */
+    @Deprecated
+    public Verdict applyNext() {
+        return Verdict.valueOf(onNextCommand().name());
     }
 }

@@ -7,7 +7,7 @@ import io.quorate.node.AdmissionLimits;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.Roles;
 import io.quorate.node.Threading;
-import io.quorate.node.config.HeldEntry;
+import io.quorate.node.config.HoldEntriesValue;
 import io.quorate.port.StorageFactory;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
@@ -66,7 +66,7 @@ public final class ShardConfig {
         final ClientBuilder builder = QuorateClient
                 .builder(ShardMap.groupId(cluster.clusterId(), shard, cluster.shards()))
                 .transport(cluster.wire().transport(),
-                        new ClusterClientTransport(cluster.clusterId()))
+                        new SingleGroupClientTransport(cluster.clusterId()))
                 .security(cluster.keyring());
         cluster.wire().options().forEach(builder::option);
         return builder;
@@ -119,7 +119,7 @@ public final class ShardConfig {
                 new AdmissionLimits(share(all.inFlightBytes(), shards),
                         share(all.uncommittedBytes(), shards), share(all.backlogBytes(), shards),
                         share(all.totalBytes(), shards), all.heapPercent()),
-                HeldEntry.ofShard(limits.held(), shard), limits.oldMaxReply(),
+                HoldEntriesValue.ofShard(limits.held(), shard), limits.oldMaxReply(),
                 Math.max(1, limits.maxStateBytes() / shards));
     }
 

@@ -1,7 +1,7 @@
 package io.quorate.shard;
 
 import io.quorate.Idle;
-import io.quorate.Threads;
+import io.quorate.ThreadEnd;
 import io.quorate.WaitingIdleStrategy;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
@@ -80,7 +80,7 @@ public final class ShardedClient implements AutoCloseable {
                 ? new SharedLiveness(Adapters.liveness(cluster.wire().link()), cluster.clusterId())
                 : null;
         final SharedClientTransport transport =
-                new SharedClientTransport(new ClusterClientTransport(cluster.clusterId()));
+                new SharedClientTransport(new SingleGroupClientTransport(cluster.clusterId()));
         final List<QuorateClient> clients = new ArrayList<>();
         try {
             for (int shard = 0; shard < cluster.shards(); shard++) {
@@ -177,7 +177,7 @@ public final class ShardedClient implements AutoCloseable {
     public void close() {
         isClosed = true;
         if (Thread.currentThread() != thread) {
-            Threads.awaitEnd(thread);
+            ThreadEnd.awaitEnd(thread);
         }
     }
 }

@@ -6,7 +6,7 @@ import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeParts;
 import io.quorate.node.RaftNode;
-import io.quorate.node.config.ShardCount;
+import io.quorate.node.config.ShardCountFile;
 import io.quorate.port.StateMachine;
 import io.quorate.raft.Role;
 import java.lang.System.Logger.Level;
@@ -86,9 +86,9 @@ public final class ShardedNode implements AutoCloseable {
                     + " shards to 2 or more");
         }
         if (config.disk().isBootstrap() || config.roles().isJoining()) {
-            ShardCount.found(config.disk().directory(), config.shards());
+            ShardCountFile.found(config.disk().directory(), config.shards());
         } else {
-            ShardCount.require(config.disk().directory(), config.shards());
+            ShardCountFile.require(config.disk().directory(), config.shards());
         }
     }
 

@@ -27,8 +27,9 @@ import org.agrona.concurrent.NanoClock;
  * each loop calls once a round, reads what has arrived for all groups; {@link #flush} ends a round.
  * Several loops may call at the same time; a lock lets one of them in.
  *
- * <p>A group that is far behind loses frames instead of holding up the others ({@link Backlog}). An
- * error of the transport, whichever call meets it, is thrown to each group at its next poll.
+ * <p>A group that is far behind loses frames instead of holding up the others
+ * ({@link FrameBacklog}). An error of the transport, whichever call meets it, is thrown to each
+ * group at its next poll.
  */
 final class SharedTransport implements TransportFactory, Wakeable {
     private static final int MEMBER_FRAMES = 1024;       // in one round
@@ -210,8 +211,8 @@ final class SharedTransport implements TransportFactory, Wakeable {
 
     /** What one group has of the transport. */
     private final class Group extends SharedConnections {
-        private final Backlog frames = new Backlog(lock, backlogBytes, clock);
-        private final Backlog requests = new Backlog(lock, backlogBytes, clock);
+        private final FrameBacklog frames = new FrameBacklog(lock, backlogBytes, clock);
+        private final FrameBacklog requests = new FrameBacklog(lock, backlogBytes, clock);
         private final AtomicLong dropped = new AtomicLong();
         private List<Peer> peers = List.of();
         private boolean isOpen = true;

@@ -22,7 +22,7 @@ import io.quorate.sim.cluster.Trace;
 import io.quorate.sim.disk.SimulatedDiskProbes;
 import io.quorate.sim.faults.AddressChanges;
 import io.quorate.sim.faults.DiskReplacements;
-import io.quorate.sim.faults.Foundings;
+import io.quorate.sim.faults.FoundingFaults;
 import io.quorate.sim.faults.JointConfigTrigger;
 import io.quorate.sim.faults.MembershipChurn;
 import io.quorate.sim.faults.Nemesis;
@@ -172,7 +172,7 @@ final class SimulationRun {
         traffic.begin();
         clockSteps.begin();
         sim.outages.begin();
-        new Foundings(sim).begin();
+        new FoundingFaults(sim).begin();
         losses.begin();
         copies.begin();
         moves.begin();

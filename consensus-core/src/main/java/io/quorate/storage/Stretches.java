@@ -1,65 +1,40 @@
 package io.quorate.storage;
 
-import java.util.ArrayList;
-import java.util.List;
-
-/**
- * The stretches of one log, oldest first. Each begins with the entry after the last one of the
- * stretch before. There is always at least one once the first was added. Owned by the log's thread.
- */
-public final class Stretches<S extends Stretch> {
-    private final List<S> list = new ArrayList<>();
-
-    /** The number of stretches. */
-    public int size() {
-        return list.size();
-    }
-
-    /** The stretch at a place; 0 is the oldest. */
+/** @deprecated use {@link LogChunks} */
+@Deprecated
+public final class Stretches<S extends Stretch> extends LogChunks<S> {
+    @Override
     public S get(final int place) {
-        return list.get(place);
+        return super.get(place);
     }
 
-    /** The oldest stretch. */
+    @Override
     public S first() {
-        return list.get(0);
+        return super.first();
     }
 
-    /** The newest stretch. */
+    @Override
     public S last() {
-        return list.get(list.size() - 1);
+        return super.last();
     }
 
-    /** Adds a stretch as the newest. */
-    public void add(final S stretch) {
-        list.add(stretch);
+    @Override
+    public void add(final S chunk) {
+        super.add(chunk);
     }
 
-    /** Removes and returns the oldest stretch. */
+    @Override
     public S removeFirst() {
-        return list.remove(0);
+        return super.removeFirst();
     }
 
-    /** Removes and returns the newest stretch. */
+    @Override
     public S removeLast() {
-        return list.remove(list.size() - 1);
+        return super.removeLast();
     }
 
-    /** Finds the stretch that holds an entry; the log must hold that entry. */
+    @Override
     public S holding(final long index) {
-        int low = 0;
-        int high = list.size() - 1;
-        if (index >= list.get(high).base()) {
-            return list.get(high);           // most reads go to the newest stretch
-        }
-        while (low < high) {
-            final int middle = (low + high + 1) >>> 1;
-            if (list.get(middle).base() <= index) {
-                low = middle;
-            } else {
-                high = middle - 1;
-            }
-        }
-        return list.get(low);
+        return super.holding(index);
     }
 }

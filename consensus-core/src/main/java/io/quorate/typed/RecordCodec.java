@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 /**
  * The codec of {@link Codec#records}.
  * <pre>
- *   value ──► TreeBuilder ──► tree ──► Cbor ──► bytes ──► Cbor ──► tree ──► TreeReader ──► value
+ *   value ─► CborTreeBuilder ─► tree ─► Cbor ─► bytes ─► Cbor ─► tree ─► CborTreeReader ─► value
  * </pre>
  */
 final class RecordCodec implements Codec {
@@ -22,16 +22,16 @@ final class RecordCodec implements Codec {
 
     /** The same; {@code onUsed} gets each field, constant and variant that a reader must know. */
     byte[] encode(final Object value, final Type type, final Consumer<Object> onUsed) {
-        return Cbor.write(new TreeBuilder(onUsed).tree(value, type));
+        return Cbor.write(new CborTreeBuilder(onUsed).tree(value, type));
     }
 
     @Override
     public Object decode(final byte[] bytes, final Type type) {
-        return TreeReader.STRICT.value(Cbor.read(bytes), type);
+        return CborTreeReader.STRICT.value(Cbor.read(bytes), type);
     }
 
     @Override
     public Object decodeReply(final byte[] bytes, final Type type) {
-        return TreeReader.LENIENT.value(Cbor.read(bytes), type);
+        return CborTreeReader.LENIENT.value(Cbor.read(bytes), type);
     }
 }

@@ -48,7 +48,7 @@ final class RecordShape {
         }
         constructor.setAccessible(true);
         for (final RecordComponent component : components) {
-            final Field field = new Field(Names.of(component, component.getName()),
+            final Field field = new Field(StoredNames.of(component, component.getName()),
                     component.getGenericType(), component.getAccessor());
             field.accessor.setAccessible(true);
             if (fields.put(field.name, field) != null) {

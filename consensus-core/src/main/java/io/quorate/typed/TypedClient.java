@@ -30,14 +30,14 @@ import java.util.function.Function;
 public final class TypedClient implements AutoCloseable {
     private final QuorateClient client;
     private final Codec codec;
-    private final CommandOrder order;
+    private final InOrderSubmitter order;
     /** The classes, fields and constants that a member has read. */
     private final Set<Object> checked = ConcurrentHashMap.newKeySet();
 
     private TypedClient(final QuorateClient client, final Codec codec) {
         this.client = client;
         this.codec = codec;
-        order = new CommandOrder(client);
+        order = new InOrderSubmitter(client);
     }
 
     /** Connects to that cluster over the network. */
@@ -56,19 +56,19 @@ public final class TypedClient implements AutoCloseable {
      * @throws CodecException if the command cannot be encoded
      */
     public <R> CompletableFuture<R> submit(final Command<R> command) {
-        final Class<?> type = Names.classOf(command);
+        final Class<?> type = StoredNames.classOf(command);
         final Type reply = ReplyTypes.OF_COMMANDS.get(type);
         final Set<Object> used = new HashSet<>();
         final byte[] payload = encode(command, used);
         final CompletableFuture<?> check = checked.containsAll(used) ? null
-                : CommandCheck.send(client, Request.check(Names.of(type), payload))
+                : CommandCheck.send(client, RequestFormat.check(StoredNames.of(type), payload))
                         .thenAccept(answer -> onChecked(answer, used));
-        return order.submit(Request.call(Names.of(type), payload), check)
+        return order.submit(RequestFormat.call(StoredNames.of(type), payload), check)
                 .thenApply(decoder(reply));
     }
 
     private void onChecked(final Reply answer, final Set<Object> used) {
-        Response.valueOf(answer.bytes(), codec);
+        ResponseFormat.valueOf(answer.bytes(), codec);
         checked.addAll(used);
     }
 
@@ -83,14 +83,15 @@ public final class TypedClient implements AutoCloseable {
      * @throws CodecException if the query cannot be encoded
      */
     public <R> CompletableFuture<R> read(final ReadLevel level, final Query<R> query) {
-        final Class<?> type = Names.classOf(query);
+        final Class<?> type = StoredNames.classOf(query);
         final Type reply = ReplyTypes.OF_QUERIES.get(type);
-        return client.read(level, Request.call(Names.of(type), encode(query, new HashSet<>())))
+        return client.read(level,
+                RequestFormat.call(StoredNames.of(type), encode(query, new HashSet<>())))
                 .thenApply(decoder(reply));
     }
 
     private byte[] encode(final Object call, final Set<Object> used) {
-        final Class<?> type = Names.classOf(call);
+        final Class<?> type = StoredNames.classOf(call);
         used.add(type);
         try {
             return codec instanceof RecordCodec records ? records.encode(call, type, used::add)
@@ -102,7 +103,8 @@ public final class TypedClient implements AutoCloseable {
 
     @SuppressWarnings("unchecked")                       // the type is the call's R
     private <R> Function<Reply, R> decoder(final Type type) {
-        return answer -> (R) Response.decode(Response.valueOf(answer.bytes(), codec), type, codec);
+        return answer -> (R) ResponseFormat.decode(ResponseFormat.valueOf(answer.bytes(), codec),
+                type, codec);
     }
 
     /** The client below, for the status, changes of members and the like. */

@@ -94,7 +94,7 @@ public abstract class TypedStateMachine implements StateMachine {
             throw new IllegalArgumentException(route.type.getName() + " is abstract; name a"
                     + " handler for each class that implements it");
         }
-        final Route<?> other = routes.putIfAbsent(Names.of(route.type), route);
+        final Route<?> other = routes.putIfAbsent(StoredNames.of(route.type), route);
         if (other != null) {
             throw new IllegalArgumentException(route.type.getName() + " and " + other.type.getName()
                     + " have one name in the log; keep one handler, or use @StoredAs");
@@ -123,21 +123,21 @@ public abstract class TypedStateMachine implements StateMachine {
     public final int apply(final long entry, final DirectBuffer command, final int offset,
             final int length, final MutableDirectBuffer reply) {
         index = entry;
-        final Request request = Request.read(command, offset, length);
-        return put(request == null || request.isCheck() ? Response.error(NOT_TYPED)
+        final RequestFormat request = RequestFormat.read(command, offset, length);
+        return put(request == null || request.isCheck() ? ResponseFormat.error(NOT_TYPED)
                 : handle(route(commands, request), request), reply);
     }
 
     @Override
     public final int query(final DirectBuffer query, final int offset, final int length,
             final MutableDirectBuffer reply) {
-        final Request request = Request.read(query, offset, length);
+        final RequestFormat request = RequestFormat.read(query, offset, length);
         try {
-            return put(request == null ? Response.error(NOT_TYPED)
+            return put(request == null ? ResponseFormat.error(NOT_TYPED)
                     : request.isCheck() ? check(request)
                     : handle(route(queries, request), request), reply);
         } catch (final CodecException e) {
-            return put(Response.error("nothing was executed: " + e.getMessage()), reply);
+            return put(ResponseFormat.error("nothing was executed: " + e.getMessage()), reply);
         }
     }
 
@@ -146,12 +146,12 @@ public abstract class TypedStateMachine implements StateMachine {
         return response.length;
     }
 
-    private byte[] check(final Request request) {
+    private byte[] check(final RequestFormat request) {
         decode(route(commands, request), request);
-        return Response.value(new byte[0]);
+        return ResponseFormat.value(new byte[0]);
     }
 
-    private Route<?> route(final Map<String, Route<?>> routes, final Request request) {
+    private Route<?> route(final Map<String, Route<?>> routes, final RequestFormat request) {
         final Route<?> route = routes.get(request.name());
         if (route == null) {
             throw new CodecException(getClass().getName() + " has no handler for " + request.name()
@@ -161,7 +161,7 @@ public abstract class TypedStateMachine implements StateMachine {
         return route;
     }
 
-    private <C> C decode(final Route<C> route, final Request request) {
+    private <C> C decode(final Route<C> route, final RequestFormat request) {
         try {
             return route.type.cast(codec.decode(request.payload().array(), route.type));
         } catch (final Exception e) {
@@ -169,7 +169,7 @@ public abstract class TypedStateMachine implements StateMachine {
         }
     }
 
-    private <C> byte[] handle(final Route<C> route, final Request request) {
+    private <C> byte[] handle(final Route<C> route, final RequestFormat request) {
         final C call = decode(route, request);
         Object result;
         try {
@@ -183,10 +183,10 @@ public abstract class TypedStateMachine implements StateMachine {
         }
         try {
             return result instanceof RefusedException refusal
-                    ? Response.refusal(refusal.thrownReason(), codec)
-                    : Response.value(codec.encode(result, route.reply));
+                    ? ResponseFormat.refusal(refusal.thrownReason(), codec)
+                    : ResponseFormat.value(codec.encode(result, route.reply));
         } catch (final Exception e) {
-            return Response.error(new CodecException(request.name()
+            return ResponseFormat.error(new CodecException(request.name()
                     + " was executed, but its reply cannot be encoded", e).getMessage());
         }
     }

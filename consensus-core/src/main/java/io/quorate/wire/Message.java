@@ -63,8 +63,8 @@ public abstract class Message {
         this.fixedLength = fixedLength;
     }
 
-    /** The result of {@link #check}. */
-    public enum Verdict {
+    /** The result of {@link #validate}. */
+    public enum Validity {
         /** Complete, intact, of this version and of a known type: it may be wrapped. */
         SOUND,
         /** Too short for its type, of an impossible length, or of an unknown type. */
@@ -83,29 +83,29 @@ public abstract class Message {
      *
      * @param clusterId the id of the receiver's cluster
      */
-    public static Verdict check(final DirectBuffer frame, final int offset, final int length,
+    public static Validity validate(final DirectBuffer frame, final int offset, final int length,
             final long clusterId) {
         if (length < HEADER_LENGTH || offset < 0 || offset > frame.capacity() - length) {
-            return Verdict.MALFORMED;
+            return Validity.MALFORMED;
         }
         final byte version = frame.getByte(offset + VERSION_AT);
         if (version != VERSION && version != NEWEST_VERSION) {
-            return Verdict.UNKNOWN_VERSION;
+            return Validity.UNKNOWN_VERSION;
         }
         final int fixedLength = MessageType.fixedLength(frame.getByte(offset + TYPE));
         if (fixedLength < 0 || length < fixedLength
                 || frame.getInt(offset + LENGTH, LITTLE_ENDIAN) != length
                 || length > fixedLength && !MessageType.hasBody(frame.getByte(offset + TYPE))) {
-            return Verdict.MALFORMED;
+            return Validity.MALFORMED;
         }
         if (frame.getInt(offset + CRC, LITTLE_ENDIAN) != checksum(frame, offset, fixedLength)) {
-            return Verdict.CORRUPT;
+            return Validity.CORRUPT;
         }
         return frame.getLong(offset + CLUSTER_ID, LITTLE_ENDIAN) == clusterId
-                ? Verdict.SOUND : Verdict.WRONG_CLUSTER;
+                ? Validity.SOUND : Validity.WRONG_CLUSTER;
     }
 
-    /** The type of a frame that passed {@link #check}. */
+    /** The type of a frame that passed {@link #validate}. */
     public static int typeOf(final DirectBuffer frame, final int offset) {
         return frame.getByte(offset + TYPE);
     }
@@ -119,7 +119,7 @@ public abstract class Message {
         return Crc32c.of(frame, offset, CRC, offset + CRC + 4, fixed - CRC - 4);
     }
 
-    /** Wraps a frame that passed {@link #check}, without copying it. */
+    /** Wraps a frame that passed {@link #validate}, without copying it. */
     public final void wrap(final DirectBuffer frame, final int offset, final int length) {
         buffer.wrap(frame, offset, length);
     }
@@ -261,5 +261,18 @@ public abstract class Message {
     /** Writes a fixed field. */
     protected final void putLong(final int at, final long value) {
         buffer.putLong(at, value, LITTLE_ENDIAN);
+    }
+
+    /** @deprecated use {@link Validity} */
+    @Deprecated
+    public enum Verdict {
+        SOUND, MALFORMED, UNKNOWN_VERSION, CORRUPT, WRONG_CLUSTER
+    }
+
+    /** @deprecated use {@link #validate} */
+    @Deprecated
+    public static Verdict check(final DirectBuffer frame, final int offset, final int length,
+            final long clusterId) {
+        return Verdict.valueOf(validate(frame, offset, length, clusterId).name());
     }
 }

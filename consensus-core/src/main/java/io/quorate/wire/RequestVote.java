@@ -8,7 +8,7 @@ import io.quorate.Internal;
  * <pre>
  *  0                40               48               56               64               72
  *  +----------------+----------------+----------------+----------------+----------------+
- *  |     header     |      term      |   lastIndex    |    lastTerm    |    campaign    |
+ *  |     header     |      term      |   lastIndex    |    lastTerm    | electionNumber |
  *  +----------------+----------------+----------------+----------------+----------------+
  *  |    identity    |
  *  +----------------+ 80
@@ -24,7 +24,7 @@ public final class RequestVote extends Message {
     private static final int ORDERED = 16;
     private static final int LAST_INDEX = 48;
     private static final int LAST_TERM = 56;
-    private static final int CAMPAIGN = 64;
+    private static final int ELECTION_NUMBER = 64;
     private static final int IDENTITY = 72;
 
     /** Creates a flyweight that wraps received frames. */
@@ -86,8 +86,8 @@ public final class RequestVote extends Message {
     }
 
     /** The number of the candidate's election, which the reply repeats. */
-    public long campaign() {
-        return getLong(CAMPAIGN);
+    public long electionNumber() {
+        return getLong(ELECTION_NUMBER);
     }
 
     /** The identity of the candidate's storage. */
@@ -138,9 +138,9 @@ public final class RequestVote extends Message {
         return this;
     }
 
-    /** Sets {@link #campaign}. */
-    public RequestVote campaign(final long campaign) {
-        putLong(CAMPAIGN, campaign);
+    /** Sets {@link #electionNumber}. */
+    public RequestVote electionNumber(final long number) {
+        putLong(ELECTION_NUMBER, number);
         return this;
     }
 
@@ -148,5 +148,19 @@ public final class RequestVote extends Message {
     public RequestVote identity(final long identity) {
         putLong(IDENTITY, identity);
         return this;
+    }
+
+    /** @deprecated use {@link #electionNumber()} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public long campaign() {
+        return electionNumber();
+    }
+
+    /** @deprecated use {@link #electionNumber(long)} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public RequestVote campaign(final long number) {
+        return electionNumber(number);
     }
 }

@@ -7,7 +7,7 @@ import io.quorate.Internal;
  * <pre>
  *  0                40               48               56               64               72
  *  +----------------+----------------+----------------+----------------+----------------+
- *  |     header     |      term      |    campaign    |  remainingNs   |    identity    |
+ *  |     header     |      term      | electionNumber |  remainingNs   |    identity    |
  *  +----------------+----------------+----------------+----------------+----------------+
  * </pre>
  * A voter that refuses because it has a leader says for how long, so that the candidate can ask
@@ -22,7 +22,7 @@ public final class VoteReply extends Message {
     private static final int HAS_LOG = 4;
     private static final int LOG_VOLATILE = 8;
     private static final int REFUSAL_SHIFT = 8;          // the flags' higher byte
-    private static final int CAMPAIGN = 48;
+    private static final int ELECTION_NUMBER = 48;
     private static final int REMAINING_NS = 56;
     private static final int IDENTITY = 64;
 
@@ -64,8 +64,8 @@ public final class VoteReply extends Message {
     }
 
     /** The number of the candidate's election, from its request. */
-    public long campaign() {
-        return getLong(CAMPAIGN);
+    public long electionNumber() {
+        return getLong(ELECTION_NUMBER);
     }
 
     /**
@@ -122,9 +122,9 @@ public final class VoteReply extends Message {
         return this;
     }
 
-    /** Sets {@link #campaign}. */
-    public VoteReply campaign(final long campaign) {
-        putLong(CAMPAIGN, campaign);
+    /** Sets {@link #electionNumber}. */
+    public VoteReply electionNumber(final long number) {
+        putLong(ELECTION_NUMBER, number);
         return this;
     }
 
@@ -144,5 +144,19 @@ public final class VoteReply extends Message {
     public VoteReply identity(final long identity) {
         putLong(IDENTITY, identity);
         return this;
+    }
+
+    /** @deprecated use {@link #electionNumber()} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public long campaign() {
+        return electionNumber();
+    }
+
+    /** @deprecated use {@link #electionNumber(long)} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public VoteReply campaign(final long number) {
+        return electionNumber(number);
     }
 }

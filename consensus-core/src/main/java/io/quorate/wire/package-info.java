@@ -4,7 +4,7 @@
  *
  * <p>Each class reads and writes one layout. The drawing in its comment is the specification, and a
  * test compares it with recorded bytes. All integers are little-endian. A received frame must pass
- * {@link io.quorate.wire.Message#check} before any of its fields is used.
+ * {@link io.quorate.wire.Message#validate} before any of its fields is used.
  *
  * <p><b>An entry's index is part of its checksum.</b> An entry's head holds length, checksum, term
  * and type: 16 bytes. The reader always knows which index it expects, so the index is folded into

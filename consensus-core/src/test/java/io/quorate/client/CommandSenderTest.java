@@ -14,12 +14,12 @@ class CommandSenderTest {
     void theCorrelationIdTellsTheCommandAndItsRound(final long number) {
         for (long away = 0; away < 5; away++) {
             final long correlation = CommandSender.correlation(number, number + away);
-            assertFalse(StatelessCalls.ownsCorrelation(correlation));
+            assertFalse(SessionlessCalls.ownsCorrelation(correlation));
             assertFalse(CommandSender.isOfSession(correlation));
             assertEquals(number + away, CommandSender.seq(correlation, number));
             assertEquals(number, CommandSender.round(correlation, number + away));
             assertTrue(CommandSender.isOfSession(CommandSender.ofSession(number)));
-            assertFalse(StatelessCalls.ownsCorrelation(CommandSender.ofSession(number)));
+            assertFalse(SessionlessCalls.ownsCorrelation(CommandSender.ofSession(number)));
         }
     }
 }

@@ -41,8 +41,8 @@ class RttAdaptiveTest extends FailureDetectorContract {
             nowNs += Long.parseLong(roundTrip) * MS;
             assertTrue(detector.onCheckAnswered(++asked, nowNs));
         }
-        final long patienceNs = suspicionNs(detector, nowNs) - nowNs - (LOSSES + 1) * HEARTBEAT;
-        assertEquals(expected, patienceNs / (double) MS, 0.6);
+        final long timeoutNs = suspicionNs(detector, nowNs) - nowNs - (LOSSES + 1) * HEARTBEAT;
+        assertEquals(expected, timeoutNs / (double) MS, 0.6);
     }
 
     private static long suspicionNs(final FailureDetector detector, final long fromNs) {

@@ -65,7 +65,7 @@ class TcpLivenessTest extends LivenessContract {
 
         Await.until("two keepalive timers", () -> keepAliveSeconds(port).size() == 2);
 
-        assertTrue(Collections.max(keepAliveSeconds(port)) <= KeepAlive.IDLE_SECONDS);
+        assertTrue(Collections.max(keepAliveSeconds(port)) <= TcpKeepAlive.IDLE_SECONDS);
         opened.forEach(TcpLiveness::close);
     }
 

@@ -49,7 +49,7 @@ class AdminRequestsTest {
                     order(cluster, follower, ClientRequest.STATUS, new byte[0]).bytes());
             assertEquals(cluster.id(follower), status.id());
             assertEquals(Role.FOLLOWER, status.role());
-            assertEquals(MemberRole.VOTER, status.seat());
+            assertEquals(MemberRole.VOTER, status.memberRole());
             assertEquals(cluster.id(leader), status.leaderId());
             assertEquals(leader.raft().term(), status.term());
             assertEquals(follower.raft().lastIndex(), status.positions().last());

@@ -198,12 +198,12 @@ class AdmissionControlTest {
     void aHeapAboveItsLimitIsBroughtCloserToACollection() {
         final long[] used = {960};
         final HeapGauge gauge = new HeapGauge(() -> used[0] << 20, 1000 << 20, 95);
-        gauge.settle(0);
+        gauge.measureIfDue(0);
         assertEquals((40 << 20) / 64, gauge.garbageBytes());
         used[0] = 1000;
-        gauge.settle(HeapGauge.INTERVAL_NS - 1);
+        gauge.measureIfDue(HeapGauge.INTERVAL_NS - 1);
         assertEquals(960 << 20, gauge.usedBytes());
-        gauge.settle(HeapGauge.INTERVAL_NS);
+        gauge.measureIfDue(HeapGauge.INTERVAL_NS);
         assertEquals(0, gauge.garbageBytes());
         assertEquals(1000 << 20, gauge.usedBytes());
     }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
+import io.quorate.node.cycle.IdleWait;
 import io.quorate.port.Durability;
 import io.quorate.port.ForwardingLog;
 import io.quorate.port.LogStorage;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.counters.CounterValues;
-import io.quorate.node.replies.HeldReplies;
 import io.quorate.node.replies.RemoteClients;
 import io.quorate.node.replies.RemoteReplyBatch;
+import io.quorate.node.replies.UnsentReplies;
 import io.quorate.transport.loopback.LoopbackNetwork;
 import io.quorate.wire.ClientReplies;
 import io.quorate.wire.ClientReply;
@@ -105,7 +105,7 @@ class ClientBatchTest {
         final CuttableTransport transport =
                 new CuttableTransport(new LoopbackNetwork().open(1, List.of(1)));
         transport.refuseReplies(true);
-        final HeldReplies held = new HeldReplies(2L * ClientReplies.lengthOf(100));
+        final UnsentReplies held = new UnsentReplies(2L * ClientReplies.lengthOf(100));
         final RemoteReplyBatch batch = new RemoteReplyBatch(transport, counters.values(),
                 ClientReplies.allocated(), held, 100);
         final List<String> told = new ArrayList<>();
@@ -138,7 +138,7 @@ class ClientBatchTest {
         final List<String> told = new ArrayList<>();
         transport.onReply((client, reply) -> told.add(client + ": " + reply.correlation()));
         final RemoteReplyBatch batch = new RemoteReplyBatch(transport, new CounterValues(),
-                ClientReplies.allocated(), new HeldReplies(), 256 << 10);
+                ClientReplies.allocated(), new UnsentReplies(), 256 << 10);
         batch.flush();
         assertEquals(0, transport.batches(), "there is nothing to be said");
         final List<String> all = new ArrayList<>();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import io.quorate.Await;
+import io.quorate.node.local.LocalSubmitters;
 import io.quorate.node.requests.RequestRecord;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;

@@ -3,6 +3,7 @@ package io.quorate.node;
 import static io.quorate.node.InlineCluster.ECHO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.quorate.node.cycle.RequestPipeline;
 import io.quorate.node.requests.MessageReceiver;
 import io.quorate.port.Storage;
 import io.quorate.port.TransportFactory.Peer;

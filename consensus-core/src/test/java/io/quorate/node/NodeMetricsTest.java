@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
 import io.quorate.client.QuorateClient;
+import io.quorate.node.metrics.DurationMetric;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +60,7 @@ class NodeMetricsTest {
 
     @Test
     void aTimeIsThatOfOneEntryFromItsArrivalAndNotOfOneThatIsTruncated() {
-        final SampledTime time = new SampledTime();
+        final DurationMetric time = new DurationMetric();
         time.follow(0, 10, 4);                           // these arrived before it looked
         time.follow(100, 11, 10);
         time.follow(130, 15, 10);

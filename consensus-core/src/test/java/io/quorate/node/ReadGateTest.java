@@ -20,7 +20,7 @@ class ReadGateTest {
         reads.join(false);
         final long before = reads.confirmed();
         cluster.runUntil(() -> reads.confirmed() > before);
-        gate.settle(reads, Long.MAX_VALUE);
+        gate.update(reads, Long.MAX_VALUE);
     }
 
     /** Found by the simulator (seed 74): asked, then suspended, then answered and believed. */
@@ -35,7 +35,7 @@ class ReadGateTest {
         assertFalse(gate.isFresh(reads.currentAsOfNs() + 1, STALENESS));
         final ReadGate late = new ReadGate();
         late.distrustClock(reads.currentAsOfNs() + 1);
-        late.settle(reads, Long.MAX_VALUE);
+        late.update(reads, Long.MAX_VALUE);
         assertFalse(late.isFresh(reads.currentAsOfNs() + 1, STALENESS), "it was sent before");
         confirm(reads);
         assertTrue(gate.isFresh(reads.currentAsOfNs(), STALENESS));

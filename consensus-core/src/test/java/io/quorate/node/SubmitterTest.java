@@ -186,17 +186,17 @@ class SubmitterTest {
     }
 
     @Test
-    void aSeatIsGivenToAnotherOnceNobodyIsOwedAnAnswerThere() {
+    void aNumberIsGivenToAnotherOnceNobodyIsOwedAnAnswerThere() {
         try (InlineCluster cluster = InlineCluster.of(1)) {
             final NodeAgent node = cluster.lead();
             final Client first = new Client(node, 1);
             first.submit(1, "owed");
             first.submitter.close();
             final Client second = new Client(node, 1);
-            assertNotEquals(first.submitter.seat(), second.submitter.seat());
+            assertNotEquals(first.submitter.number(), second.submitter.number());
             cluster.cycle();
             final Client third = new Client(node, 1);
-            assertEquals(first.submitter.seat(), third.submitter.seat());
+            assertEquals(first.submitter.number(), third.submitter.number());
             third.submit(3, "x");
             cluster.runUntil(() -> third.answers().size() == 1);
             assertTrue(third.answers.get(0).startsWith("3 COMMITTED"), third.answers.toString());

@@ -287,7 +287,7 @@ final class TransportTestCluster {
     private void receive(final int to, final DirectBuffer buffer, final int offset,
             final int length) {
         framesReceived++;
-        assertEquals(Message.Verdict.SOUND, Message.check(buffer, offset, length, CLUSTER_ID));
+        assertEquals(Message.Validity.SOUND, Message.validate(buffer, offset, length, CLUSTER_ID));
         if (Message.typeOf(buffer, offset) == MessageType.APPEND_REPLY) {
             controlIn.wrap(buffer, offset, length);
             controlStreams[controlIn.from()][to].receive(controlIn.round());

@@ -69,7 +69,7 @@ public final class PlantedRaft {
 
     /** The lease starts when acknowledgements arrive, not when the round was sent. */
     public static void leaseFromReceipt(final Raft raft, final long nowNs) {
-        final HeartbeatRounds rounds = raft.parts().lease.rounds();
+        final HeartbeatSendTimes rounds = raft.parts().lease.rounds();
         Arrays.fill((long[]) PlantedFields.get(rounds, "timesNs"), nowNs);
     }
 
@@ -115,7 +115,7 @@ public final class PlantedRaft {
      * @param matches the match indexes of the last cycle, by member; of one leader in one term
      */
     public static void remembersRemoved(final Raft raft, final Map<Integer, Long> matches) {
-        for (final Progress peer : raft.parts().leader.tracker().peers()) {
+        for (final ReplicationProgress peer : raft.parts().leader.tracker().peers()) {
             final long match = Math.max(peer.matchIndex(), matches.getOrDefault(peer.id, 0L));
             matches.put(peer.id, match);
             if (peer.matchIndex() < match) {
@@ -126,7 +126,7 @@ public final class PlantedRaft {
 
     /** A leader accepts replies from before their sender was removed and added again. */
     public static void hearsRemoved(final Raft raft) {
-        for (final Progress peer : raft.parts().leader.tracker().peers()) {
+        for (final ReplicationProgress peer : raft.parts().leader.tracker().peers()) {
             PlantedFields.set(peer, "firstRound", 0L);
         }
     }
@@ -134,14 +134,15 @@ public final class PlantedRaft {
     /** A transfer goes on after its target was removed, and waits for its log for ever. */
     public static void transfersToRemoved(final Raft raft) {
         final RaftParts parts = raft.parts();
-        final Progress target = (Progress) PlantedFields.get(parts.transfer, "target");
+        final ReplicationProgress target = (ReplicationProgress) PlantedFields.get(parts.transfer,
+                "target");
         final boolean isWaiting = raft.role() == Role.LEADER
                 && raft.transferOutcome() == TransferOutcome.UNDER_WAY;
         final Configuration.Member member =
                 isWaiting ? raft.configuration().member(target.id) : null;
         if (isWaiting && (member == null || member.after() != MemberRole.VOTER)) {
-            final Progress never = new Progress(raft.parts().state.id(), MemberSlots.SELF,
-                    (RaftConfig) PlantedFields.get(parts, "config"));
+            final ReplicationProgress never = new ReplicationProgress(raft.parts().state.id(),
+                    MemberSlots.SELF, (RaftConfig) PlantedFields.get(parts, "config"));
             never.begin(1, 0, raft.parts().state.nowNs());
             PlantedFields.set(parts.transfer, "target", never);
         }

@@ -141,7 +141,7 @@ class RaftPaperTest {
             if (isCandidate) {
                 winPreVote(member.timeOut());
             }
-            drawn.add(timeToNextCampaign(member));
+            drawn.add(timeToNextElection(member));
         }
         final long step = TIMEOUT_MIN / 10;
         for (long from = TIMEOUT_MIN; from < TIMEOUT_MAX; from += step) {
@@ -151,7 +151,7 @@ class RaftPaperTest {
         }
     }
 
-    private static long timeToNextCampaign(final TestMember member) {
+    private static long timeToNextElection(final TestMember member) {
         return member.raft().parts().electionTimer.deadlineNs() - member.nowNs();
     }
 

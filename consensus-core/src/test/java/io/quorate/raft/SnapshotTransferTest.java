@@ -89,7 +89,7 @@ class SnapshotTransferTest {
         run(30);
         assertInstalled();
         assertEquals(leader.snapshots.newest().length(), bytesSent(), "each byte is sent once");
-        assertEquals(Long.MAX_VALUE, leader.raft().compaction().lowestShipped());
+        assertEquals(Long.MAX_VALUE, leader.raft().compaction().lowestIndexInTransfer());
     }
 
     @ParameterizedTest
@@ -196,7 +196,7 @@ class SnapshotTransferTest {
         isLost = letter -> isPiece(letter) && pieces.size() > 3;
         run(20);
         leader.snapshot(10, 2, 700, false);
-        assertEquals(8, leader.raft().compaction().lowestShipped());
+        assertEquals(8, leader.raft().compaction().lowestIndexInTransfer());
         isLost = letter -> false;
         run(200);
         assertEquals(9, lagging.log.firstIndex());
@@ -222,7 +222,7 @@ class SnapshotTransferTest {
         run(20);
         isLost = letter -> letter.to() == 3 || isPiece(letter);
         run(1_000);
-        assertEquals(Long.MAX_VALUE, leader.raft().compaction().lowestShipped());
+        assertEquals(Long.MAX_VALUE, leader.raft().compaction().lowestIndexInTransfer());
         pieces.clear();
         run(1_000);
         assertEquals(0, pieces.size());

@@ -172,7 +172,7 @@ final class TestMember {
             final boolean isPreVote) {
         final RequestVote request = from(from, RequestVote.allocated());
         request.term(term).last(lastIndex, lastTerm).identity(1000 + from).preVote(isPreVote)
-                .campaign(1).askedAll(lastIndex == 0);
+                .electionNumber(1).askedAll(lastIndex == 0);
         raft.hear(sealed(request, new RequestVote()));
         return cycle().sent();
     }
@@ -214,7 +214,8 @@ final class TestMember {
     TestMember onVoteReply(final int from, final long term, final boolean isGranted,
             final RequestVote asked) {
         final VoteReply reply = from(from, VoteReply.allocated());
-        reply.term(term).granted(isGranted).preVote(asked.isPreVote()).campaign(asked.campaign())
+        reply.term(term).granted(isGranted).preVote(asked.isPreVote())
+                .electionNumber(asked.electionNumber())
                 .identity(1000 + from);
         raft.hear(sealed(reply, new VoteReply()));
         return this;

@@ -104,17 +104,17 @@ class KeptRepliesTest {
     /** Returns the length of the reply: the new one, or the kept one of a repetition. */
     private int command(final SessionTable in, final long session, final long seq, final long first,
             final int replyLength) {
-        final Verdict verdict = apply(in, EntryType.SESSION_COMMAND, session, seq, first);
-        if (verdict == Verdict.EXECUTE) {
+        final SessionAction verdict = apply(in, EntryType.SESSION_COMMAND, session, seq, first);
+        if (verdict == SessionAction.EXECUTE) {
             return in.keepReply(index, reply, replyLength);
         }
-        assertEquals(Verdict.REPEAT, verdict);
+        assertEquals(SessionAction.REPEAT, verdict);
         return in.repeat(reply);
     }
 
-    private Verdict apply(final SessionTable in, final int type, final long session, final long seq,
-            final long first) {
+    private SessionAction apply(final SessionTable in, final int type, final long session,
+            final long seq, final long first) {
         SessionEntry.write(entry, 0, session, seq, first);
-        return in.apply(++index, type, entry, 0);
+        return in.onEntry(++index, type, entry, 0);
     }
 }

@@ -1,12 +1,12 @@
 package io.quorate.session;
 
-import static io.quorate.session.Verdict.DONE;
-import static io.quorate.session.Verdict.EXECUTE;
-import static io.quorate.session.Verdict.EXPIRED;
-import static io.quorate.session.Verdict.FULL;
-import static io.quorate.session.Verdict.OPENED;
-import static io.quorate.session.Verdict.OUT_OF_SEQUENCE;
-import static io.quorate.session.Verdict.REPEAT;
+import static io.quorate.session.SessionAction.DONE;
+import static io.quorate.session.SessionAction.EXECUTE;
+import static io.quorate.session.SessionAction.EXPIRED;
+import static io.quorate.session.SessionAction.FULL;
+import static io.quorate.session.SessionAction.OPENED;
+import static io.quorate.session.SessionAction.OUT_OF_SEQUENCE;
+import static io.quorate.session.SessionAction.REPEAT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -29,12 +29,12 @@ class SessionTableTest {
     private long index;
     private int maxSessions = 3;
 
-    private Verdict apply(final int type, final long stampMs, final long session, final long seq,
-            final long first) {
+    private SessionAction apply(final int type, final long stampMs, final long session,
+            final long seq, final long first) {
         SessionEntry.write(entry, 0, session, seq, first);
         SessionEntry.writeLimits(entry, 0, maxSessions, 4, TIMEOUT);
         SessionEntry.stamp(entry, 0, stampMs);
-        return table.apply(++index, type, entry, 0);
+        return table.onEntry(++index, type, entry, 0);
     }
 
     private long open(final long stampMs) {
@@ -42,9 +42,10 @@ class SessionTableTest {
         return index;
     }
 
-    private Verdict command(final long stampMs, final long session, final long seq,
+    private SessionAction command(final long stampMs, final long session, final long seq,
             final long first) {
-        final Verdict verdict = apply(EntryType.SESSION_COMMAND, stampMs, session, seq, first);
+        final SessionAction verdict = apply(EntryType.SESSION_COMMAND, stampMs, session, seq,
+                first);
         if (verdict == EXECUTE) {
             reply.putLong(0, seq * 7);
             table.keepReply(index, reply, Long.BYTES);
@@ -87,15 +88,15 @@ class SessionTableTest {
         final long session = open(0);
         assertEquals(EXECUTE, command(1, session, 1, 1));
         assertEquals(REPEAT, apply(EntryType.SESSION_COMMAND, 1, session, 1, 1));
-        assertEquals(EXECUTE, table.applyNext());
+        assertEquals(EXECUTE, table.onNextCommand());
         table.keepReply(++index, reply, Long.BYTES);
-        assertEquals(EXECUTE, table.applyNext());
+        assertEquals(EXECUTE, table.onNextCommand());
         table.keepReply(++index, reply, Long.BYTES);
-        assertEquals(EXECUTE, table.applyNext());
+        assertEquals(EXECUTE, table.onNextCommand());
         table.keepReply(++index, reply, Long.BYTES);
-        assertEquals(OUT_OF_SEQUENCE, table.applyNext(), "beyond the window");
+        assertEquals(OUT_OF_SEQUENCE, table.onNextCommand(), "beyond the window");
         assertEquals(EXPIRED, apply(EntryType.SESSION_COMMAND, 1, 99, 1, 1));
-        assertEquals(EXPIRED, table.applyNext());
+        assertEquals(EXPIRED, table.onNextCommand());
     }
 
     @Test
@@ -262,7 +263,7 @@ class SessionTableTest {
         for (int length = 0; length < 1024; length += 13) {
             final long session = open(0);
             SessionEntry.write(entry, 0, session, 1, 1);
-            assertEquals(EXECUTE, table.apply(++index, EntryType.SESSION_COMMAND, entry, 0));
+            assertEquals(EXECUTE, table.onEntry(++index, EntryType.SESSION_COMMAND, entry, 0));
             for (int i = 0; i < length; i++) {
                 reply.putByte(i, (byte) (i * 31));
             }

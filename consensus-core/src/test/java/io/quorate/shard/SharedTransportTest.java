@@ -112,7 +112,7 @@ class SharedTransportTest {
     void aBurstForOneGroupWaitsInTheNetworkAndNothingIsLost() {
         final int burst = fillBacklogOfFirst();
         network.arrive(FIRST);
-        clock.advance(Backlog.PAUSE_NS - 1);
+        clock.advance(FrameBacklog.PAUSE_NS - 1);
         assertEquals(0, shared.receive());
 
         assertEquals(burst, drainFirst());
@@ -125,7 +125,7 @@ class SharedTransportTest {
     void aGroupThatStaysBehindLosesFramesAndTheOthersGoOn() {
         final int kept = fillBacklogOfFirst();
         network.arrive(FIRST, SECOND, FIRST);
-        clock.advance(Backlog.PAUSE_NS);
+        clock.advance(FrameBacklog.PAUSE_NS);
         shared.receive();
 
         assertEquals(List.of(SECOND), groupsOf(second));

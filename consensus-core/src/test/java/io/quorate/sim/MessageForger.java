@@ -85,8 +85,8 @@ abstract class MessageForger implements PlantedBug {
             onCycle(node);
             return transport.poll((frame, offset, length) -> {
                 copy.putBytes(0, frame, offset, length);
-                if (Message.check(copy, 0, length, SimulatedNetwork.CLUSTER_ID)
-                        != Message.Verdict.SOUND || isHeard(length)) {
+                if (Message.validate(copy, 0, length, SimulatedNetwork.CLUSTER_ID)
+                        != Message.Validity.SOUND || isHeard(length)) {
                     handler.onFrame(copy, 0, length);
                 }
             }, limit);

@@ -55,7 +55,7 @@ class PlantedSessionTest {
             @Override
             void onCycle(final SimulatedNode node) {
                 SessionEntry.stamp(time, 0, node.clock().both().wall().time());
-                node.agent().sessions().apply(0, EntryType.SESSION_KEEP_ALIVE, time, 0);
+                node.agent().sessions().onEntry(0, EntryType.SESSION_KEEP_ALIVE, time, 0);
             }
         });
     }

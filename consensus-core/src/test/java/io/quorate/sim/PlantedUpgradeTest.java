@@ -5,7 +5,7 @@ import io.quorate.port.ForwardingVotes;
 import io.quorate.port.Storage;
 import io.quorate.sim.cluster.PlantedBug;
 import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.storage.Stretch;
+import io.quorate.storage.LogChunk;
 import io.quorate.wire.EntryFrame;
 import io.quorate.wire.EntryType;
 import org.agrona.DirectBuffer;
@@ -25,7 +25,7 @@ class PlantedUpgradeTest {
                             final int length, final long lastIndex) {
                         if (EntryFrame.type(frames, offset) == EntryType.COMMAND
                                 && EntryFrame.count(frames, offset) == 1) {
-                            Stretch.checkedFrameLength(EntryFrame.payloadLength(frames, offset),
+                            LogChunk.checkedFrameLength(EntryFrame.payloadLength(frames, offset),
                                     node.sim().limits.of(node).maxCommandLength());
                         }
                         log.appendRun(frames, offset, length, lastIndex);

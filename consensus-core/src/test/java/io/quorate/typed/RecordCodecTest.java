@@ -99,7 +99,8 @@ class RecordCodecTest {
     @Test
     void theStoredFormNeverChanges() {
         assertEquals("c151010446697273" + FIRST, HexFormat.of()
-                .formatHex(Request.call("Firs", CODEC.encode(new First("a", 7), First.class))));
+                .formatHex(RequestFormat.call("Firs",
+                        CODEC.encode(new First("a", 7), First.class))));
         assertEquals("64424c5545", HexFormat.of().formatHex(CODEC.encode(Colour.NAVY,
                 Colour.class)));
         assertEquals("a163446f74a0",

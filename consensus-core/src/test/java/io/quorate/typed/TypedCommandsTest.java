@@ -184,7 +184,7 @@ class TypedCommandsTest {
     /** Refusing it instead would let this member differ from a newer one, which executes it. */
     @Test
     void aCommittedCommandThatAMemberCannotReadStopsIt() {
-        final byte[] unchecked = Request.call("Forgotten", new byte[] {(byte) 0xa0});
+        final byte[] unchecked = RequestFormat.call("Forgotten", new byte[] {(byte) 0xa0});
         final Jobs jobs = new Jobs(Codec.records());
 
         final CodecException failure = assertThrows(CodecException.class, () -> jobs.apply(1,

@@ -24,7 +24,8 @@ class TypedCostTest {
     }
 
     private final byte[] command =
-            Request.call("Take", RecordCodec.INSTANCE.encode(new Take("worker-1"), Take.class));
+            RequestFormat.call("Take", RecordCodec.INSTANCE.encode(new Take("worker-1"),
+                    Take.class));
 
     @Test
     void aSmallCommandHas25Bytes() {

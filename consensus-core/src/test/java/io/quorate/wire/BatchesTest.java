@@ -27,7 +27,7 @@ class BatchesTest {
         final ClientRequest said = ClientRequest.allocated().kind(ClientRequest.COMMANDS, 0)
                 .body(run, 0, length);
         final UnsafeBuffer frame = frame(said, run, length);
-        assertEquals(Message.Verdict.SOUND, Message.check(frame, 0, frame.capacity(), 0));
+        assertEquals(Message.Validity.SOUND, Message.validate(frame, 0, frame.capacity(), 0));
         final ClientRequest heard = new ClientRequest();
         heard.wrap(frame, 0, frame.capacity());
         return heard;
@@ -80,7 +80,7 @@ class BatchesTest {
         final ClientReplies said = ClientReplies.allocated();
         said.body(body, length);
         final UnsafeBuffer frame = frame(said, body, length);
-        assertEquals(Message.Verdict.SOUND, Message.check(frame, 0, frame.capacity(), 0));
+        assertEquals(Message.Validity.SOUND, Message.validate(frame, 0, frame.capacity(), 0));
         final ClientReplies heard = new ClientReplies();
         heard.wrap(frame, 0, frame.capacity());
         return heard;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.wire.Message.Verdict;
+import io.quorate.wire.Message.Validity;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -36,19 +36,19 @@ class MessageTest {
     private static Stream<Golden> goldensOfVotesAndEntries() {
         return Stream.of(
                 new Golden("RequestVote", () -> spoken(RequestVote.allocated().preVote(true)
-                        .term(3).last(17, 2).campaign(5).identity(9)), """
+                        .term(3).last(17, 2).electionNumber(5).identity(9)), """
                                 50000000 04 01 0100 05010000 02000000 04000000 CRC 0807060504030201
                                 1817161514131211
                                 0300000000000000 1100000000000000 0200000000000000 0500000000000000
                                 0900000000000000"""),
                 new Golden("RequestVote by transfer", () -> spoken(RequestVote.allocated()
-                        .transfer(true).term(3).last(17, 2).campaign(5).identity(9)), """
+                        .transfer(true).term(3).last(17, 2).electionNumber(5).identity(9)), """
                                 50000000 04 01 0200 05010000 02000000 04000000 CRC 0807060504030201
                                 1817161514131211
                                 0300000000000000 1100000000000000 0200000000000000 0500000000000000
                                 0900000000000000"""),
                 new Golden("VoteReply", () -> spoken(VoteReply.allocated().granted(true)
-                        .term(3).campaign(5).remainingNs(7).identity(9)), """
+                        .term(3).electionNumber(5).remainingNs(7).identity(9)), """
                                 48000000 04 02 0200 05010000 02000000 04000000 CRC 0807060504030201
                                 1817161514131211
                                 0300000000000000 0500000000000000 0700000000000000
@@ -143,7 +143,7 @@ class MessageTest {
         final String crc = hex(frame, 20, 4);
         assertEquals(golden.hex().replaceAll("\\s", "").replace("CRC", crc),
                 hex(frame, 0, frame.capacity()));
-        assertEquals(Verdict.SOUND, Message.check(frame, 0, frame.capacity(), CLUSTER));
+        assertEquals(Validity.SOUND, Message.validate(frame, 0, frame.capacity(), CLUSTER));
     }
 
     @ParameterizedTest
@@ -154,7 +154,7 @@ class MessageTest {
             final byte sound = frame.getByte(bit / 8);
             frame.putByte(bit / 8, (byte) (sound ^ 1 << bit % 8));
             final int flipped = bit;
-            assertFalse(Message.check(frame, 0, frame.capacity(), CLUSTER) == Verdict.SOUND,
+            assertFalse(Message.validate(frame, 0, frame.capacity(), CLUSTER) == Validity.SOUND,
                     () -> "bit " + flipped);
             frame.putByte(bit / 8, sound);
         }
@@ -167,8 +167,8 @@ class MessageTest {
         final byte[] longer = Arrays.copyOf(frame.byteArray(), frame.capacity() + 64);
         for (int length = -1; length <= longer.length; length++) {
             if (length != frame.capacity()) {
-                assertEquals(Verdict.MALFORMED,
-                        Message.check(new UnsafeBuffer(longer), 0, length, CLUSTER));
+                assertEquals(Validity.MALFORMED,
+                        Message.validate(new UnsafeBuffer(longer), 0, length, CLUSTER));
             }
         }
     }
@@ -179,19 +179,19 @@ class MessageTest {
         final UnsafeBuffer frame = frame(goldens()
                 .filter(golden -> golden.name().equals("AppendEntries")).findFirst().orElseThrow());
         frame.putInt(0, length, java.nio.ByteOrder.LITTLE_ENDIAN);
-        assertEquals(Verdict.MALFORMED, Message.check(frame, 0, frame.capacity(), CLUSTER));
-        assertEquals(Verdict.MALFORMED, Message.check(frame, 0, length == 88 ? 0 : length,
+        assertEquals(Validity.MALFORMED, Message.validate(frame, 0, frame.capacity(), CLUSTER));
+        assertEquals(Validity.MALFORMED, Message.validate(frame, 0, length == 88 ? 0 : length,
                 CLUSTER));
-        assertEquals(Verdict.MALFORMED, Message.check(frame, length, 88, CLUSTER));
+        assertEquals(Validity.MALFORMED, Message.validate(frame, length, 88, CLUSTER));
     }
 
     @Test
     void aFrameOfAnotherVersionOrClusterIsRecognised() {
         final UnsafeBuffer frame = frame(goldens().toList().get(0));
-        assertEquals(Verdict.WRONG_CLUSTER, Message.check(frame, 0, frame.capacity(), 1));
+        assertEquals(Validity.WRONG_CLUSTER, Message.validate(frame, 0, frame.capacity(), 1));
         frame.putByte(4, (byte) (Message.NEWEST_VERSION + 1));
-        assertEquals(Verdict.UNKNOWN_VERSION,
-                Message.check(frame, 0, frame.capacity(), CLUSTER));
+        assertEquals(Validity.UNKNOWN_VERSION,
+                Message.validate(frame, 0, frame.capacity(), CLUSTER));
     }
 
     @Test
@@ -200,7 +200,7 @@ class MessageTest {
         message.upgraded(true);
         final UnsafeBuffer frame = new UnsafeBuffer(spoken(message).buffer());
         assertEquals(5, frame.getByte(4));
-        assertEquals(Verdict.SOUND, Message.check(frame, 0, frame.capacity(), CLUSTER));
+        assertEquals(Validity.SOUND, Message.validate(frame, 0, frame.capacity(), CLUSTER));
     }
 
     @Test
@@ -213,8 +213,8 @@ class MessageTest {
             bytes[5] = (byte) random.nextInt(16);
             final int length = random.nextInt(129);
             new UnsafeBuffer(bytes).putInt(0, length, java.nio.ByteOrder.LITTLE_ENDIAN);
-            assertFalse(Message.check(new UnsafeBuffer(bytes), 0, length, CLUSTER)
-                    == Verdict.SOUND);
+            assertFalse(Message.validate(new UnsafeBuffer(bytes), 0, length, CLUSTER)
+                    == Validity.SOUND);
         }
     }
 

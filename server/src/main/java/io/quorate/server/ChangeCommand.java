@@ -53,7 +53,7 @@ abstract class ChangeCommand extends ClientVerb {
 
     /** Returns whether a change was sent. */
     private boolean order(final ClusterAccess group) {
-        final boolean isSent = new ChangeAttempts(this::wanted)
+        final boolean isSent = new MembershipChangeRetries(this::wanted)
                 .run(next -> group.askLeader((leader, view) -> {
                     final MembershipChange change = next.apply(view);
                     return change == null ? CompletableFuture.completedFuture(null)

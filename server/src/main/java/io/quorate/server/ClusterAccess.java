@@ -181,8 +181,8 @@ final class ClusterAccess {
     }
 
     /** Asks all members that the file names for the status of all shards, and waits that long. */
-    List<MemberAnswer> answers(final Duration silence) {
-        return MemberAnswer.ofAll(cluster, silence);
+    List<MemberShardStatuses> answers(final Duration silence) {
+        return MemberShardStatuses.ofAll(cluster, silence);
     }
 
     /** A client of all shards that asks that member alone. */

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** What all members of a file have said of themselves, as {@code status} prints and judges it. */
-record ClusterStatus(int shards, List<MemberAnswer> answers) {
+record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
     /** Asks the members. */
     static ClusterStatus of(final ClusterAccess cluster) {
         return new ClusterStatus(cluster.shards(), cluster.answers(cluster.timeout()));
@@ -27,7 +27,7 @@ record ClusterStatus(int shards, List<MemberAnswer> answers) {
         StatusReasons.print(answers, shards, out);
         answers.forEach(answer -> noteLoading(answer, out));
         UpgradeCommand.advice(shards, answers).ifPresent(out::note);
-        answers.stream().map(MemberAnswer::problem).filter(Objects::nonNull)
+        answers.stream().map(MemberShardStatuses::problem).filter(Objects::nonNull)
                 .forEach(problem -> out.note("quorate: " + problem));
     }
 
@@ -46,15 +46,16 @@ record ClusterStatus(int shards, List<MemberAnswer> answers) {
                         .thenComparing(copy -> copy.leaderId() == copy.id()));
     }
 
-    private static void noteLoading(final MemberAnswer answer, final Output out) {
-        SnapshotLoading.words(answer.shards().stream().filter(Objects::nonNull)
+    private static void noteLoading(final MemberShardStatuses answer, final Output out) {
+        SnapshotProgressText.words(answer.shards().stream().filter(Objects::nonNull)
                 .map(MemberStatus::loading).toList())
                 .ifPresent(words -> out.note("member " + answer.member().id() + " " + words));
     }
 
     /** The ids of the members that did not answer. */
     List<Integer> silent() {
-        return answers.stream().filter(MemberAnswer::isSilent).map(answer -> answer.member().id())
+        return answers.stream().filter(MemberShardStatuses::isSilent)
+                .map(answer -> answer.member().id())
                 .toList();
     }
 

@@ -31,7 +31,7 @@ final class FoundCommand extends ClientVerb {
 
     @Override
     void run(final ClusterAccess cluster, final Output out) {
-        final List<MemberAnswer> answers = cluster.answers(SILENCE);
+        final List<MemberShardStatuses> answers = cluster.answers(SILENCE);
         cluster.eachShard(out, group -> found(group, answers));
         if (!hasFounded) {
             throw new IllegalStateException("nothing was founded; \"members add\" brings empty"
@@ -44,18 +44,18 @@ final class FoundCommand extends ClientVerb {
                 + " start, or there are two clusters"));
     }
 
-    private String found(final ClusterAccess group, final List<MemberAnswer> answers) {
+    private String found(final ClusterAccess group, final List<MemberShardStatuses> answers) {
         final int shard = group.shardNumber();
-        final List<MemberAnswer> answering =
+        final List<MemberShardStatuses> answering =
                 answers.stream().filter(answer -> answer.of(shard) != null).toList();
-        for (final MemberAnswer answer : answering) {
+        for (final MemberShardStatuses answer : answering) {
             if (answer.of(shard).positions().last() > 0) {
                 return "not founded: member " + answer.member().id() + " has a log, so the cluster"
                         + " exists already";
             }
         }
-        final MemberAnswer voter = answering.stream()
-                .filter(answer -> answer.of(shard).seat() == MemberRole.VOTER).findFirst()
+        final MemberShardStatuses voter = answering.stream()
+                .filter(answer -> answer.of(shard).memberRole() == MemberRole.VOTER).findFirst()
                 .orElseThrow(() -> new IllegalStateException("no cluster was founded: none of the"
                         + " voters that the file names answers; start a majority of them"));
         group.askMember(voter.member(), QuorateClient::found);

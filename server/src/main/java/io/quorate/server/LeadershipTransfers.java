@@ -47,7 +47,7 @@ final class LeadershipTransfers {
         try {
             await(group.status());       // finds a member that runs: a transfer is never resent
             final boolean isMoved =
-                    new TransferAttempts(cluster.timeout(), () -> await(group.transfer(id)),
+                    new TransferRetries(cluster.timeout(), () -> await(group.transfer(id)),
                             () -> id != 0 && await(group.status()).leaderId() == id).run();
             out.add("shards", new Json().with("shard", shard).with("transferred", isMoved));
             return isMoved ? "handed over" + (id == 0 ? "" : " to member " + id)
@@ -72,11 +72,11 @@ final class LeadershipTransfers {
     }
 
     private String remedy(final IllegalStateException refusal) {
-        if (TransferAttempts.is(refusal, Refusal.NO_SUCCESSOR)) {
+        if (TransferRetries.is(refusal, Refusal.NO_SUCCESSOR)) {
             return id == 0 ? "; no other healthy voter answers: see \"status\""
                     : "; member " + id + " is no voter: see \"members\"";
         }
-        return refusal.getMessage().startsWith(TransferAttempts.ABORTED)
+        return refusal.getMessage().startsWith(TransferRetries.ABORTED)
                 ? "; " + (id == 0 ? "no voter took" : "member " + id + " did not take")
                         + " over within the election timeout: see \"status\""
                 : "";
@@ -88,9 +88,9 @@ final class LeadershipTransfers {
      */
     private boolean isHopeless(final String refusal) {
         if (!refusal.startsWith(Outcome.REFUSED + ":")) {
-            return cluster.answers(SILENCE).stream().allMatch(MemberAnswer::isSilent);
+            return cluster.answers(SILENCE).stream().allMatch(MemberShardStatuses::isSilent);
         }
-        return refusal.startsWith(TransferAttempts.ABORTED) && cluster.answers(SILENCE).stream()
+        return refusal.startsWith(TransferRetries.ABORTED) && cluster.answers(SILENCE).stream()
                 .anyMatch(answer -> answer.member().id() == id && answer.isSilent());
     }
 }

@@ -12,11 +12,11 @@ final class MemberTable {
     private MemberTable() {
     }
 
-    static Columns of(final List<MemberAnswer> answers) {
+    static Columns of(final List<MemberShardStatuses> answers) {
         final Columns table = new Columns("member", "address", "role", "term", "leader", "first",
                 "last", "durable", "commit", "applied", "snapshot", "keys", "bytes", "health",
                 "cluster", "version");
-        for (final MemberAnswer answer : answers) {
+        for (final MemberShardStatuses answer : answers) {
             final Peer member = answer.member();
             if (answer.isSilent()) {
                 table.row(member.id(), member.address(), "unreachable");
@@ -48,9 +48,9 @@ final class MemberTable {
 
     /** The role in elections of a voter; of any other member, what it is in the configuration. */
     private static String roleOf(final MemberStatus status) {
-        return status.role() != Role.FOLLOWER || status.seat() == MemberRole.VOTER
+        return status.role() != Role.FOLLOWER || status.memberRole() == MemberRole.VOTER
                 ? words(status.role())
-                : status.seat() == MemberRole.NONE ? "no member" : words(status.seat());
+                : status.memberRole() == MemberRole.NONE ? "no member" : words(status.memberRole());
     }
 
     private static String words(final Enum<?> value) {

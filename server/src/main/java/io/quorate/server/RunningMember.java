@@ -57,7 +57,7 @@ interface RunningMember extends AutoCloseable {
                             : "follower of member " + node.leaderId() + " in term " + term;
                     case PRE_CANDIDATE -> "pre-candidate in term " + term;
                     case CANDIDATE -> "candidate in term " + term;
-                } + SnapshotLoading.of(List.of(node.counters()));
+                } + SnapshotProgressText.of(List.of(node.counters()));
             }
 
             @Override
@@ -93,7 +93,7 @@ interface RunningMember extends AutoCloseable {
             @Override
             public String role() {
                 return "leads " + node.led() + " of " + node.shards().size() + " shards; "
-                        + node.health() + SnapshotLoading.of(
+                        + node.health() + SnapshotProgressText.of(
                                 node.shards().stream().map(RaftNode::counters).toList());
             }
 

@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
  */
 final class ShardTable {
     private final int shards;
-    private final List<MemberAnswer> answers;
+    private final List<MemberShardStatuses> answers;
 
-    ShardTable(final int shards, final List<MemberAnswer> answers) {
+    ShardTable(final int shards, final List<MemberShardStatuses> answers) {
         this.shards = shards;
         this.answers = answers;
     }
@@ -61,7 +61,7 @@ final class ShardTable {
 
     private String missing(final int shard, final long committed) {
         final StringJoiner missing = new StringJoiner(", ");
-        for (final MemberAnswer answer : answers) {
+        for (final MemberShardStatuses answer : answers) {
             final MemberStatus copy = answer.of(shard);
             if (copy == null) {
                 missing.add("member " + answer.member().id() + " is missing");

@@ -8,7 +8,7 @@ final class StatusJson {
     private StatusJson() {
     }
 
-    static Json of(final MemberAnswer answer) {
+    static Json of(final MemberShardStatuses answer) {
         return new Json().with("id", answer.member().id())
                 .with("address", answer.member().address()).with("up", !answer.isSilent())
                 .with("version", answer.version().orElse(null))
@@ -21,7 +21,7 @@ final class StatusJson {
         final MemberStatus.Positions at = status.positions();
         final boolean tellsSize = status.state().limitBytes() != 0;
         return new Json().with("shard", shard).with("role", status.role())
-                .with("membership", status.seat()).with("term", status.term())
+                .with("membership", status.memberRole()).with("term", status.term())
                 .with("leader", status.leaderId() == 0 ? null : status.leaderId())
                 .with("first", at.first()).with("last", at.last()).with("durable", at.durable())
                 .with("commit", at.commit()).with("applied", at.applied())

@@ -12,7 +12,7 @@ final class StatusReasons {
     }
 
     /** Prints nothing if all members that answer see everything green, and no clone. */
-    static void print(final List<MemberAnswer> answers, final int shards, final Output out) {
+    static void print(final List<MemberShardStatuses> answers, final int shards, final Output out) {
         IntStream.range(0, shards)
                 .filter(shard -> answers.stream().anyMatch(answer -> explains(answer, shard)))
                 .findFirst().ifPresent(shard -> out.note("\n"
@@ -21,12 +21,12 @@ final class StatusReasons {
     }
 
     /** A member of an older build has no findings. */
-    private static boolean explains(final MemberAnswer answer, final int shard) {
+    private static boolean explains(final MemberShardStatuses answer, final int shard) {
         return answer.why().containsKey(shard) && !answer.why().get(shard).findings().isEmpty();
     }
 
     /** A leader knows most; else the member with the longest log, which may be the next one. */
-    private static Explanation best(final List<MemberAnswer> answers, final int shard) {
+    private static Explanation best(final List<MemberShardStatuses> answers, final int shard) {
         return answers.stream().filter(answer -> explains(answer, shard))
                 .max(Comparator.comparingLong(answer -> answer.of(shard).role() == Role.LEADER
                         ? Long.MAX_VALUE : answer.of(shard).positions().last()))

@@ -42,7 +42,7 @@ final class UpgradeCommand extends ClientVerb {
     }
 
     /** What {@code status} says of old builds and of an upgrade that is still to be made. */
-    static Optional<String> advice(final int shards, final List<MemberAnswer> answers) {
+    static Optional<String> advice(final int shards, final List<MemberShardStatuses> answers) {
         final String old = answers.stream()
                 .filter(answer -> answer.shards().stream().filter(Objects::nonNull)
                         .anyMatch(status -> status.upgrade() == UpgradeState.OLD_BUILD))

@@ -22,19 +22,20 @@ import org.junit.jupiter.api.Test;
 class ClusterStatusTest {
     private static final long MIB = 1 << 20;
 
-    private static MemberAnswer member(final int id, final int leader, final Loading loading) {
-        return new MemberAnswer(new Peer(id, "host:" + id), List.of(new MemberStatus(id,
+    private static MemberShardStatuses member(final int id, final int leader,
+            final Loading loading) {
+        return new MemberShardStatuses(new Peer(id, "host:" + id), List.of(new MemberStatus(id,
                 id == leader ? Role.LEADER : Role.FOLLOWER, MemberRole.VOTER, leader,
                 Health.HEALTHY, leader == 0 ? ClusterHealth.RED : ClusterHealth.YELLOW, 1,
                 new MemberStatus.Positions(1, 1, 1, 1, 1, 0, 1), UpgradeState.UPGRADED,
                 MemberStatus.StateSize.UNKNOWN, loading, "1.2.3")), null, Map.of());
     }
 
-    private static MemberAnswer down(final int id) {
-        return new MemberAnswer(new Peer(id, "host:" + id), List.of(), null, Map.of());
+    private static MemberShardStatuses down(final int id) {
+        return new MemberShardStatuses(new Peer(id, "host:" + id), List.of(), null, Map.of());
     }
 
-    private static Failure failureOf(final MemberAnswer... answers) {
+    private static Failure failureOf(final MemberShardStatuses... answers) {
         return assertThrows(NotDoneException.class,
                 new ClusterStatus(1, List.of(answers))::requireLeadersAndMembers).failure();
     }

@@ -196,7 +196,8 @@ final class OperatedCluster implements AutoCloseable {
         assertTrue(running.get(id).isAlive(), "member " + id + " has ended by itself");
         final Path file = write("one.properties",
                 "cluster.id = " + clusterId + "\nmember." + id + " = " + address(id));
-        return MemberAnswer.ofAll(RemoteCluster.of(file), Duration.ofSeconds(2)).get(0).of(0);
+        return MemberShardStatuses.ofAll(RemoteCluster.of(file), Duration.ofSeconds(2)).get(0)
+                .of(0);
     }
 
     void awaitAnswer(final int id) {

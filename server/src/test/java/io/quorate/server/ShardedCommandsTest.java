@@ -60,7 +60,7 @@ class ShardedCommandsTest {
                 + "member.3 = mute:1\n");
         final CompletableFuture<Void> nameServer = new CompletableFuture<>();
 
-        final List<MemberAnswer> answers = MemberAnswer.ofAll(RemoteCluster.of(file),
+        final List<MemberShardStatuses> answers = MemberShardStatuses.ofAll(RemoteCluster.of(file),
                 Duration.ofSeconds(1), host -> {
                     if (host.equals("mute")) {
                         nameServer.join();

@@ -40,7 +40,7 @@ public final class FaultyRig {
         final HealthLimits usual = HealthLimits.of(
                 TimeUnit.MILLISECONDS.toNanos(config.electionTimeoutMinMs()),
                 TimeUnit.MILLISECONDS.toNanos(config.electionTimeoutMaxMs()));
-        return new HealthLimits(usual.diskNs(), 0, 0, usual.patienceNs(), usual.quietNs(),
+        return new HealthLimits(usual.diskNs(), 0, 0, usual.delayNs(), usual.quietNs(),
                 usual.standAfter());
     }
 

@@ -116,7 +116,7 @@ public class CoreStepBenchmark extends MicroBenchmark {
         for (int id = 2; id <= nodes; id++) {
             final VoteReply reply = speaking(id, VoteReply.allocated());
             reply.term(peers.asked.term()).granted(true).preVote(peers.asked.isPreVote())
-                    .campaign(peers.asked.campaign()).identity(id);
+                    .electionNumber(peers.asked.electionNumber()).identity(id);
             reply.seal(0);
             raft.hear(reply);
         }

@@ -61,7 +61,7 @@ public class FrameBenchmark extends MicroBenchmark {
     @Benchmark
     public long decodeHead() {
         final int length = written.fixedLength();
-        if (Message.check(written.buffer(), 0, length, CLUSTER) != Message.Verdict.SOUND) {
+        if (Message.validate(written.buffer(), 0, length, CLUSTER) != Message.Validity.SOUND) {
             throw new IllegalStateException("the head that was just written is not sound");
         }
         read.wrap(written.buffer(), 0, length);

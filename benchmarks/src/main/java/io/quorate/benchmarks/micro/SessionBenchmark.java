@@ -1,9 +1,9 @@
 package io.quorate.benchmarks.micro;
 
 import io.quorate.benchmarks.Answers;
+import io.quorate.session.SessionAction;
 import io.quorate.session.SessionLimits;
 import io.quorate.session.SessionTable;
-import io.quorate.session.Verdict;
 import io.quorate.wire.EntryType;
 import io.quorate.wire.SessionEntry;
 import java.util.Random;
@@ -40,7 +40,7 @@ public class SessionBenchmark extends MicroBenchmark {
         SessionEntry.stamp(entry, 0, 1);
         SessionEntry.writeLimits(entry, 0, sessions, 1024, TIMEOUT_MS);
         for (index = 1; index <= sessions; index++) {
-            require(table.apply(index, EntryType.SESSION_OPEN, entry, 0) == Verdict.OPENED);
+            require(table.onEntry(index, EntryType.SESSION_OPEN, entry, 0) == SessionAction.OPENED);
         }
         final Random random = new Random(42);
         for (int i = 0; i < DRAWN; i++) {
@@ -49,12 +49,12 @@ public class SessionBenchmark extends MicroBenchmark {
     }
 
     @Benchmark
-    public Verdict command() {
+    public SessionAction command() {
         writeNext();
-        final Verdict verdict = table.apply(++index, EntryType.SESSION_COMMAND, entry, 0);
-        require(verdict == Verdict.EXECUTE);
+        final SessionAction action = table.onEntry(++index, EntryType.SESSION_COMMAND, entry, 0);
+        require(action == SessionAction.EXECUTE);
         table.keepReply(index, reply, Long.BYTES);
-        return verdict;
+        return action;
     }
 
     @Benchmark

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.relay;
 
-import io.quorate.Threads;
+import io.quorate.ThreadEnd;
 import io.quorate.benchmarks.rig.LossyLinks;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -178,6 +178,6 @@ public final class Relay implements AutoCloseable {
     public void close() {
         isClosed = true;
         selector.wakeup();
-        Threads.awaitEnd(thread);
+        ThreadEnd.awaitEnd(thread);
     }
 }

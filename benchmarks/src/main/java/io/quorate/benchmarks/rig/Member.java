@@ -96,7 +96,7 @@ public final class Member implements Agent {
         node.watchHealth(customizer.health());
         node.watchHeap(HeapGauge.ofJvm(limits.admission().heapPercent()));
         node.watchDisk(parts.probe(config.self(), customizer));
-        node.acquaint(parts.peers());
+        node.connectAlsoTo(parts.peers());
         links = parts.links(config.self(), storage.votes().incarnation());
         if (links != null) {
             node.watchProcesses(links);

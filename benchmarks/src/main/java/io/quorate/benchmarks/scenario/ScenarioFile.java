@@ -9,7 +9,7 @@ import io.quorate.benchmarks.fault.FaultStrength;
 import io.quorate.node.ClusterHealth;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
-import io.quorate.node.config.ShardCount;
+import io.quorate.node.config.ShardCountFile;
 import io.quorate.server.BadInputException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -281,7 +281,7 @@ public final class ScenarioFile {
     }
 
     private static ExpectedOfShards ofShards(final TomlTable table) {
-        return new ExpectedOfShards(table.number("touched", 0, ShardCount.MAX, -1),
+        return new ExpectedOfShards(table.number("touched", 0, ShardCountFile.MAX, -1),
                 table.duration("touched-wait-max", -1), table.duration("others-wait-max", -1),
                 table.number("others-errors-max", 0, Integer.MAX_VALUE, -1));
     }

@@ -15,7 +15,7 @@ import io.quorate.sim.cluster.ExactTiming;
 import io.quorate.sim.cluster.ScriptedCluster;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.faults.Foundings;
+import io.quorate.sim.faults.FoundingFaults;
 import io.quorate.sim.network.SimulatedNetwork;
 import io.quorate.wire.Message;
 import io.quorate.wire.VoteReply;
@@ -93,7 +93,7 @@ public final class VirtualCluster implements ExactTiming {
             node.clock().drift(driftPpm(node.id()));
             node.start();
         }
-        new Foundings(sim).begin();      // on a bad network all members may never answer in time
+        new FoundingFaults(sim).begin();    // on a bad network all members may never answer in time
     }
 
     /** From the slowest for the first member to the fastest for the last. */

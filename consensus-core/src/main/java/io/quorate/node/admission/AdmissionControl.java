@@ -118,13 +118,13 @@ public final class AdmissionControl {
      * @param appliedBytes  bytes of all entries that were applied since the start
      * @param restoredIndex the last entry of the newest snapshot that was restored
      */
-    public void settle(final long nowNs, final long leadsIn, final long commitIndex,
+    public void updateUsage(final long nowNs, final long leadsIn, final long commitIndex,
             final long appliedIndex, final long appliedBytes, final long restoredIndex) {
-        heap.settle(nowNs);
+        heap.measureIfDue(nowNs);
         trippedNs = trips == seenTrips ? trippedNs : nowNs;
         seenTrips = trips;
         uncommittedBytes = uncommitted.left(leadsIn, commitIndex);
-        backlogBytes = unapplied.settle(appliedIndex, appliedBytes, restoredIndex, commitIndex);
+        backlogBytes = unapplied.recount(appliedIndex, appliedBytes, restoredIndex, commitIndex);
         publish();
     }
 

@@ -29,7 +29,7 @@ public final class UnappliedBytes {
      * @param restoredIndex the last entry of the newest snapshot that was restored; the entries
      *                      before it were never applied
      */
-    public long settle(final long appliedIndex, final long appliedBytes, final long restoredIndex,
+    public long recount(final long appliedIndex, final long appliedBytes, final long restoredIndex,
             final long commitIndex) {
         if (seenIndex <= appliedIndex || seenRestoredIndex != restoredIndex) {
             seenRestoredIndex = restoredIndex;

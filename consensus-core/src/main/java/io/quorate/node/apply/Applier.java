@@ -38,9 +38,9 @@ public final class Applier {
     private final LongPredicate isUpgradedAt;
     private final int maxReplyLength;
     private final SessionTable table;
-    private final HeldEntries held;
+    private final EntriesOnHold held;
     private final SessionApplier sessions;
-    private final LogTime time;
+    private final StateMachineTime time;
     private final boolean isTimed;
     private final MembershipNotifier members;
     private final BatchListener batches;                 // null if the state machine has none
@@ -65,7 +65,8 @@ public final class Applier {
 
     public Applier(final LogStorage log, final StateMachine stateMachine, final SessionTable table,
             final PendingCommands pending, final Budget budget,
-            final IngressConfig limits, final LogTime time, final LongPredicate isUpgradedAt) {
+            final IngressConfig limits, final StateMachineTime time,
+            final LongPredicate isUpgradedAt) {
         this.limits = limits;
         this.isUpgradedAt = isUpgradedAt;
         this.log = log;
@@ -80,7 +81,7 @@ public final class Applier {
         maxReplyLength = limits.maxReplyLength();
         reply = new ReplyBuffer(maxReplyLength, limits.replyCapacity());
         this.table = table;
-        held = new HeldEntries(log, table, limits.held());
+        held = new EntriesOnHold(log, table, limits.held());
         sessions = new SessionApplier(table, this::feed, reply);
         appliedIndex = log.firstIndex() - 1;
         limitReplies();
@@ -146,7 +147,7 @@ public final class Applier {
         int at = 0;
         boolean isInTime = true;
         while (isInTime && at < run.capacity() && appliedIndex < limit) {
-            at = applyNext(at);
+            at = onNextCommand(at);
             isInTime = !(isAwaited && nth == 0) && (!isTimeToLook() || look(deadlineNs));
         }
         return isInTime;
@@ -182,7 +183,7 @@ public final class Applier {
     }
 
     /** Applies the next entry or commands; returns the offset of the frame that is to follow. */
-    private int applyNext(final int at) {
+    private int onNextCommand(final int at) {
         final int count = EntryFrame.count(run, at);
         return count == 1 ? applyFrame(at) : applyCommands(at, count);
     }

@@ -3,8 +3,8 @@ package io.quorate.node.apply;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.node.Outcome;
+import io.quorate.session.SessionAction;
 import io.quorate.session.SessionTable;
-import io.quorate.session.Verdict;
 import io.quorate.wire.EntryType;
 import io.quorate.wire.SessionEntry;
 import org.agrona.DirectBuffer;
@@ -53,7 +53,7 @@ public final class SessionApplier {
             table.limitReplies(SessionEntry.maxReply(payload, at, length));
             table.limitKeptBytes(SessionEntry.keptBytes(payload, at, length));
         }
-        return conclude(table.apply(index, type, payload, at), index, payload,
+        return conclude(table.onEntry(index, type, payload, at), index, payload,
                 at + SessionEntry.HEAD_LENGTH, length - SessionEntry.HEAD_LENGTH);
     }
 
@@ -66,16 +66,16 @@ public final class SessionApplier {
     int applyOneOf(final boolean isFirst, final long index, final DirectBuffer payload,
             final int head, final int command, final int length) {
         return conclude(isFirst
-                ? table.apply(index, EntryType.SESSION_COMMAND, payload, head)
-                : table.applyNext(), index, payload, command, length);
+                ? table.onEntry(index, EntryType.SESSION_COMMAND, payload, head)
+                : table.onNextCommand(), index, payload, command, length);
     }
 
-    private int conclude(final Verdict verdict, final long index, final DirectBuffer payload,
+    private int conclude(final SessionAction action, final long index, final DirectBuffer payload,
             final int command, final int length) {
-        outcome = outcome(verdict);
-        answerIndex = verdict == Verdict.REPEAT ? table.repeatedIndex()
+        outcome = outcome(action);
+        answerIndex = action == SessionAction.REPEAT ? table.repeatedIndex()
                 : outcome == Outcome.COMMITTED ? index : 0;
-        return switch (verdict) {
+        return switch (action) {
             case EXECUTE -> execute(index, payload, command, length);
             case REPEAT -> table.repeat(reply);
             case OPENED -> opened();
@@ -84,8 +84,8 @@ public final class SessionApplier {
     }
 
     /** The outcome of the entry that was applied last. */
-    private static Outcome outcome(final Verdict verdict) {
-        return switch (verdict) {
+    private static Outcome outcome(final SessionAction action) {
+        return switch (action) {
             case EXECUTE, REPEAT, OPENED, DONE -> Outcome.COMMITTED;
             case EXPIRED -> Outcome.SESSION_EXPIRED;
             case OUT_OF_SEQUENCE -> Outcome.OUT_OF_SEQUENCE;

@@ -81,7 +81,7 @@ public final class SkipRequests {
     }
 
     /** Answers the request once its decision is committed, or its outcome is unknown. */
-    public int settle() {
+    public int answerIfDecided() {
         if (token == 0) {
             return 0;
         }

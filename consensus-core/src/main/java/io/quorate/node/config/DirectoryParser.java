@@ -25,7 +25,7 @@ public final class DirectoryParser {
 
     /** Whether a member has used this directory. */
     public static boolean holdsMember(final Path directory) {
-        return Files.exists(directory.resolve(HARD_STATE)) || ShardCount.isStored(directory);
+        return Files.exists(directory.resolve(HARD_STATE)) || ShardCountFile.isStored(directory);
     }
 
     /** The path that the value of {@code directory} names. */

@@ -51,7 +51,7 @@ public final class Settings {
     public static final Setting<String> DIRECTORY = Setting.text("directory", "a path", null,
             "Where the node keeps its files; no two nodes share one. A relative path begins where"
                     + " the process was started. Must be given unless storage is memory.");
-    public static final Setting<Long> SHARDS = Setting.number("shards", 1, ShardCount.MAX, "1",
+    public static final Setting<Long> SHARDS = Setting.number("shards", 1, ShardCountFile.MAX, "1",
             "How many Raft groups the keys are spread over, each with a leader of its own. The"
                     + " same for all members, and fixed once the cluster was founded. See"
                     + " docs/SHARDS.md.");
@@ -230,7 +230,7 @@ public final class Settings {
                         + " such as 1204 or 1204,1311; with shards 3/1204 is entry 1204 of shard"
                         + " 3");
             }
-            entries.add(HeldEntry.parse(entry.strip()));
+            entries.add(HoldEntriesValue.parse(entry.strip()));
         }
         return entries;
     }

@@ -47,8 +47,8 @@ public final class CounterValues {
     }
 
     /** Counts a frame that was dropped for this reason. */
-    public void countDropped(final Message.Verdict verdict) {
-        increment(switch (verdict) {
+    public void countDropped(final Message.Validity validity) {
+        increment(switch (validity) {
             case MALFORMED -> NodeCounter.MALFORMED;
             case UNKNOWN_VERSION -> NodeCounter.UNKNOWN_VERSION;
             case CORRUPT -> NodeCounter.CORRUPT;

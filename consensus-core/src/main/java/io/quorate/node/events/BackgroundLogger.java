@@ -40,12 +40,12 @@ final class BackgroundLogger {
     }
 
     /** Any thread; returns at once. */
-    void log(final Level level, final Message message) {
+    void log(final Level level, final LazyLogText message) {
         WRITER.execute(new Task(name, level, message));
     }
 
     /** Any thread; waits {@value #WAIT_MS} ms at most until the message is written. */
-    void logAndWait(final Level level, final Message message) {
+    void logAndWait(final Level level, final LazyLogText message) {
         final CompletableFuture<Void> written = CompletableFuture
                 .runAsync(new Task(name, level, message), WRITER);
         try {
@@ -57,7 +57,7 @@ final class BackgroundLogger {
         }
     }
 
-    private record Task(String name, Level level, Message message) implements Runnable {
+    private record Task(String name, Level level, LazyLogText message) implements Runnable {
         @Override
         public void run() {
             System.getLogger(NodeEventLogger.NAME).log(level, name + message);

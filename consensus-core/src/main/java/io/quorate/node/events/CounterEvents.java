@@ -19,7 +19,7 @@ final class CounterEvents {
 
     private final ToLongFunction<NodeCounter> counters;
     private final Supplier<?> explanation;
-    private final BiConsumer<Level, Message> log;
+    private final BiConsumer<Level, LazyLogText> log;
     private final long[] refused = new long[BREAKERS.length];
     private long refusalsDueNs;
     private long health;
@@ -30,7 +30,7 @@ final class CounterEvents {
     private boolean wasReceiving;
 
     CounterEvents(final ToLongFunction<NodeCounter> counters, final long nowNs,
-            final Supplier<?> explanation, final BiConsumer<Level, Message> log) {
+            final Supplier<?> explanation, final BiConsumer<Level, LazyLogText> log) {
         this.counters = counters;
         this.explanation = explanation;
         this.log = log;
@@ -56,7 +56,7 @@ final class CounterEvents {
         final long newest = counters.applyAsLong(NodeCounter.SNAPSHOT_INDEX);
         if (newest != snapshotIndex) {
             snapshotIndex = newest;
-            log.accept(Level.INFO, Message.of("has ",
+            log.accept(Level.INFO, LazyLogText.of("has ",
                     wasReceiving || isReceiving ? "received" : "taken",
                     " a snapshot up to entry ", newest));
             wasReceiving = false;
@@ -64,7 +64,7 @@ final class CounterEvents {
         }
         if (wasReceiving && !isReceiving) {
             log.accept(Level.WARNING,
-                    Message.of("has abandoned a snapshot that its leader was sending"));
+                    LazyLogText.of("has abandoned a snapshot that its leader was sending"));
         }
         wasReceiving = isReceiving;
     }
@@ -87,7 +87,7 @@ final class CounterEvents {
         }
         if (text != null) {
             refusalsDueNs = nowNs + SECOND_NS;
-            log.accept(Level.WARNING, Message.of(text));
+            log.accept(Level.WARNING, LazyLogText.of(text));
         }
     }
 
@@ -97,8 +97,8 @@ final class CounterEvents {
             health = now;
             final Health state = HEALTH[(int) now];
             log.accept(state == Health.HEALTHY ? Level.INFO : Level.WARNING,
-                    state == Health.HEALTHY ? Message.of("is healthy again")
-                            : Message.of("is not healthy enough to lead: ", state));
+                    state == Health.HEALTHY ? LazyLogText.of("is healthy again")
+                            : LazyLogText.of("is not healthy enough to lead: ", state));
         }
     }
 
@@ -113,9 +113,9 @@ final class CounterEvents {
             cluster = now;
             final ClusterHealth state = CLUSTER[(int) now];
             if (state == ClusterHealth.GREEN) {
-                log.accept(Level.INFO, Message.of("sees that ", state.sentence()));
+                log.accept(Level.INFO, LazyLogText.of("sees that ", state.sentence()));
             } else {
-                log.accept(Level.WARNING, Message.of("sees that ", state.sentence(),
+                log.accept(Level.WARNING, LazyLogText.of("sees that ", state.sentence(),
                         System.lineSeparator(), explanation.get()));
             }
         }

@@ -17,13 +17,13 @@ final class LeadershipEvents {
     private final Reasons reasons;
     private final long leaderlessNsMax;
     private final Supplier<?> explanation;
-    private final BiConsumer<Level, Message> log;
+    private final BiConsumer<Level, LazyLogText> log;
     private Role role = Role.FOLLOWER;
     private long term;
     private int leaderId;
     private int lostId;                  // the leader before; 0 if there was none
     private long lostTerm;
-    private Message reason = Message.EMPTY;
+    private LazyLogText reason = LazyLogText.EMPTY;
     private Role reportedRole = Role.FOLLOWER;
     private long reportedTerm;
     private int reportedId;
@@ -35,7 +35,7 @@ final class LeadershipEvents {
     @FunctionalInterface
     interface Reasons {
         /** Returns the end of a sentence that begins with "the leader led until". */
-        Message explain(Role role, int leaderId, Role newRole, boolean isNewerTerm);
+        LazyLogText explain(Role role, int leaderId, Role newRole, boolean isNewerTerm);
     }
 
     /**
@@ -46,7 +46,8 @@ final class LeadershipEvents {
      * @param explanation     asked for the reason when that is exceeded
      */
     LeadershipEvents(final int self, final Reasons reasons, final long leaderlessNsMax,
-            final long nowNs, final Supplier<?> explanation, final BiConsumer<Level, Message> log) {
+            final long nowNs, final Supplier<?> explanation, final BiConsumer<Level,
+            LazyLogText> log) {
         this.self = self;
         this.reasons = reasons;
         this.leaderlessNsMax = leaderlessNsMax;
@@ -82,12 +83,13 @@ final class LeadershipEvents {
         if (leaderId == 0) {
             if (role != reportedRole || term != reportedTerm) {
                 log.accept(Level.DEBUG,
-                        Message.of("is ", role, " in term ", term, " and knows no leader"));
+                        LazyLogText.of("is ", role, " in term ", term, " and knows no leader"));
             }
             warnIfLeaderless(nowNs);
         } else if (leaderId != reportedId || term != reportedTerm) {
-            log.accept(Level.INFO, leaderId == self ? Message.of("leads in term ", term, before())
-                    : Message.of("follows member ", leaderId, " in term ", term, before()));
+            log.accept(Level.INFO, leaderId == self
+                    ? LazyLogText.of("leads in term ", term, before())
+                    : LazyLogText.of("follows member ", leaderId, " in term ", term, before()));
         }
         reportedRole = role;
         reportedTerm = term;
@@ -97,14 +99,14 @@ final class LeadershipEvents {
     private void warnIfLeaderless(final long nowNs) {
         if (nowNs - leaderlessWarningNs >= 0) {
             leaderlessWarningNs = nowNs + REPEAT_NS;
-            log.accept(Level.WARNING, Message.of("has had no leader for ",
+            log.accept(Level.WARNING, LazyLogText.of("has had no leader for ",
                     TimeUnit.NANOSECONDS.toMillis(nowNs - leaderlessNs), " ms", before(),
                     System.lineSeparator(), explanation.get()));
         }
     }
 
-    private Message before() {
-        return lostId == 0 ? Message.EMPTY : Message.of("; before, member ", lostId, " led term ",
-                lostTerm, ", until ", reason);
+    private LazyLogText before() {
+        return lostId == 0 ? LazyLogText.EMPTY : LazyLogText.of("; before, member ", lostId,
+                " led term ", lostTerm, ", until ", reason);
     }
 }

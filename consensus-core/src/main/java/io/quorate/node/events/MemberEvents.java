@@ -11,11 +11,11 @@ import java.util.function.BiConsumer;
 
 /** Logs who joins, leaves, changes its role or moves, once that is committed. */
 final class MemberEvents {
-    private final BiConsumer<Level, Message> log;
+    private final BiConsumer<Level, LazyLogText> log;
     private long seenIndex;
     private Map<Integer, String> members;
 
-    MemberEvents(final MembershipView atStart, final BiConsumer<Level, Message> log) {
+    MemberEvents(final MembershipView atStart, final BiConsumer<Level, LazyLogText> log) {
         seenIndex = atStart.index();
         members = describe(atStart);
         this.log = log;
@@ -30,7 +30,7 @@ final class MemberEvents {
         seenIndex = newest.index();
         final Map<Integer, String> now = describe(newest);
         if (!now.equals(members)) {
-            log.accept(Level.INFO, Message.of("has new members: ", differences(members, now),
+            log.accept(Level.INFO, LazyLogText.of("has new members: ", differences(members, now),
                     "; now they are ", now.values()));
             members = now;
         }

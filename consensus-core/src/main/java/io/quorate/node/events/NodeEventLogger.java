@@ -28,7 +28,7 @@ public final class NodeEventLogger {
     private final Raft raft;
     private final ToLongFunction<NodeCounter> counters;
     private final Supplier<MembershipView> membership;
-    private final BiConsumer<Level, Message> log;
+    private final BiConsumer<Level, LazyLogText> log;
     private final LeadershipEvents leadership;
     private final CounterEvents counterEvents;
     private final MemberEvents members;
@@ -56,7 +56,7 @@ public final class NodeEventLogger {
         name = writer.name();
         log = writer::log;
         final long nowNs = System.nanoTime();
-        leadership = new LeadershipEvents(config.self(), new LossReasons(raft, links),
+        leadership = new LeadershipEvents(config.self(), new LeaderLossReasons(raft, links),
                 Math.max(LEADERLESS_NS_MIN, 3 * config.electionTimeoutNsMax()), nowNs, explanation,
                 log);
         counterEvents = new CounterEvents(counters, nowNs, explanation, log);
@@ -86,9 +86,9 @@ public final class NodeEventLogger {
         return work;
     }
 
-    /** Logs a text of {@link Notices}, without waiting for the logger. */
+    /** Logs a text of {@link DutyCycleLogger}, without waiting for the logger. */
     public void log(final Level level, final String text) {
-        log.accept(level, Message.of(text));
+        log.accept(level, LazyLogText.of(text));
     }
 
     /** Logs a failure at once, as the application's handler for failures has failed, too. */

@@ -1,6 +1,6 @@
 package io.quorate.node.events;
 
-import io.quorate.node.health.TroubleReport;
+import io.quorate.node.health.TroubledMembersReport;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
@@ -28,11 +28,11 @@ final class TroubleEvents {
 
     private final int self;
     private final Raft raft;
-    private final BiConsumer<Level, Message> log;
+    private final BiConsumer<Level, LazyLogText> log;
     private final Int2ObjectHashMap<Watched> watched = new Int2ObjectHashMap<>();
     private boolean wasTroubled;         // at the report before
 
-    TroubleEvents(final int self, final Raft raft, final BiConsumer<Level, Message> log) {
+    TroubleEvents(final int self, final Raft raft, final BiConsumer<Level, LazyLogText> log) {
         this.self = self;
         this.raft = raft;
         this.log = log;
@@ -66,8 +66,9 @@ final class TroubleEvents {
         } else if (member.isDue && nowNs - member.dueNs >= 0) {
             member.isDue = trouble == Trouble.DISPLACED;
             member.dueNs = nowNs + REPEAT_NS;
-            log.accept(Level.WARNING, Message.of(id == self ? "" : "sees that member " + id + " ",
-                    TroubleReport.words(id, trouble)));
+            log.accept(Level.WARNING, LazyLogText.of(id == self ? "" : "sees that member " + id
+                    + " ",
+                    TroubledMembersReport.words(id, trouble)));
         }
     }
 }

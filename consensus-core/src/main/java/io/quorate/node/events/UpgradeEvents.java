@@ -9,11 +9,11 @@ import java.util.function.BiConsumer;
 /** Logs the upgrade of a cluster, and the members that it shuts out because they are old builds. */
 final class UpgradeEvents {
     private final Raft raft;
-    private final BiConsumer<Level, Message> log;
+    private final BiConsumer<Level, LazyLogText> log;
     private boolean isUpgradeNews;           // this process has seen the cluster without it
     private List<Integer> refused = List.of();
 
-    UpgradeEvents(final Raft raft, final BiConsumer<Level, Message> log) {
+    UpgradeEvents(final Raft raft, final BiConsumer<Level, LazyLogText> log) {
         this.raft = raft;
         this.log = log;
     }
@@ -26,8 +26,9 @@ final class UpgradeEvents {
         }
         if (isUpgradeNews && raft.upgrade().isInEffectAt(raft.commitIndex())) {
             isUpgradeNews = false;
-            log.accept(Level.INFO, Message.of("sees that the cluster is upgraded: it writes the new"
-                    + " formats, and no member can go back to an old build"));
+            log.accept(Level.INFO,
+                    LazyLogText.of("sees that the cluster is upgraded: it writes the new"
+                            + " formats, and no member can go back to an old build"));
         }
         if (raft.role() == Role.LEADER || raft.leaderId() == 0) {
             reportRefused(raft.upgrade().oldBuilds());
@@ -37,9 +38,9 @@ final class UpgradeEvents {
     private void reportRefused(final List<Integer> old) {
         for (int i = 0; i < old.size(); i++) {
             if (!refused.contains(old.get(i))) {
-                log.accept(Level.WARNING, Message.of("refuses ", raft.upgrade().name(old.get(i)),
-                        ": it runs an old build, and the cluster is upgraded; start it with the"
-                                + " new build, or remove it"));
+                log.accept(Level.WARNING, LazyLogText.of("refuses ",
+                        raft.upgrade().name(old.get(i)), ": it runs an old build, and the cluster"
+                                + " is upgraded; start it with the new build, or remove it"));
             }
         }
         refused = old;

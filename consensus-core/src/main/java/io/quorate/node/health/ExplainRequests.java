@@ -55,7 +55,7 @@ public final class ExplainRequests {
     }
 
     /** Answers the threads that wait. The node's thread calls it in each cycle. */
-    public void settle(final Supplier<Explanation> answer) {
+    public void answer(final Supplier<Explanation> answer) {
         if (isOpen()) {
             open.getAndSet(null).complete(answer.get());
         }

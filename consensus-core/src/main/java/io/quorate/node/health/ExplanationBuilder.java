@@ -83,7 +83,8 @@ public final class ExplanationBuilder {
                 || standing.configuration().isJoint()) {
             explain.members();
         }
-        explain.findings.addAll(TroubleReport.of(waiting.troubles(), cluster, standing.leaderId()));
+        explain.findings.addAll(TroubledMembersReport.of(waiting.troubles(), cluster,
+                standing.leaderId()));
         if (waiting.foreign() != 0) {
             explain.find(MEMBERS, "member " + waiting.foreign() + " belongs to another cluster with"
                     + " the same cluster.id, and is ignored; look at its address and directory",
@@ -145,7 +146,7 @@ public final class ExplanationBuilder {
             return "is displaced: the cluster knows it by another storage";
         } else if (!self.isVoter()) {
             return "is no voter, so it starts no election";
-        } else if (!self.isWordDurable()) {
+        } else if (!self.isVoteDurable()) {
             return "waits for its disk to keep its term and vote";
         } else if (isCandidate()) {
             return (standing.role() == Role.CANDIDATE ? "is a candidate" : "asks for pre-votes")
@@ -157,8 +158,8 @@ public final class ExplanationBuilder {
         } else if (hasPriorityZero()) {
             return "has priority 0, so others start an election first";
         }
-        return self.patienceNs() <= 0 ? "is about to start an election"
-                : "starts an election in " + time(self.patienceNs());
+        return self.electionInNs() <= 0 ? "is about to start an election"
+                : "starts an election in " + time(self.electionInNs());
     }
 
     private boolean hasPriorityZero() {

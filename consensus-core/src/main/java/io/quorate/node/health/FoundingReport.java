@@ -1,8 +1,8 @@
 package io.quorate.node.health;
 
 import io.quorate.node.Explanation.Detail;
+import io.quorate.raft.ClusterFounding.Answer;
 import io.quorate.raft.Configuration;
-import io.quorate.raft.Founding.Answer;
 import io.quorate.raft.Raft;
 import java.util.List;
 import java.util.Map;

@@ -11,7 +11,7 @@ package io.quorate.node.health;
  */
 public final class HealthIndicator {
     private final long boundNs;
-    private final long patienceNs;
+    private final long delayNs;
     private final long quietNs;
     private boolean isExceeded;
     private boolean isUnhealthy;
@@ -19,19 +19,19 @@ public final class HealthIndicator {
     private long lastNs;
 
     /** Creates an indicator; it is always healthy if the limit is 0. */
-    HealthIndicator(final long boundNs, final long patienceNs, final long quietNs) {
+    HealthIndicator(final long boundNs, final long delayNs, final long quietNs) {
         this.boundNs = boundNs;
-        this.patienceNs = patienceNs;
+        this.delayNs = delayNs;
         this.quietNs = quietNs;
     }
 
     /** Reports the newest measurement; returns whether the node is unhealthy. */
-    boolean settle(final long nowNs, final long tookNs) {
+    boolean report(final long nowNs, final long tookNs) {
         if (boundNs > 0 && tookNs > boundNs) {
             firstNs = isExceeded ? firstNs : nowNs;
             lastNs = nowNs;
             isExceeded = true;
-            isUnhealthy |= nowNs - firstNs >= patienceNs;
+            isUnhealthy |= nowNs - firstNs >= delayNs;
         } else if (isExceeded && nowNs - lastNs >= quietNs) {
             isExceeded = false;
             isUnhealthy = false;

@@ -9,8 +9,8 @@ import io.quorate.node.HealthLimits;
  * are.
  */
 public final class HealthMonitor {
-    private final OldestWaiting syncing;
-    private final OldestWaiting applying;
+    private final OldestEntryAge syncing;
+    private final OldestEntryAge applying;
     private final HealthIndicator disk;
     private final HealthIndicator apply;
     private final HealthIndicator loop;
@@ -22,11 +22,11 @@ public final class HealthMonitor {
     private long sinceNs;
 
     public HealthMonitor(final HealthLimits limits) {
-        syncing = new OldestWaiting(limits.diskNs());
-        applying = new OldestWaiting(limits.applyNs());
-        disk = new HealthIndicator(limits.diskNs(), limits.patienceNs(), limits.quietNs());
-        apply = new HealthIndicator(limits.applyNs(), limits.patienceNs(), limits.quietNs());
-        loop = new HealthIndicator(limits.loopNs(), limits.patienceNs(), limits.quietNs());
+        syncing = new OldestEntryAge(limits.diskNs());
+        applying = new OldestEntryAge(limits.applyNs());
+        disk = new HealthIndicator(limits.diskNs(), limits.delayNs(), limits.quietNs());
+        apply = new HealthIndicator(limits.applyNs(), limits.delayNs(), limits.quietNs());
+        loop = new HealthIndicator(limits.loopNs(), limits.delayNs(), limits.quietNs());
     }
 
     /**
@@ -44,7 +44,7 @@ public final class HealthMonitor {
 
     /** Reports the last entry of the log, and the last one that is durable. */
     public void onLog(final long lastIndex, final long durableIndex) {
-        syncing.settle(nowNs, lastIndex, durableIndex);
+        syncing.update(nowNs, lastIndex, durableIndex);
     }
 
     /** Reports how long the disk probe has waited for an answer. */
@@ -54,14 +54,14 @@ public final class HealthMonitor {
 
     /** Reports the last entry that is committed, and the last one that is applied. */
     public void onApply(final long commitIndex, final long appliedIndex) {
-        applying.settle(nowNs, commitIndex, appliedIndex);
+        applying.update(nowNs, commitIndex, appliedIndex);
     }
 
     /** Judges what this cycle has reported. */
-    public Health settle() {
-        final boolean isDiskUnhealthy = disk.settle(nowNs, diskNs());
-        final boolean isApplyUnhealthy = apply.settle(nowNs, applying.ageNs(nowNs));
-        final boolean isLoopUnhealthy = loop.settle(nowNs, lateNs);
+    public Health judge() {
+        final boolean isDiskUnhealthy = disk.report(nowNs, diskNs());
+        final boolean isApplyUnhealthy = apply.report(nowNs, applying.ageNs(nowNs));
+        final boolean isLoopUnhealthy = loop.report(nowNs, lateNs);
         final Health before = health;
         health = isDiskUnhealthy ? Health.SLOW_DISK : isApplyUnhealthy ? Health.SLOW_APPLY
                 : isLoopUnhealthy ? Health.SLOW_LOOP : Health.HEALTHY;

@@ -57,7 +57,7 @@ final class AddressProbes {
      *
      * @return whether it is for Raft or the requests, and from the process that is the member
      */
-    boolean onMessage(final PeerRoute route, final Message message) {
+    boolean onMessage(final PeerAddressChooser route, final Message message) {
         if (ownAddress.isEmpty()) {
             return true;
         }
@@ -84,7 +84,7 @@ final class AddressProbes {
                 && message.clusterIdentity() != probe.clusterIdentity();
     }
 
-    private static boolean onCheck(final PeerRoute route, final PeerProcess process,
+    private static boolean onCheck(final PeerAddressChooser route, final PeerProcess process,
             final Check check) {
         if (check.isProbe()) {
             route.oweAnswer(process, check.number());
@@ -92,7 +92,7 @@ final class AddressProbes {
         return check.isProbe();
     }
 
-    private static boolean onCheckReply(final PeerRoute route, final PeerProcess process,
+    private static boolean onCheckReply(final PeerAddressChooser route, final PeerProcess process,
             final CheckReply reply) {
         final boolean isOfProbe = (reply.number() & PROBE_MARK) != 0;
         if (isOfProbe) {
@@ -101,7 +101,7 @@ final class AddressProbes {
         return isOfProbe;
     }
 
-    private boolean onReport(final PeerRoute route, final PeerProcess process,
+    private boolean onReport(final PeerAddressChooser route, final PeerProcess process,
             final AddressReport received) {
         route.onReport(process, received, raft);
         return true;
@@ -113,12 +113,12 @@ final class AddressProbes {
     }
 
     /** Sends the answers that are owed and, at a tick, probes and unasked reports. */
-    void emit(final PeerRoute[] routes, final boolean isTick) {
+    void emit(final PeerAddressChooser[] routes, final boolean isTick) {
         if (!hasNews && !isTick) {
             return;
         }
         hasNews = false;
-        for (final PeerRoute route : routes) {
+        for (final PeerAddressChooser route : routes) {
             final long owed = route.takeOwedAnswer();
             if (owed != AddressReport.UNASKED || isTick && isToBeTold(route)) {
                 sendReport(route, owed);
@@ -133,15 +133,15 @@ final class AddressProbes {
      * Whether a peer may be sending to a wrong address: nothing arrives from it, though it should.
      * Followers of a leader have nothing to say to each other, unless they probe.
      */
-    private boolean isToBeTold(final PeerRoute route) {
+    private boolean isToBeTold(final PeerAddressChooser route) {
         final boolean isFollowing = raft.role() == Role.FOLLOWER && raft.leaderId() != 0;
         return route.isMember() && route.isSilent() && (!isFollowing || route.hasChoice());
     }
 
-    private void sendReport(final PeerRoute route, final long number) {
+    private void sendReport(final PeerAddressChooser route, final long number) {
         final Configuration.Member recorded = raft.configuration().member(self);
         outbound.send(route.id, report.number(number).receiverAddress(route.inFileAsBytes())
-                .log(LogAge.lastTermOf(raft), raft.configurationIndex(),
+                .log(ConfigurationAge.lastTermOf(raft), raft.configurationIndex(),
                         recorded != null && recorded.address().equals(ownAddress)));
     }
 }

@@ -1,7 +1,7 @@
 package io.quorate.node.membership;
 
 import io.quorate.node.Explanation;
-import io.quorate.node.events.Notices;
+import io.quorate.node.events.DutyCycleLogger;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.Raft;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ public final class AddressWarnings {
     }
 
     /** Logs what is new. Looks once a tick, and allocates only while something is wrong. */
-    public void settle(final Notices log) {
+    public void logNew(final DutyCycleLogger log) {
         if (seenTicks == addresses.ticks()) {
             return;
         }
@@ -45,7 +45,7 @@ public final class AddressWarnings {
     }
 
     private boolean isAnythingWrong() {
-        for (final PeerRoute route : addresses.routes()) {
+        for (final PeerAddressChooser route : addresses.routes()) {
             if (hasDouble(route) || isElsewhere(route)) {
                 return true;
             }
@@ -55,7 +55,7 @@ public final class AddressWarnings {
 
     private List<String> sentences() {
         final List<String> sentences = new ArrayList<>();
-        for (final PeerRoute route : addresses.routes()) {
+        for (final PeerAddressChooser route : addresses.routes()) {
             if (hasDouble(route)) {
                 sentences.add(ofDouble(route));
             } else if (isElsewhere(route)) {
@@ -68,14 +68,14 @@ public final class AddressWarnings {
         return sentences;
     }
 
-    private static boolean hasDouble(final PeerRoute route) {
+    private static boolean hasDouble(final PeerAddressChooser route) {
         final PeerProcess rival = route.processes.rival();
         return route.isAnswered() && rival != null && route.hasStorage(rival)
                 && (!rival.ownAddress().isEmpty()
-                        || rival.ageTicks() > 2 * PeerRoute.TICKS_PER_TRY);
+                        || rival.ageTicks() > 2 * PeerAddressChooser.TICKS_PER_TRY);
     }
 
-    private static String ofDouble(final PeerRoute route) {
+    private static String ofDouble(final PeerAddressChooser route) {
         final PeerProcess member = route.processes.answering();
         final String here = route.candidates().contains(member.ownAddress()) ? member.ownAddress()
                 : member.reachedAt();
@@ -87,14 +87,15 @@ public final class AddressWarnings {
                                 + " good and run: " + move(route.id, there));
     }
 
-    private static boolean isElsewhere(final PeerRoute route) {
+    private static boolean isElsewhere(final PeerAddressChooser route) {
         final PeerProcess other = route.processes.other();
         return route.isMember() && !route.isAnswered() && other != null && route.hasStorage(other)
-                && other.ageTicks() > PeerRoute.TICKS_PER_TRY && !other.ownAddress().isEmpty()
+                && other.ageTicks() > PeerAddressChooser.TICKS_PER_TRY && !other.ownAddress()
+                        .isEmpty()
                 && !route.candidates().contains(other.ownAddress());
     }
 
-    private static String ofElsewhere(final PeerRoute route) {
+    private static String ofElsewhere(final PeerAddressChooser route) {
         final String there = route.processes.other().ownAddress();
         return "member " + route.id + " does not answer at "
                 + String.join(" or ", route.candidates()) + ", and a process with its identity"
@@ -107,10 +108,10 @@ public final class AddressWarnings {
         final Configuration.Member recorded = raft.configuration().member(addresses.self());
         if (recorded == null || recorded.address().isEmpty() || raft.leaderId() != 0
                 || recorded.address().equals(addresses.ownAddress())
-                || addresses.ticks() <= 3 * PeerRoute.TICKS_PER_TRY) {
+                || addresses.ticks() <= 3 * PeerAddressChooser.TICKS_PER_TRY) {
             return false;
         }
-        for (final PeerRoute route : addresses.routes()) {
+        for (final PeerAddressChooser route : addresses.routes()) {
             if (!route.isSilent()) {
                 return false;
             }

@@ -49,13 +49,13 @@ public final class FoundingRequests {
         }
     }
 
-    /** Whether an order waits for {@link #settle}. */
+    /** Whether an order waits for {@link #advance}. */
     public boolean isAsked() {
         return !asked.isEmpty();
     }
 
     /** Begins an order, or answers the one that has ended. Call it after {@link Raft#onTime}. */
-    public int settle() {
+    public int advance() {
         final Consumer<String> next = asked.poll();
         if (next != null) {
             underWay.add(next);

@@ -31,7 +31,7 @@ public final class LeadershipNotifier {
      * @param restored    the last entry of the snapshot that was restored last: a state machine
      *                    that was cleared for it is told again whom it follows
      */
-    public void settle(final long appliedTerm, final long restored) {
+    public void notifyChanges(final long appliedTerm, final long restored) {
         if (listener == null) {
             return;
         }

@@ -25,7 +25,7 @@ public final class MembershipRequests {
     private final ManyToOneConcurrentLinkedQueue<Request> requests =
             new ManyToOneConcurrentLinkedQueue<>();
     private PeerAddresses addresses;             // null until followAddresses
-    private MoveGuard moveGuard;
+    private AddressChangeGuard moveGuard;
     private MovedMembers movedMembers;
     private Request next;                        // taken from the queue, and not begun yet
     private long nextSinceTicks;
@@ -40,7 +40,7 @@ public final class MembershipRequests {
     /** From now on moves are checked, and a leader records the addresses of members that moved. */
     public void followAddresses(final PeerAddresses peers) {
         addresses = peers;
-        moveGuard = new MoveGuard(raft, peers);
+        moveGuard = new AddressChangeGuard(raft, peers);
         movedMembers = new MovedMembers(raft, peers);
     }
 
@@ -97,7 +97,7 @@ public final class MembershipRequests {
     private boolean begin() {
         final String objection = addresses == null ? ""
                 : moveGuard.objection(next.change, addresses.ticks() - nextSinceTicks);
-        if (objection.equals(MoveGuard.UNDECIDED)) {
+        if (objection.equals(AddressChangeGuard.UNDECIDED)) {
             return false;
         }
         final Request request = next;

@@ -43,7 +43,7 @@ final class MovedMembers {
     }
 
     /** A peer's address in this file, if it answers, listens there and has no double; or empty. */
-    private static String addressOf(final PeerRoute route, final String old) {
+    private static String addressOf(final PeerAddressChooser route, final String old) {
         if (route == null || !route.isAnswered() || route.processes.mayHaveOtherAt(old)) {
             return "";
         }
@@ -70,7 +70,7 @@ final class MovedMembers {
     }
 
     private boolean lists(final int id, final String own) {
-        final PeerRoute route = addresses.route(id);
+        final PeerAddressChooser route = addresses.route(id);
         return route != null && route.isAnswered()
                 && route.processes.answering().receiverAddress().equals(own);
     }

@@ -19,14 +19,14 @@ import java.util.TreeSet;
 /**
  * Tells the transport which members there are and where: those of the configuration, those that
  * have just left it, and those in this node's file, as the cluster may have changed while it was
- * down. A {@link PeerRoute} chooses the address of each.
+ * down. A {@link PeerAddressChooser} chooses the address of each.
  *
  * <p>It works in ticks of a quarter of the longest election timeout. Ticks are counted, not timed,
  * so a pause of this process makes no peer look silent. Without addresses it sends nothing.
  */
 public final class PeerAddresses {
     /** A process that no leader sends to has sent something by then. */
-    static final int SETTLED_TICKS = 2 * PeerRoute.TICKS_PER_TRY;
+    static final int SETTLED_TICKS = 2 * PeerAddressChooser.TICKS_PER_TRY;
     /** A transport needs some time to connect, however short the election timeout is. */
     private static final long TICK_NS_MIN = 50_000_000;
 
@@ -38,7 +38,7 @@ public final class PeerAddresses {
     private final AddressProbes probes;
     private final long tickNs;
     private Liveness liveness = Liveness.NONE;
-    private PeerRoute[] routes = {};
+    private PeerAddressChooser[] routes = {};
     private List<Peer> connected = List.of();    // as the transport was told, in the same order
     private boolean hasAddresses;
     private long version;
@@ -60,18 +60,19 @@ public final class PeerAddresses {
         this.transport = transport;
         this.receiver = receiver;
         probes = new AddressProbes(config, raft, identity, transport);
-        tickNs = Math.max(TICK_NS_MIN, config.electionTimeoutNsMax() / PeerRoute.TICKS_PER_TRY);
+        tickNs = Math.max(TICK_NS_MIN,
+                config.electionTimeoutNsMax() / PeerAddressChooser.TICKS_PER_TRY);
         tickAtNs = nowNs;
         receiver.filter(this::accepts);
-        acquaint(config.configuration().members().stream()
+        connectAlsoTo(config.configuration().members().stream()
                 .map(member -> new Peer(member.id(), member.address())).toList());
     }
 
     /** Adds members of this node's file, to connect to whatever the log says. */
-    public void acquaint(final List<Peer> others) {
+    public void connectAlsoTo(final List<Peer> others) {
         others.forEach(peer -> inFile.merge(peer.id(), peer.address(), PeerAddresses::known));
         probes.ownAddress(ownAddress());
-        routes = new PeerRoute[0];               // so that each begins at the file's address
+        routes = new PeerAddressChooser[0];             // so that each begins at the file's address
         followConfiguration();
     }
 
@@ -83,7 +84,7 @@ public final class PeerAddresses {
     }
 
     /** Follows the configuration, and looks for peers that do not answer. */
-    public void settle(final long nowNs) {
+    public void refresh(final long nowNs) {
         if (version != raft.membership().version()) {
             followConfiguration();
         }
@@ -95,7 +96,7 @@ public final class PeerAddresses {
             tickAtNs = nowNs + tickNs;
             ticks++;
             leaderTicks = raft.role() == Role.LEADER ? leaderTicks + 1 : 0;
-            for (final PeerRoute route : routes) {
+            for (final PeerAddressChooser route : routes) {
                 route.onTick();
             }
         }
@@ -105,7 +106,7 @@ public final class PeerAddresses {
         probes.emit(routes, isTick);
     }
 
-    /** When {@link #settle} has something to do, at the latest at {@code otherwiseNs}. */
+    /** When {@link #refresh} has something to do, at the latest at {@code otherwiseNs}. */
     public long nextDeadlineNs(final long otherwiseNs) {
         return hasAddresses && tickAtNs - otherwiseNs < 0 ? tickAtNs : otherwiseNs;
     }
@@ -119,11 +120,11 @@ public final class PeerAddresses {
         final TreeSet<Integer> ids = new TreeSet<>(inLog.keySet());
         ids.addAll(inFile.keySet());
         ids.remove(config.self());
-        routes = ids.stream().map(this::routeOrNew).toArray(PeerRoute[]::new);
+        routes = ids.stream().map(this::routeOrNew).toArray(PeerAddressChooser[]::new);
         hasAddresses = !ownAddress().isEmpty();
-        for (final PeerRoute route : routes) {
+        for (final PeerAddressChooser route : routes) {
             route.update(inFile.getOrDefault(route.id, ""), inLog.getOrDefault(route.id, ""),
-                    raft.configuration().member(route.id), LogAge.of(raft),
+                    raft.configuration().member(route.id), ConfigurationAge.of(raft),
                     raft.role() == Role.LEADER);
         }
         connect();
@@ -134,10 +135,10 @@ public final class PeerAddresses {
         return newest.isEmpty() ? before : newest;
     }
 
-    private PeerRoute routeOrNew(final int id) {
-        final PeerRoute known = route(id);
+    private PeerAddressChooser routeOrNew(final int id) {
+        final PeerAddressChooser known = route(id);
         return known != null ? known
-                : new PeerRoute(id, config.self(), probes.firstNumber(routesMade++));
+                : new PeerAddressChooser(id, config.self(), probes.firstNumber(routesMade++));
     }
 
     private boolean hasMoved() {
@@ -151,7 +152,7 @@ public final class PeerAddresses {
 
     private void connect() {
         final List<Peer> peers = new ArrayList<>();
-        for (final PeerRoute route : routes) {
+        for (final PeerAddressChooser route : routes) {
             peers.add(new Peer(route.id, route.address()));
         }
         connected = List.copyOf(peers);
@@ -165,8 +166,8 @@ public final class PeerAddresses {
     }
 
     /** The route to that member; null if it is no peer. */
-    PeerRoute route(final int id) {
-        for (final PeerRoute route : routes) {
+    PeerAddressChooser route(final int id) {
+        for (final PeerAddressChooser route : routes) {
             if (route.id == id) {
                 return route;
             }
@@ -175,7 +176,7 @@ public final class PeerAddresses {
     }
 
     /** The routes to all peers. The array must not be changed. */
-    PeerRoute[] routes() {
+    PeerAddressChooser[] routes() {
         return routes;
     }
 

@@ -73,12 +73,12 @@ final class PeerProcess {
      * send no more than a pre-vote in each election timeout.
      */
     boolean isRival() {
-        return ignoredTicks >= 2 && silentTicks() < 2 * PeerRoute.TICKS_PER_TRY;
+        return ignoredTicks >= 2 && silentTicks() < 2 * PeerAddressChooser.TICKS_PER_TRY;
     }
 
     /** Whether a message of it has arrived within the time that an address is tried. */
     boolean isAlive() {
-        return silentTicks() < PeerRoute.TICKS_PER_TRY;
+        return silentTicks() < PeerAddressChooser.TICKS_PER_TRY;
     }
 
     int silentTicks() {

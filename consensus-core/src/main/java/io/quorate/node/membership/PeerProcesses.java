@@ -9,7 +9,7 @@ import java.util.List;
  */
 final class PeerProcesses {
     private static final int COUNT_MAX = 4;
-    private static final int FORGOTTEN_TICKS = 8 * PeerRoute.TICKS_PER_TRY;
+    private static final int FORGOTTEN_TICKS = 8 * PeerAddressChooser.TICKS_PER_TRY;
 
     private final List<PeerProcess> all = new ArrayList<>();
     private PeerProcess answering;       // the last that answered a probe; null if none did

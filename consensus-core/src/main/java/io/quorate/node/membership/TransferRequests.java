@@ -60,7 +60,7 @@ public final class TransferRequests {
      * cycle. Returns 0 if there was nothing to do, also while a transfer is under way: messages and
      * deadlines end it, and the thread may wait for them.
      */
-    public int settle() {
+    public int advance() {
         final Request ask = requested.get();
         if (ask == null) {
             return 0;

@@ -48,7 +48,7 @@ public final class UpgradeRequests {
     }
 
     /** Begins or continues an attempt; returns 0 if it only waits. Call it in each cycle. */
-    public int settle() {
+    public int advance() {
         if (onEnd == null) {
             onEnd = requests.poll();
             if (onEnd == null) {

@@ -7,11 +7,11 @@
  *
  * <p><b>An address is right if the member answers there.</b> Neither source of addresses is always
  * right: a log that is being replayed has those of long ago, and files are edited late. So
- * {@code PeerRoute} tries the file's address, then the log's, and keeps the one where a probe is
- * answered with the member's storage. Each process is probed once; more only where file and log
- * differ, or a second process is heard. A member from which nothing arrives is told the sender's
- * address, and tries it only if the sender's log is newer and records it. A process's own word is
- * not enough, because a clone says the same.
+ * {@code PeerAddressChooser} tries the file's address, then the log's, and keeps the one where a
+ * probe is answered with the member's storage. Each process is probed once; more only where file
+ * and log differ, or a second process is heard. A member from which nothing arrives is told the
+ * sender's address, and tries it only if the sender's log is newer and records it. A process's own
+ * word is not enough, because a clone says the same.
  *
  * <p>Of two processes with one identity, the one that answers probes is the member, and the other's
  * messages are dropped. The newer one would be the wrong choice: nobody sends to a clone. With

@@ -54,7 +54,7 @@ public final class PendingReads {
     private ReplyBuffer reply;                           // null until a query needs it
     private long appliedIndex;
     private boolean isWhole;                             // false while a snapshot is restored
-    private long reign;
+    private long epoch;
     private long waitingReads;
 
     public PendingReads(final Raft raft, final StateMachine stateMachine,
@@ -68,7 +68,7 @@ public final class PendingReads {
         stalenessNs = limits.stalenessNs();
         reads = raft.reads();
         watch = new SuspendDetector(clocks, reads, gate, spanNs);
-        reign = reads.epoch();
+        epoch = reads.epoch();
         final int capacity = Math.max(limits.ringBytes(), BitUtil.findNextPositivePowerOfTwo(
                 MESSAGES_PER_RING * (limits.maxCommandLength() + HEAD_LENGTH)));
         waiting = new ExpandableRingBuffer(QUEUE_BYTES, capacity, true);
@@ -137,14 +137,14 @@ public final class PendingReads {
      * @param limit          the largest number of reads to answer
      * @return how many reads were answered or refused
      */
-    public int settle(final long applied, final boolean isMachineWhole, final int limit) {
+    public int answerReads(final long applied, final boolean isMachineWhole, final int limit) {
         appliedIndex = applied;
         isWhole = isMachineWhole;
         final int refused = refuseOutdated();
         if (!isWhole) {
             return refused;
         }
-        gate.settle(reads, applied);
+        gate.update(reads, applied);
         return refused + waiting.consume(onReleased, limit);
     }
 
@@ -164,11 +164,11 @@ public final class PendingReads {
     }
 
     private int refuseOutdated() {
-        if (reads.epoch() == reign) {
+        if (reads.epoch() == epoch) {
             return 0;
         }
-        reign = reads.epoch();
-        gate.nextReign();
+        epoch = reads.epoch();
+        gate.nextEpoch();
         return waiting.consume(onRefused, Integer.MAX_VALUE);
     }
 

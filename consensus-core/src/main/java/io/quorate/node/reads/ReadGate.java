@@ -21,14 +21,14 @@ public final class ReadGate {
     private long trustedFromNs;
 
     /** Forgets the confirmations of an earlier leadership. The age of the state stays valid. */
-    void nextReign() {
+    void nextEpoch() {
         released = 0;
         first = 0;
         seen = 0;
     }
 
     /** Learns which reads are confirmed, and which entries are applied. */
-    public void settle(final Reads reads, final long appliedIndex) {
+    public void update(final Reads reads, final long appliedIndex) {
         if (reads.confirmed() > seen) {
             seen = reads.confirmed();
             secondIndex = reads.readIndex();

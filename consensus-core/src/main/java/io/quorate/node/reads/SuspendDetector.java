@@ -38,12 +38,12 @@ public final class SuspendDetector {
     /** Reads the monotonic clock and checks it. */
     public long nanoTime() {
         final long nowNs = clocks.monotonic().nanoTime();
-        settle(nowNs);
+        checkForSuspend(nowNs);
         return nowNs;
     }
 
     /** Checks a time that was just read from the monotonic clock. */
-    public void settle(final long nowNs) {
+    public void checkForSuspend(final long nowNs) {
         final long nextNs = clocks.wall().time() * NS_PER_MS - nowNs;      // both may overflow
         if (nextNs - aheadNs > toleranceNs) {
             reads.distrustClock();

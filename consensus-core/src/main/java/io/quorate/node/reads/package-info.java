@@ -10,7 +10,7 @@
  * compared with it ({@code SuspendDetector}). A wall clock that is set back during the suspend
  * hides it. {@code LeaseTest} shows both sides of the bound. A hypervisor may stop both clocks,
  * which nothing in the guest can notice. So a leader asks for promises only on proven bare metal,
- * or on the operator's word ({@code LeaseClock}).
+ * or on the operator's word ({@code LeaseClockGuard}).
  *
  * <p><b>Bounded reads count from the question.</b> A bounded read is answered locally if a
  * read-index request or a round of this node was confirmed, and sent less than

@@ -142,7 +142,7 @@ public final class PendingCommands {
      * After the end of its leadership, answers the requests whose entries may or may not be
      * committed.
      */
-    public int settle() {
+    public int answerInDoubt() {
         final long committed = Math.max(answeredIndex, raft.commitIndex());
         if (lastTaken <= committed || raft.role() == Role.LEADER && raft.term() == termTaken) {
             return 0;

@@ -27,7 +27,7 @@ public final class RemoteClients implements ReplyChannel {
     private final IntFunction<String> addresses;
     private final ClientReply message;                  // to members
     private final RemoteReplyBatch batch;               // to clients
-    private final HeldReplies held;
+    private final UnsentReplies unsent;
     private final long[] senders = new long[SLOTS];     // the client's number, or -id of a member
     private final long[] correlations = new long[SLOTS];
     private final int[] freeSlots = new int[SLOTS];
@@ -42,13 +42,13 @@ public final class RemoteClients implements ReplyChannel {
      * @param addresses tells the address of a member
      * @param message   reused for each reply to a member
      * @param batch     reused for the replies to clients
-     * @param held      takes the replies that the transport refuses for now
+     * @param unsent    takes the replies that the transport refuses for now
      */
     public RemoteClients(final Transport transport, final CounterValues counters,
             final IntFunction<String> addresses, final ClientReply message,
-            final RemoteReplyBatch batch, final HeldReplies held) {
+            final RemoteReplyBatch batch, final UnsentReplies unsent) {
         this.batch = batch;
-        this.held = held;
+        this.unsent = unsent;
         this.transport = transport;
         this.counters = counters;
         this.addresses = addresses;
@@ -90,7 +90,7 @@ public final class RemoteClients implements ReplyChannel {
         return (int) (-1L - token);
     }
 
-    /** The one answer to the request of that token; returns the bytes that it held. */
+    /** The one answer to the request of that token; returns the bytes that it unsent. */
     @Override
     public int answer(final long token, final Outcome outcome, final int leaderId, final long index,
             final DirectBuffer reply, final int length) {
@@ -115,9 +115,9 @@ public final class RemoteClients implements ReplyChannel {
             return;
         }
         final long correlation = correlations[slot];
-        if ((held.isHolding(sender)
+        if ((unsent.isHolding(sender)
                 || !send(sender, outcome, leaderId, correlation, index, body, length))
-                && !held.hold(sender, body, length, copy -> send(sender, outcome, leaderId,
+                && !unsent.hold(sender, body, length, copy -> send(sender, outcome, leaderId,
                         correlation, index, copy, copy.capacity()))) {
             counters.increment(NodeCounter.REPLIES_LOST);
         }
@@ -133,7 +133,7 @@ public final class RemoteClients implements ReplyChannel {
     /** Sends the replies to clients, those that were held first. */
     @Override
     public void flush() {
-        held.sendAgain();
+        unsent.sendAgain();
         batch.flush();
     }
 

@@ -16,7 +16,7 @@ public final class RemoteReplyBatch {
     private final Transport transport;
     private final CounterValues counters;
     private final ClientReplies message;
-    private final HeldReplies held;
+    private final UnsentReplies unsent;
     private final int limit;
     private final int capacityMax;
     private final UnsafeBuffer body;             // grows with the first reply beyond the limit
@@ -29,13 +29,13 @@ public final class RemoteReplyBatch {
      * Creates an empty batch.
      *
      * @param message        reused for each message
-     * @param held           takes the batches that the transport refuses for now
+     * @param unsent         takes the batches that the transport refuses for now
      * @param maxReplyLength bytes of the longest reply, which is sent alone if it does not fit into
      *                       a frame
      */
     public RemoteReplyBatch(final Transport transport, final CounterValues counters,
-            final ClientReplies message, final HeldReplies held, final int maxReplyLength) {
-        this.held = held;
+            final ClientReplies message, final UnsentReplies unsent, final int maxReplyLength) {
+        this.unsent = unsent;
         this.transport = transport;
         this.counters = counters;
         this.message = message;
@@ -79,7 +79,7 @@ public final class RemoteReplyBatch {
         if (count == 0) {
             return;
         }
-        if ((held.isHolding(client) || !send(client, body, length)) && !hold(client)) {
+        if ((unsent.isHolding(client) || !send(client, body, length)) && !hold(client)) {
             counters.add(NodeCounter.REPLIES_LOST, count);
         }
         count = 0;
@@ -87,7 +87,7 @@ public final class RemoteReplyBatch {
     }
 
     private boolean hold(final long to) {
-        return held.hold(to, body, length, copy -> send(to, copy, copy.capacity()));
+        return unsent.hold(to, body, length, copy -> send(to, copy, copy.capacity()));
     }
 
     private boolean send(final long to, final DirectBuffer replies, final int bytes) {

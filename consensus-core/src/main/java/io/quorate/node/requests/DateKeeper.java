@@ -1,12 +1,12 @@
 package io.quorate.node.requests;
 
-import static io.quorate.raft.VoterClocks.TOLERANCE_MS;
-import static io.quorate.raft.VoterClocks.UNKNOWN;
+import static io.quorate.raft.VoterWallClocks.TOLERANCE_MS;
+import static io.quorate.raft.VoterWallClocks.UNKNOWN;
 
 import io.quorate.node.Clocks;
 import io.quorate.node.apply.LogDate;
-import io.quorate.node.apply.LogTime;
-import io.quorate.node.events.Notices;
+import io.quorate.node.apply.StateMachineTime;
+import io.quorate.node.events.DutyCycleLogger;
 import io.quorate.raft.Raft;
 import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Role;
@@ -31,7 +31,7 @@ public final class DateKeeper {
     private final Clocks clocks;
     private final LogClock clock;
     private final LogDate date;
-    private final DateReports reports;
+    private final DateChangeLogger reports;
     private final boolean isNeeded;
     private final long intervalNs;
     private final long waitNs;                           // for clocks that agree
@@ -45,12 +45,12 @@ public final class DateKeeper {
     private long dueNs;
 
     public DateKeeper(final Raft raft, final RaftConfig config, final Clocks clocks,
-            final LogClock clock, final LogTime time, final Notices notices) {
+            final LogClock clock, final StateMachineTime time, final DutyCycleLogger notices) {
         this.raft = raft;
         this.clocks = clocks;
         this.clock = clock;
         date = time.date();
-        reports = new DateReports(raft, config.self(), notices);
+        reports = new DateChangeLogger(raft, config.self(), notices);
         isNeeded = time.isNeeded();
         intervalNs = config.heartbeatNs();
         waitNs = config.electionTimeoutNsMin();
@@ -90,7 +90,7 @@ public final class DateKeeper {
     }
 
     /** Checks the date if that is due, after entries were applied; returns how much was done. */
-    public int settle(final long nowNs, final long appliedIndex) {
+    public int checkDate(final long nowNs, final long appliedIndex) {
         if (raft.role() != Role.LEADER || !hasReplayed(nowNs, appliedIndex)) {
             return 0;
         }

@@ -70,7 +70,7 @@ public final class ForwardedRequests {
      */
     Outcome forward(final long token, final MutableDirectBuffer record, final int at,
             final int length) {
-        settle(nowNs);
+        expireRequests(nowNs);
         if (leaderId == 0 || raft.membership().hasLeft(raft.commitIndex())) {
             return Outcome.NOT_LEADER;
         }
@@ -115,7 +115,7 @@ public final class ForwardedRequests {
     }
 
     /** Answers requests that have timed out or whose leader is gone; returns how many. */
-    public int settle(final long now) {
+    public int expireRequests(final long now) {
         nowNs = now;
         final int reachable = raft.condition().reachableLeader();
         final boolean isOver = raft.term() != term || reachable != leaderId;

@@ -45,7 +45,7 @@ public final class LogClock {
     }
 
     /** Follows the stamps of entries that were applied. Call it once in a cycle. */
-    public void settle(final long nowNs) {
+    public void followLog(final long nowNs) {
         final boolean isLeaderless = raft.leaderId() == 0;
         if (isLeaderless && wasLeaderless && raft.upgrade().isInLog()) {
             baseNs += nowNs - cycleNs;

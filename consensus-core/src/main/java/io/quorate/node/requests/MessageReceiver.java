@@ -83,9 +83,9 @@ public final class MessageReceiver implements FrameHandler {
 
     @Override
     public void onFrame(final DirectBuffer buffer, final int offset, final int length) {
-        final Message.Verdict verdict = Message.check(buffer, offset, length, clusterId);
-        if (verdict != Message.Verdict.SOUND) {
-            counters.countDropped(verdict);
+        final Message.Validity validity = Message.validate(buffer, offset, length, clusterId);
+        if (validity != Message.Validity.SOUND) {
+            counters.countDropped(validity);
             return;
         }
         final Message message = flyweight(Message.typeOf(buffer, offset));
@@ -105,9 +105,9 @@ public final class MessageReceiver implements FrameHandler {
     /** Accepts a frame from a client, which may only send requests. */
     public void onClient(final long client, final DirectBuffer buffer, final int offset,
             final int length) {
-        final Message.Verdict verdict = Message.check(buffer, offset, length, clusterId);
-        if (verdict != Message.Verdict.SOUND) {
-            counters.countDropped(verdict);
+        final Message.Validity validity = Message.validate(buffer, offset, length, clusterId);
+        if (validity != Message.Validity.SOUND) {
+            counters.countDropped(validity);
         } else if (Message.typeOf(buffer, offset) != MessageType.CLIENT_REQUEST) {
             counters.increment(NodeCounter.MALFORMED);
         } else {

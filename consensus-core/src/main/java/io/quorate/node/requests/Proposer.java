@@ -3,7 +3,7 @@ package io.quorate.node.requests;
 import io.quorate.node.IngressConfig;
 import io.quorate.node.Outcome;
 import io.quorate.node.admission.AdmissionControl;
-import io.quorate.node.admission.StateRoom;
+import io.quorate.node.admission.StateSizeLimiter;
 import io.quorate.node.replies.PendingCommands;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
@@ -25,16 +25,16 @@ public final class Proposer {
     private final IngressConfig ingress;
     private final LogClock clock;
     private final AdmissionControl admission;
-    private final StateRoom room;
+    private final StateSizeLimiter room;
     private final CommandBatch batch;
-    private final TimeEntries times;
+    private final TimeEntryProposer times;
     private final boolean areTimesNeeded;
     private long stampMs;
     private boolean isStamped;                   // in this cycle
 
     public Proposer(final Raft raft, final PendingCommands pending, final IngressConfig limits,
             final LogClock clock, final AdmissionControl admission, final CommandBatch batch,
-            final TimeEntries times, final StateRoom room) {
+            final TimeEntryProposer times, final StateSizeLimiter room) {
         this.room = room;
         this.times = times;
         areTimesNeeded = times.areNeeded();

@@ -130,7 +130,7 @@ public final class RequestDispatcher {
         }
     }
 
-    /** Handles a client's frame that has passed {@link io.quorate.wire.Message#check}. */
+    /** Handles a client's frame that has passed {@link io.quorate.wire.Message#validate}. */
     void onClient(final long client, final DirectBuffer buffer, final int offset,
             final int length) {
         clientRequest.wrap(buffer, offset, length);

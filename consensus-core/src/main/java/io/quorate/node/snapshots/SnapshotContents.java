@@ -1,6 +1,6 @@
 package io.quorate.node.snapshots;
 
-import io.quorate.node.apply.TimeRecords;
+import io.quorate.node.apply.TimeSnapshotRecords;
 import io.quorate.port.SnapshotPart;
 import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotView;
@@ -13,10 +13,10 @@ import org.agrona.DirectBuffer;
 /** Everything that a snapshot contains: the sessions, date and timers, and the state machine. */
 public final class SnapshotContents {
     private final SessionTable sessions;
-    private final TimeRecords time;
+    private final TimeSnapshotRecords time;
     private final StateMachine stateMachine;
 
-    public SnapshotContents(final SessionTable sessions, final TimeRecords time,
+    public SnapshotContents(final SessionTable sessions, final TimeSnapshotRecords time,
             final StateMachine stateMachine) {
         this.sessions = sessions;
         this.time = time;
@@ -70,7 +70,7 @@ public final class SnapshotContents {
             final int length) {
         if (section == SnapshotBlock.MACHINE) {
             stateMachine.restore(record, offset, length);
-        } else if (TimeRecords.isOne(record, offset)) {
+        } else if (TimeSnapshotRecords.isOne(record, offset)) {
             time.restore(record, offset, length);
         } else {
             sessions.restore(record, offset, length);

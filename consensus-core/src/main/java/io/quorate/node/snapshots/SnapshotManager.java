@@ -2,7 +2,7 @@ package io.quorate.node.snapshots;
 
 import io.quorate.node.SnapshotPolicy;
 import io.quorate.node.apply.Applier;
-import io.quorate.node.events.Notices;
+import io.quorate.node.events.DutyCycleLogger;
 import io.quorate.port.Snapshot;
 import io.quorate.port.Storage;
 import io.quorate.raft.Compaction;
@@ -25,7 +25,7 @@ public final class SnapshotManager {
     private final SnapshotTaker taker;
     private final SnapshotRestorer restorer;
     private final SnapshotSchedule schedule;
-    private final LoadProgress progress;
+    private final SnapshotLoadProgress progress;
     private final long[] recent = new long[RETAINED];    // last entries of the newest snapshots
     private int taken;
     private boolean takesNone;                           // the state machine has no snapshots
@@ -36,19 +36,19 @@ public final class SnapshotManager {
 
     public SnapshotManager(final SnapshotPolicy policy, final long clusterId, final Storage storage,
             final Raft raft, final Applier applier, final SnapshotContents contents,
-            final NanoClock clock, final Notices notices) {
+            final NanoClock clock, final DutyCycleLogger notices) {
         this.storage = storage;
         this.raft = raft;
         this.applier = applier;
         taker = new SnapshotTaker(clusterId, storage.snapshots(), contents, notices);
         restorer = new SnapshotRestorer(contents, clock);
         schedule = new SnapshotSchedule(policy, applier, clock.nanoTime());
-        progress = new LoadProgress(notices);
+        progress = new SnapshotLoadProgress(notices);
         raft.compaction().watchRestore(() -> isRestoring() || isLogAhead());
     }
 
     /** Finds the state to start from: that of the state machine's store, or the newest snapshot. */
-    public void start(final CommittedState committed) {
+    public void start(final StoredNodeState committed) {
         if (committed.restore()) {
             raft.alreadyCommitted(applier.appliedIndex());
             noteNewest();
@@ -89,7 +89,7 @@ public final class SnapshotManager {
     }
 
     /** How far a snapshot is received or restored. */
-    public LoadProgress progress() {
+    public SnapshotLoadProgress progress() {
         return progress;
     }
 
@@ -217,8 +217,9 @@ public final class SnapshotManager {
      */
     private int purge() {
         noteNewest();
-        final long shipped = Math.max(raft.compaction().lowestShipped(), recent[taken % RETAINED]);
-        final long purgeable = Math.min(Math.min(schedule.purgeableIndex(), shipped),
+        final long inTransfer = Math.max(raft.compaction().lowestIndexInTransfer(),
+                recent[taken % RETAINED]);
+        final long purgeable = Math.min(Math.min(schedule.purgeableIndex(), inTransfer),
                 Math.min(raft.durableIndex(), applier.appliedIndex()));
         if (purgeable <= purgedTo) {
             return 0;

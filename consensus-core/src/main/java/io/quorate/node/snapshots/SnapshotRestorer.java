@@ -3,7 +3,7 @@ package io.quorate.node.snapshots;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.port.Snapshot;
-import io.quorate.raft.SnapshotReader;
+import io.quorate.raft.SnapshotBlockReader;
 import io.quorate.wire.SnapshotBlock;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
@@ -20,9 +20,9 @@ final class SnapshotRestorer {
 
     private final SnapshotContents contents;
     private final NanoClock clock;
-    private final RecordAssembler pieces = new RecordAssembler();
+    private final RecordPieceJoiner pieces = new RecordPieceJoiner();
     private Snapshot snapshot;                           // null unless one is being restored
-    private SnapshotReader block;
+    private SnapshotBlockReader block;
     private int at;                                      // the next record of the block
     private int limit;                                   // the end of its records
 
@@ -41,7 +41,7 @@ final class SnapshotRestorer {
         end();
         snapshot = newest;
         snapshot.retain();
-        block = new SnapshotReader(snapshot);
+        block = new SnapshotBlockReader(snapshot);
         at = 0;
         limit = 0;
         contents.beginRestore();

@@ -1,6 +1,6 @@
 package io.quorate.node.snapshots;
 
-import io.quorate.node.events.Notices;
+import io.quorate.node.events.DutyCycleLogger;
 import io.quorate.port.SnapshotStore;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.SnapshotWriter.State;
@@ -27,9 +27,9 @@ public final class SnapshotTaker {
     private final long clusterId;
     private final SnapshotStore store;
     private final SnapshotContents contents;
-    private final Notices notices;
+    private final DutyCycleLogger notices;
     private final SnapshotBuilder builder = new SnapshotBuilder();
-    private final RecordSlicer records = new RecordSlicer(builder);
+    private final RecordSplitter records = new RecordSplitter(builder);
     private SnapshotView view;              // null once all of it is written
     private boolean isViewDone;             // it has put its last record
     private SnapshotWriter writer;          // null unless a snapshot is being taken
@@ -38,7 +38,7 @@ public final class SnapshotTaker {
     private long retryNs;
 
     SnapshotTaker(final long clusterId, final SnapshotStore store,
-            final SnapshotContents contents, final Notices notices) {
+            final SnapshotContents contents, final DutyCycleLogger notices) {
         this.notices = notices;
         this.clusterId = clusterId;
         this.store = store;
@@ -156,7 +156,7 @@ public final class SnapshotTaker {
     }
 
     private static String describe(final Throwable reason) {
-        if (reason instanceof RecordSlicer.TooLongException) {
+        if (reason instanceof RecordSplitter.TooLongException) {
             return reason.getMessage();
         }
         if (reason instanceof OutOfMemoryError) {

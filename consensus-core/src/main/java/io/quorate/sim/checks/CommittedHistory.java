@@ -3,8 +3,8 @@ package io.quorate.sim.checks;
 import io.quorate.raft.Role;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.disk.Entry;
 import io.quorate.sim.disk.EntryList;
+import io.quorate.sim.disk.SimulatedEntry;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,7 +16,7 @@ import java.util.List;
 public final class CommittedHistory {
     private final SimulationContext sim;
     private final InvariantChecker checks;
-    private final List<Entry> committed = new ArrayList<>();     // index 1 is the first
+    private final List<SimulatedEntry> committed = new ArrayList<>();     // index 1 is the first
     private final List<Long> terms = new ArrayList<>();          // of who first called it so
     private final long[] commitIndexes;                          // looked at so far, by id
 
@@ -49,7 +49,7 @@ public final class CommittedHistory {
         }
     }
 
-    private void commit(final SimulatedNode node, final Entry entry) {
+    private void commit(final SimulatedNode node, final SimulatedEntry entry) {
         if (entry.index() > lastIndex() + 1) {
             checks.fail("I7 committed entries never change: node {} committed index {} and nobody "
                     + "has committed those from {} on", node.id(), entry.index(), lastIndex() + 1);
@@ -59,7 +59,7 @@ public final class CommittedHistory {
             terms.add(node.raft().term());
             return;
         }
-        final Entry before = get(entry.index());
+        final SimulatedEntry before = get(entry.index());
         if (!before.isSame(entry)) {
             checks.fail("I7 committed entries never change: at index {} node {} committed one of "
                     + "term {}, and before it one of term {} was", entry.index(), node.id(),
@@ -69,7 +69,7 @@ public final class CommittedHistory {
 
     /** The newest is looked at: by log matching, who holds it holds all before it. */
     private void requireQuorum(final SimulatedNode node) {
-        final Entry newest = get(lastIndex());
+        final SimulatedEntry newest = get(lastIndex());
         int holders = 0;
         for (final SimulatedNode holder : sim.nodes) {
             holders |= holder.disk().holds(newest) ? 1 << holder.id() : 0;
@@ -94,7 +94,7 @@ public final class CommittedHistory {
 
     /** A leader counts for entries of its own term; what is before comes along (§5.4.2). */
     private void requireOwnTerm(final SimulatedNode node) {
-        final Entry newest = get(lastIndex());
+        final SimulatedEntry newest = get(lastIndex());
         if (node.role() == Role.LEADER && newest.term() != node.raft().term()) {
             checks.fail("I6 committed by counting (§5.4.2): node {} leads in term {} and committed "
                     + "index {} of term {}", node.id(), node.raft().term(), newest.index(),
@@ -130,7 +130,7 @@ public final class CommittedHistory {
         return committed.size();
     }
 
-    public Entry get(final long index) {
+    public SimulatedEntry get(final long index) {
         return committed.get((int) index - 1);
     }
 }

@@ -5,7 +5,7 @@ import io.quorate.sim.Event;
 import io.quorate.sim.clients.SimulatedClient;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.disk.Entry;
+import io.quorate.sim.disk.SimulatedEntry;
 import io.quorate.wire.AppendEntries;
 import io.quorate.wire.EntryType;
 import io.quorate.wire.Message;
@@ -76,7 +76,8 @@ public final class InvariantChecker {
     }
 
     /** A node appends an entry after one of that term. */
-    public void onAppend(final SimulatedNode node, final Entry entry, final long termBefore) {
+    public void onAppend(final SimulatedNode node, final SimulatedEntry entry,
+            final long termBefore) {
         logs.onAppend(node, entry, termBefore);
         upgrades.onAppend(node, entry);
         if (entry.type() == EntryType.COMMAND) {

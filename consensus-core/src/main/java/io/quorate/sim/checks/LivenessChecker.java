@@ -27,7 +27,7 @@ public final class LivenessChecker {
     private static final int COMMANDS = 10;
     static final int TIMEOUTS = 10;
     /** For so long no log grows, and who was away is not back. */
-    private static final int PATIENT_TIMEOUTS = 100;
+    private static final int GRACE_TIMEOUTS = 100;
     /** More often no log has to grow for that. */
     private static final int GROWTHS_MAX = 100_000;
     private static final int ATTEMPTS = 10;
@@ -65,12 +65,12 @@ public final class LivenessChecker {
         losses.end();
         heal(sim.nodes);
         if (!losses.hasEnded()) {
-            awaitCatchUp("every replaced member to be back", PATIENT_TIMEOUTS, losses::hasEnded);
+            awaitCatchUp("every replaced member to be back", GRACE_TIMEOUTS, losses::hasEnded);
         }
         if (sim.churn.isOn()) {
             await("a leader", () -> sim.nodes.stream().anyMatch(n -> n.role() == Role.LEADER));
             sim.churn.end();
-            awaitCatchUp("every node to be a voter", PATIENT_TIMEOUTS, sim.churn::hasEnded);
+            awaitCatchUp("every node to be a voter", GRACE_TIMEOUTS, sim.churn::hasEnded);
         }
         goesOn(sim.nodes);
         if (sim.network.addresses.isOn()) {

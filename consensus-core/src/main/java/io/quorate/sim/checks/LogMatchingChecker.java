@@ -1,7 +1,7 @@
 package io.quorate.sim.checks;
 
 import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.sim.disk.Entry;
+import io.quorate.sim.disk.SimulatedEntry;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
@@ -19,7 +19,8 @@ final class LogMatchingChecker {
         this.checks = checks;
     }
 
-    public void onAppend(final SimulatedNode node, final Entry entry, final long termBefore) {
+    public void onAppend(final SimulatedNode node, final SimulatedEntry entry,
+            final long termBefore) {
         final long key = entry.term() << 32 | entry.index();
         final Seen before = seen.get(key);
         if (before == null) {

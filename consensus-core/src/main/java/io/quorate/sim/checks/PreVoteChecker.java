@@ -13,7 +13,7 @@ import io.quorate.wire.VoteReply;
  */
 final class PreVoteChecker {
     private final InvariantChecker checks;
-    private final long[] campaigns;                              // the newest, by who stands
+    private final long[] elections;                              // the newest, by who stands
     private final int[] granted;                                 // by whom, as bits
     private final long[] terms;                                  // stood in, in earnest
     private final long[] asked;                                  // to stand in, by a leader
@@ -21,7 +21,7 @@ final class PreVoteChecker {
     PreVoteChecker(final SimulationContext sim, final InvariantChecker checks) {
         this.checks = checks;
         final int ids = sim.conditions.cluster().nodes() + 1;
-        campaigns = new long[ids];
+        elections = new long[ids];
         granted = new int[ids];
         terms = new long[ids];
         asked = new long[ids];
@@ -30,21 +30,21 @@ final class PreVoteChecker {
     public void onSent(final SimulatedNode node, final int to, final Message message) {
         if (message instanceof RequestVote request && !request.isInquiry()) {
             if (request.isPreVote()) {
-                soundsOut(node.id(), request.campaign());
+                soundsOut(node.id(), request.electionNumber());
             } else if (request.term() > terms[node.id()]) {
                 stands(node, request);
             }
         } else if (message instanceof TimeoutNow) {
             asked[to] = Math.max(asked[to], message.term() + 1);
         } else if (message instanceof VoteReply reply && reply.isPreVote() && reply.isGranted()
-                && reply.campaign() == campaigns[to]) {
+                && reply.electionNumber() == elections[to]) {
             granted[to] |= 1 << node.id();
         }
     }
 
-    private void soundsOut(final int id, final long campaign) {
-        if (campaign != campaigns[id]) {
-            campaigns[id] = campaign;
+    private void soundsOut(final int id, final long election) {
+        if (election != elections[id]) {
+            elections[id] = election;
             granted[id] = 1 << id;
         }
     }

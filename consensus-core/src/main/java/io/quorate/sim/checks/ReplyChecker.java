@@ -49,7 +49,7 @@ public final class ReplyChecker {
     }
 
     /** A number for the next command, which is open until it is answered. */
-    public int submit() {
+    public int nextCommandNumber() {
         submitted++;
         if (submitted == fates.length) {
             fates = Arrays.copyOf(fates, submitted * 2);
@@ -124,7 +124,7 @@ public final class ReplyChecker {
     }
 
     /** A number for the next read, which is open until it is answered. */
-    public int read() {
+    public int nextReadNumber() {
         openReads.set(++reads);
         return reads;
     }

@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
  */
 final class RestoreChecker {
     private static final int ATTEMPTS = 20;
-    private static final int PATIENT_TIMEOUTS = 100;
+    private static final int GRACE_TIMEOUTS = 100;
 
     private final SimulationContext sim;
     private final LivenessChecker liveness;
@@ -60,7 +60,7 @@ final class RestoreChecker {
                     new MembershipChange(leader.agent().membership().index(), wanted.members()));
             leader.wakeSoon();
             liveness.await("the end of a change of members",
-                    PATIENT_TIMEOUTS + (int) (SlowRestores.RESTORE_NS_MAX / timeoutNs),
+                    GRACE_TIMEOUTS + (int) (SlowRestores.RESTORE_NS_MAX / timeoutNs),
                     answer::isDone);
             if (answer.join().isDone()) {
                 return;

@@ -2,8 +2,8 @@ package io.quorate.sim.checks;
 
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.disk.Entry;
 import io.quorate.sim.disk.EntryList;
+import io.quorate.sim.disk.SimulatedEntry;
 import io.quorate.wire.EntryType;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +57,7 @@ final class StateMachineSafetyChecker {
     /** Whether it is the first node to apply the entry. */
     public boolean onApply(final SimulatedNode node, final long index, final int reply) {
         final int position = positions[node.id()]++;
-        final Entry entry = node.disk().log().live().get(index);
+        final SimulatedEntry entry = node.disk().log().live().get(index);
         if (position == applied.size()) {
             requireNoneSkipped(node, index);
             applied.add(new Applied(index, entry.term(), entry.crc(), reply));
@@ -85,7 +85,7 @@ final class StateMachineSafetyChecker {
         }
         final EntryList log = node.disk().log().live();
         for (long between = last + 1; between < index; between++) {
-            final Entry entry = log.has(between) ? log.get(between)
+            final SimulatedEntry entry = log.has(between) ? log.get(between)
                     : sim.checks.commitment().get(between);      // purged, and so committed
             if (entry.type() == EntryType.COMMAND) {
                 checks.fail("I5 state machine safety: node {} skipped the command at {}",

@@ -3,7 +3,7 @@ package io.quorate.sim.checks;
 import io.quorate.raft.Upgrade;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.disk.Entry;
+import io.quorate.sim.disk.SimulatedEntry;
 
 /**
  * Checks the upgrade: no old build holds its entry, no member stores it before its disk has the
@@ -20,7 +20,7 @@ final class UpgradeChecker {
         this.checks = checks;
     }
 
-    void onAppend(final SimulatedNode node, final Entry entry) {
+    void onAppend(final SimulatedNode node, final SimulatedEntry entry) {
         if (entry.isUpgrade()) {
             requireMark(node);
         }

@@ -81,7 +81,7 @@ public final class CommandClients {
 
     /** Asks a node that is up, whatever it is, and returns the read's number. */
     public int ask(final SimulatedNode node, final Workload.Read read) {
-        final int number = answers.read();
+        final int number = answers.nextReadNumber();
         sim.note(Event.READ, node, read.level().name(), number, 0, 0, 0);
         final Outcome outcome = node.submitters().commands().read(plant.level(read.level()),
                 -number, read.query(), 0, read.query().capacity());
@@ -94,7 +94,7 @@ public final class CommandClients {
 
     /** Submits one command to a node that is up, and returns the command's number. */
     public int submit(final SimulatedNode node) {
-        final int id = answers.submit();
+        final int id = answers.nextCommandNumber();
         final byte[] command = workload.command(id);
         buffer.putLong(0, id);
         buffer.putBytes(StateMachineFactory.PREFIX_LENGTH, command);

@@ -12,7 +12,7 @@ import java.util.Deque;
 import org.agrona.DirectBuffer;
 
 /** The channel between a client and simulated members; subclasses add the network's faults. */
-abstract class SimulatedClientChannel implements Channel, SessionObserver {
+abstract class SimulatedClientChannel implements Channel, SessionReplyListener {
     public final SimulationContext sim;
     private final Deque<LocalReply> arrived = new ArrayDeque<>();
 

@@ -32,7 +32,7 @@ public final class AgentFactory {
         next.watchHealth(sim.health);
         next.watchDisk(sim.probes.of(node));
         next.watchProcesses(sim.links.of(node));
-        next.acquaint(sim.network.addresses.file(node.id()));
+        next.connectAlsoTo(sim.network.addresses.file(node.id()));
         return next;
     }
 }

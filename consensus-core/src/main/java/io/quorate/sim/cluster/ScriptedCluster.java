@@ -9,7 +9,7 @@ import io.quorate.raft.RaftConfig;
 import io.quorate.sim.checks.ReplyChecker;
 import io.quorate.sim.clients.OpaqueWorkload;
 import io.quorate.sim.clients.ReadClients;
-import io.quorate.sim.clients.SessionObserver;
+import io.quorate.sim.clients.SessionReplyListener;
 import io.quorate.sim.clients.Workload;
 import io.quorate.sim.disk.SimulatedDiskProbes;
 import io.quorate.sim.faults.MembershipChurn;
@@ -78,12 +78,12 @@ public final class ScriptedCluster {
     }
 
     /** Makes the members, which are not yet started; {@code clients} submits to them. */
-    public void create(final Supplier<StateMachine> machines, final SessionObserver clients) {
+    public void create(final Supplier<StateMachine> machines, final SessionReplyListener clients) {
         create(machines, clients, PlantedBug.NONE);
     }
 
     /** The same, with something between each node and its parts. */
-    public void create(final Supplier<StateMachine> machines, final SessionObserver clients,
+    public void create(final Supplier<StateMachine> machines, final SessionReplyListener clients,
             final PlantedBug between) {
         sim.sessions = clients;
         final Workload workload = new OpaqueWorkload(database -> machines.get(),
@@ -99,7 +99,7 @@ public final class ScriptedCluster {
 
     /** Appends a command to a leader's log directly, of 8 bytes at least; nobody is answered. */
     public void propose(final SimulatedNode leader, final UnsafeBuffer command) {
-        command.putLong(0, replies.submit());
+        command.putLong(0, replies.nextCommandNumber());
         leader.raft().propose(EntryType.COMMAND, command, 0, command.capacity());
         leader.wakeSoon();
     }

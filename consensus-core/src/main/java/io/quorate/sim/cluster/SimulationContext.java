@@ -11,7 +11,7 @@ import io.quorate.sim.Fault;
 import io.quorate.sim.Part;
 import io.quorate.sim.checks.InvariantChecker;
 import io.quorate.sim.clients.OversizedReplies;
-import io.quorate.sim.clients.SessionObserver;
+import io.quorate.sim.clients.SessionReplyListener;
 import io.quorate.sim.disk.SimulatedDiskProbes;
 import io.quorate.sim.faults.JointConfigTrigger;
 import io.quorate.sim.faults.LongOutages;
@@ -62,9 +62,9 @@ public final class SimulationContext {
     /** What waits for members to change; null where nothing does. */
     public JointConfigTrigger jointConfigTrigger;
     /** Clients that want each command executed once. */
-    public SessionObserver sessions;
+    public SessionReplyListener sessions;
     /** The production client, and its network; null where the run has none. */
-    public SessionObserver clients;
+    public SessionReplyListener clients;
     /** Who the members are when the cluster begins. */
     public Configuration founders;
     /** What members take in. */

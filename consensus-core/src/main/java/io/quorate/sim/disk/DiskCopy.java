@@ -31,7 +31,7 @@ public final class DiskCopy {
             log.resetTo(image.firstIndex() - 1, image.termBeforeFirst());
         }
         while (log.lastIndex() < image.lastIndex()) {
-            final Entry first = image.get(log.lastIndex() + 1);
+            final SimulatedEntry first = image.get(log.lastIndex() + 1);
             log.appendRun(first.chunk(), first.offset(), first.length(), first.lastOfFrame());
         }
         log.endBatch();

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** Entries without a gap, from some index on: a log's content, in memory or on a disk. */
 public final class EntryList {
-    private final List<Entry> entries = new ArrayList<>();
+    private final List<SimulatedEntry> entries = new ArrayList<>();
     private long base;
     private long baseTerm;
 
@@ -25,7 +25,7 @@ public final class EntryList {
         return index > base && index <= lastIndex();
     }
 
-    public Entry get(final long index) {
+    public SimulatedEntry get(final long index) {
         return entries.get((int) (index - base - 1));
     }
 
@@ -35,7 +35,7 @@ public final class EntryList {
     }
 
     /** Puts the entry in its place, and removes what was there and after it. */
-    void supersede(final Entry entry) {
+    void supersede(final SimulatedEntry entry) {
         truncateFrom(entry.index());
         entries.add(entry);
     }

@@ -278,7 +278,7 @@ public final class SimulatedDisk {
     }
 
     /** Whether a crash would leave that entry, in the log or in a snapshot. */
-    public boolean holds(final Entry entry) {
+    public boolean holds(final SimulatedEntry entry) {
         return image.termAt(entry.index()) == entry.term()
                 || snapshots != null && snapshots.durableIndex() >= entry.index();
     }

@@ -24,7 +24,7 @@ public final class SimulatedLog implements LogStorage {
     private final SimulatedDisk disk;
     private final EntryList live = new EntryList();
     private final EntryList image;
-    private final Deque<Entry> written = new ArrayDeque<>();
+    private final Deque<SimulatedEntry> written = new ArrayDeque<>();
     private final GroupCommit line;
     private UnsafeBuffer chunk = new UnsafeBuffer(new byte[0]);
     private int chunkUsed;
@@ -80,7 +80,7 @@ public final class SimulatedLog implements LogStorage {
         final long index = live.lastIndex() + 1;
         chunkUsed += EntryFrame.write(chunk, at, index, EntryFrame.kind(term, type, count),
                 payload, offset, length);
-        add(Entry.at(chunk, at, index));
+        add(SimulatedEntry.at(chunk, at, index));
         return live.lastIndex();
     }
 
@@ -97,7 +97,7 @@ public final class SimulatedLog implements LogStorage {
             if (EntryFrame.check(chunk, chunkUsed, chunkUsed + frameLength, index) < 0) {
                 disk.misused("what was appended as entry " + index + " is another, or damaged");
             }
-            add(Entry.at(chunk, chunkUsed, index));
+            add(SimulatedEntry.at(chunk, chunkUsed, index));
             chunkUsed += frameLength;
             at += frameLength;
         }
@@ -114,9 +114,9 @@ public final class SimulatedLog implements LogStorage {
     }
 
     /** Adds a frame, whose first entry that is. */
-    private void add(final Entry first) {
+    private void add(final SimulatedEntry first) {
         written.add(first);
-        for (Entry entry = first; entry != null; entry = entry.next()) {
+        for (SimulatedEntry entry = first; entry != null; entry = entry.next()) {
             disk.checks().onAppend(disk.node(), entry, live.termAt(live.lastIndex()));
             live.supersede(entry);
         }
@@ -147,12 +147,12 @@ public final class SimulatedLog implements LogStorage {
 
     private void keep(final int count) {
         for (int i = 0; i < count; i++) {
-            final Entry first = written.remove();
+            final SimulatedEntry first = written.remove();
             if (first.isReset()) {
                 image.resetTo(first.index(), first.term());
                 continue;
             }
-            for (Entry entry = first; entry != null; entry = entry.next()) {
+            for (SimulatedEntry entry = first; entry != null; entry = entry.next()) {
                 image.supersede(entry);
             }
             if (first.index() == durableIndex + 1 && live.has(first.index())
@@ -166,11 +166,11 @@ public final class SimulatedLog implements LogStorage {
     @Override
     public long read(final long fromIndex, final long toIndex, final int maxBytes,
             final DirectBuffer view) {
-        final Entry first = live.get(fromIndex);
-        Entry last = first;
+        final SimulatedEntry first = live.get(fromIndex);
+        SimulatedEntry last = first;
         int bytes = first.length();
         while (last.lastOfFrame() < Math.min(toIndex, live.lastIndex())) {
-            final Entry next = live.get(last.lastOfFrame() + 1);
+            final SimulatedEntry next = live.get(last.lastOfFrame() + 1);
             if (!last.isFollowedBy(next) || bytes + next.length() > maxBytes) {
                 break;
             }
@@ -205,7 +205,7 @@ public final class SimulatedLog implements LogStorage {
                     + disk.snapshots().durableIndex() + " is durable");
         }
         live.purgeTo(index);
-        if (disk.isPurgedAtOnce() && written.stream().noneMatch(Entry::isReset)) {
+        if (disk.isPurgedAtOnce() && written.stream().noneMatch(SimulatedEntry::isReset)) {
             image.purgeTo(index);
         }
     }
@@ -220,7 +220,7 @@ public final class SimulatedLog implements LogStorage {
         }
         live.resetTo(index, term);
         durableIndex = index;
-        written.add(Entry.reset(index, term));
+        written.add(SimulatedEntry.reset(index, term));
         endBatch();
     }
 

@@ -18,7 +18,8 @@ import java.util.concurrent.CompletableFuture;
 /**
  * An operator who moves members as docs/OPERATIONS.md says: one, followed by {@code members move},
  * or all at once, with nothing but new files. The next move waits until the log has the last one.
- * Files may keep old addresses or get wrong ones, and members may be {@linkplain Clones cloned}.
+ * Files may keep old addresses or get wrong ones, and members may be
+ * {@linkplain MachineClones cloned}.
  */
 public final class AddressChanges {
     private enum Move {
@@ -51,7 +52,7 @@ public final class AddressChanges {
         if (mayRestart && sim.faults.has(Fault.DIFFERING_FILES) && sim.nodes.size() > 1) {
             planMistake();
         }
-        new Clones(sim).begin();
+        new MachineClones(sim).begin();
     }
 
     /** A move that found no leader is completed by correcting all files and restarting. */

@@ -8,9 +8,9 @@ import io.quorate.sim.checks.CommittedHistory;
 import io.quorate.sim.checks.NaiveQuorum;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.disk.Entry;
 import io.quorate.sim.disk.EntryList;
 import io.quorate.sim.disk.SimulatedDisk;
+import io.quorate.sim.disk.SimulatedEntry;
 import io.quorate.sim.disk.SimulatedVoteStore;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
@@ -63,7 +63,7 @@ public final class RestoredDisks {
             copies.add(new Copy(any, any.disk().identity(), any.disk().hardState(),
                     any.disk().openings(), any.disk().image().lastIndex(), any.disk().copy()));
         } else if (random.chance(0.5)) {
-            copies.removeIf(copy -> copy.node == any && isRestored(copy));
+            copies.removeIf(copy -> copy.node == any && tryToRestore(copy));
         }
         begin();
     }
@@ -84,7 +84,7 @@ public final class RestoredDisks {
     private boolean wasAloneSince(final Copy copy) {
         final CommittedHistory commitment = sim.checks.commitment();
         for (long i = copy.lastIndex + 1; i <= commitment.lastIndex(); i++) {
-            final Entry entry = commitment.get(i);
+            final SimulatedEntry entry = commitment.get(i);
             if (entry.type() == EntryType.CONFIGURATION
                     && isAlone(entry.configuration(), copy.node.id())) {
                 return true;
@@ -93,7 +93,7 @@ public final class RestoredDisks {
         return false;
     }
 
-    private boolean isRestored(final Copy copy) {
+    private boolean tryToRestore(final Copy copy) {
         final SimulatedNode node = copy.node;
         final boolean isWhole = node.isUp() && losses.isNobodyAway()
                 && copy.identity == node.disk().identity() && !wasAloneSince(copy)
@@ -132,7 +132,7 @@ public final class RestoredDisks {
     }
 
     private boolean isHeldByOthers(final SimulatedNode victim, final Configuration members,
-            final Entry entry) {
+            final SimulatedEntry entry) {
         return NaiveQuorum.areReached(members,
                 id -> id != victim.id() && sim.node(id).disk().holds(entry));
     }

@@ -42,8 +42,9 @@ public final class ClonedProcess {
                 copy, new Wire(), new Idle(),
                 new Clocks(sim.time::nowNs, () -> sim.time.nowNs() / RunParameters.MILLIS),
                 NodeCounters.inMemory());
-        agent.acquaint(addresses.file(original.id()).stream().map(peer -> peer.id() == original.id()
-                ? new Peer(peer.id(), addresses.ofHost(host)) : peer).toList());
+        agent.connectAlsoTo(addresses.file(original.id()).stream()
+                .map(peer -> peer.id() == original.id()
+                        ? new Peer(peer.id(), addresses.ofHost(host)) : peer).toList());
         run();
     }
 

@@ -269,7 +269,7 @@ public final class SimulatedNetwork {
     /** A node takes a frame from its inbox: tells the trace what it is. */
     public void onReceived(final SimulatedNode node, final DirectBuffer frame, final int length) {
         final int offset = SimulatedTransport.FRAME_OFFSET;
-        if (Message.check(frame, offset, length, CLUSTER_ID) != Message.Verdict.SOUND) {
+        if (Message.validate(frame, offset, length, CLUSTER_ID) != Message.Validity.SOUND) {
             sim.note(Event.HEAR_DAMAGED, node, 0, 0);
             return;
         }

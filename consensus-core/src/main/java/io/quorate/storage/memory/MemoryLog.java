@@ -2,8 +2,8 @@ package io.quorate.storage.memory;
 
 import io.quorate.Internal;
 import io.quorate.port.LogStorage;
-import io.quorate.storage.Stretch;
-import io.quorate.storage.Stretches;
+import io.quorate.storage.LogChunk;
+import io.quorate.storage.LogChunks;
 import io.quorate.wire.EntryFrame;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -26,8 +26,8 @@ public final class MemoryLog implements LogStorage {
 
     private final int chunkBytes;
     private final int maxPayloadLength;
-    private final Stretches<Stretch> chunks = new Stretches<>();
-    private final ArrayDeque<Stretch> spare = new ArrayDeque<>();
+    private final LogChunks<LogChunk> chunks = new LogChunks<>();
+    private final ArrayDeque<LogChunk> spare = new ArrayDeque<>();
     private long termBeforeFirst;
     private long lastIndex;
     private int end;                         // of the last frame in the newest chunk
@@ -88,9 +88,9 @@ public final class MemoryLog implements LogStorage {
     @Override
     public long append(final long term, final int type, final int count,
             final DirectBuffer payload, final int offset, final int length) {
-        final int frameLength = Stretch.checkedFrameLength(length, maxPayloadLength);
+        final int frameLength = LogChunk.checkedFrameLength(length, maxPayloadLength);
         makeRoom(frameLength);
-        final Stretch chunk = chunks.last();
+        final LogChunk chunk = chunks.last();
         EntryFrame.write(chunk.memory(), end, lastIndex + 1, EntryFrame.kind(term, type, count),
                 payload, offset, length);
         chunk.add(end, count);
@@ -111,7 +111,7 @@ public final class MemoryLog implements LogStorage {
     }
 
     private int appendWhatFits(final DirectBuffer frames, final int from, final int limit) {
-        final Stretch chunk = chunks.last();
+        final LogChunk chunk = chunks.last();
         final int start = end;
         int at = from;
         while (at < limit) {
@@ -145,7 +145,7 @@ public final class MemoryLog implements LogStorage {
         while (chunks.size() > 1 && chunks.last().base() >= index) {
             spare.push(chunks.removeLast());
         }
-        final Stretch chunk = chunks.last();
+        final LogChunk chunk = chunks.last();
         chunk.truncateFrom(index);
         lastIndex = chunk.last();
         end = chunk.count() == 0 ? 0 : chunk.endOf(lastIndex);
@@ -155,7 +155,7 @@ public final class MemoryLog implements LogStorage {
     @Override
     public void purgeTo(final long index) {
         while (chunks.size() > 1 && chunks.first().last() <= index) {
-            final Stretch chunk = chunks.removeFirst();
+            final LogChunk chunk = chunks.removeFirst();
             termBeforeFirst = chunk.termAt(chunk.last());
             spare.push(chunk);
         }
@@ -183,8 +183,8 @@ public final class MemoryLog implements LogStorage {
     }
 
     private void addChunk(final int frameLength) {
-        final Stretch reused = takeSpare(frameLength);
-        final Stretch chunk = reused != null ? reused : new Stretch(
+        final LogChunk reused = takeSpare(frameLength);
+        final LogChunk chunk = reused != null ? reused : new LogChunk(
                 new UnsafeBuffer(ByteBuffer.allocateDirect(Math.max(chunkBytes, frameLength))),
                 chunkBytes / EXPECTED_FRAME_LENGTH, 1);
         chunk.reset(lastIndex + 1);
@@ -193,9 +193,9 @@ public final class MemoryLog implements LogStorage {
     }
 
     /** Removes and returns a spare chunk with room for that frame; null if there is none. */
-    private Stretch takeSpare(final int frameLength) {
+    private LogChunk takeSpare(final int frameLength) {
         for (int left = spare.size(); left > 0; left--) {
-            final Stretch chunk = spare.poll();
+            final LogChunk chunk = spare.poll();
             if (chunk.memory().capacity() >= frameLength) {
                 return chunk;
             }

@@ -2,13 +2,13 @@ package io.quorate.storage.memory;
 
 import io.quorate.Internal;
 import io.quorate.port.VoteStore;
-import io.quorate.storage.Word;
+import io.quorate.storage.TermAndVote;
 
 /** Keeps a member's term and vote in memory, as long as the object lives. */
 @Internal
 public final class MemoryVoteStore implements VoteStore {
     private final long identity;
-    private final Word word = new Word();
+    private final TermAndVote termAndVote = new TermAndVote();
     private int incarnation;
     private int logHolder;
 
@@ -42,22 +42,22 @@ public final class MemoryVoteStore implements VoteStore {
 
     @Override
     public long term() {
-        return word.term();
+        return termAndVote.term();
     }
 
     @Override
     public int votedFor() {
-        return word.votedFor();
+        return termAndVote.votedFor();
     }
 
     @Override
     public long promiseNs() {
-        return word.promiseNs();
+        return termAndVote.promiseNs();
     }
 
     @Override
     public void store(final long term, final int votedFor, final long promiseNs) {
-        word.replace(term, votedFor, promiseNs);
+        termAndVote.replace(term, votedFor, promiseNs);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.quorate.storage.segment;
 
-import io.quorate.storage.Stretches;
+import io.quorate.storage.LogChunks;
 import java.io.IOException;
 
 /**
@@ -8,11 +8,11 @@ import java.io.IOException;
  * survives power loss afterwards. Runs on a thread of its own, which is never interrupted.
  */
 final class ClosingSync implements StorageThread.Task {
-    private final Stretches<IndexedSegment> segments;
+    private final LogChunks<IndexedSegment> segments;
     private final int syncedSegment;
     private int next;
 
-    private ClosingSync(final Stretches<IndexedSegment> segments, final int syncedSegment) {
+    private ClosingSync(final LogChunks<IndexedSegment> segments, final int syncedSegment) {
         this.segments = segments;
         this.syncedSegment = syncedSegment;
     }
@@ -21,7 +21,7 @@ final class ClosingSync implements StorageThread.Task {
      * Syncs all segments that were not on the disk when the log was opened. Returns when that is
      * done or the failure is latched.
      */
-    static void run(final Stretches<IndexedSegment> segments, final LogEndRecorder recorder,
+    static void run(final LogChunks<IndexedSegment> segments, final LogEndRecorder recorder,
             final String name, final FailureLatch failure) {
         recorder.onSyncing();
         StorageThread.start("quorate-sync " + name, failure,

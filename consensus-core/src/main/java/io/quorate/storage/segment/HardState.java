@@ -4,7 +4,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.quorate.port.Durability;
-import io.quorate.storage.Word;
+import io.quorate.storage.TermAndVote;
 import io.quorate.wire.Crc32c;
 import java.util.UUID;
 import org.agrona.DirectBuffer;
@@ -203,10 +203,10 @@ final class HardState {
     }
 
     /** Records term, vote and lease promise. */
-    void setTermAndVote(final Word word) {
-        buffer.putLong(TERM, word.term(), LITTLE_ENDIAN);
-        buffer.putInt(VOTED_FOR, word.votedFor(), LITTLE_ENDIAN);
-        buffer.putLong(PROMISE_NS, word.promiseNs(), LITTLE_ENDIAN);
+    void setTermAndVote(final TermAndVote termAndVote) {
+        buffer.putLong(TERM, termAndVote.term(), LITTLE_ENDIAN);
+        buffer.putInt(VOTED_FOR, termAndVote.votedFor(), LITTLE_ENDIAN);
+        buffer.putLong(PROMISE_NS, termAndVote.promiseNs(), LITTLE_ENDIAN);
         buffer.putLong(SEQUENCE, sequence() + 1, LITTLE_ENDIAN);
     }
 

@@ -9,8 +9,8 @@ import io.quorate.port.Durability;
 import io.quorate.port.StorageException;
 import io.quorate.port.VoteStore;
 import io.quorate.storage.Disk;
+import io.quorate.storage.TermAndVote;
 import io.quorate.storage.UninterruptibleFile;
-import io.quorate.storage.Word;
 import io.quorate.storage.segment.HardState.Stop;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -52,7 +52,7 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     private final HardState state = new HardState();
     /** A copy for the thread that writes. */
     private final HardState written = new HardState();
-    private final Word termAndVote = new Word();
+    private final TermAndVote termAndVote = new TermAndVote();
     private long identity;
     private int incarnation;
     private long storedSequence;             // sequence of the newest term and vote

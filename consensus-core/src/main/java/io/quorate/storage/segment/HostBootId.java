@@ -36,13 +36,13 @@ final class HostBootId {
     /** Whether the last run of that hard state was surely in the boot that has this id now. */
     static boolean isBootOfLastRun(final UUID id, final Path hardState, final HardState state) {
         return id.equals(state.bootId()) && !id.equals(UNKNOWN)
-                || !isOfKernel(id) && BootClock.now().isBootOfLastRun(hardState, state);
+                || !isOfKernel(id) && RebootCheckByClocks.now().isBootOfLastRun(hardState, state);
     }
 
     /** Leaves what {@link #isBootOfLastRun} needs beside a hard state whose run has just begun. */
     static void onRunStarted(final Path hardState, final HardState state) {
         if (state.usedPageCache() && !isOfKernel(state.bootId())) {
-            BootClock.now().record(hardState, state);
+            RebootCheckByClocks.now().record(hardState, state);
         }
     }
 }

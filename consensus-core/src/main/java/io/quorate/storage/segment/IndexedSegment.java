@@ -1,7 +1,7 @@
 package io.quorate.storage.segment;
 
 import io.quorate.FileErrors;
-import io.quorate.storage.Stretch;
+import io.quorate.storage.LogChunk;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -9,7 +9,7 @@ import java.nio.file.Path;
  * A segment with an index of its entries. The log's thread owns the index; background threads sync
  * and delete the file, one at a time.
  */
-final class IndexedSegment extends Stretch {
+final class IndexedSegment extends LogChunk {
     private final Segment segment;
     private boolean isDeleted;                  // both guarded by this
     private boolean isForcing;

@@ -1,7 +1,7 @@
 package io.quorate.storage.segment;
 
 import io.quorate.port.StorageException;
-import io.quorate.storage.Stretches;
+import io.quorate.storage.LogChunks;
 import io.quorate.wire.EntryFrame;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -29,7 +29,7 @@ final class LogRecovery {
     private final long identity;
     private final OperatorAdvice advice;
     private final List<SealedSegment> sealed;
-    private final Stretches<IndexedSegment> kept = new Stretches<>();
+    private final LogChunks<IndexedSegment> kept = new LogChunks<>();
     private final Deque<IndexedSegment> superseded = new ArrayDeque<>();  // newest first
     /** The end of the last good batch in each segment. */
     private final int[] ends;
@@ -79,7 +79,7 @@ final class LogRecovery {
         CloseHelper.quietCloseAll(sealed);
     }
 
-    Stretches<IndexedSegment> segments() {
+    LogChunks<IndexedSegment> segments() {
         return kept;
     }
 
@@ -180,16 +180,16 @@ final class LogRecovery {
         final SealedSegment segment = sealed.get(ordinal);
         final DirectBuffer memory = segment.memory();
         requireReadable(segment, memory.capacity());
-        final IndexedSegment stretch =
+        final IndexedSegment chunk =
                 new IndexedSegment(segment, memory.capacity() / EXPECTED_FRAME_LENGTH, 0);
         int end = 0;
         int at = segment.published(end);
         while (at != SealedSegment.NONE) {
-            if (!continuesLog(ordinal, stretch, at) || !holdsWholeEntries(memory, at)) {
+            if (!continuesLog(ordinal, chunk, at) || !holdsWholeEntries(memory, at)) {
                 requireTornTail(ordinal, at, true);
                 return false;
             }
-            acceptBatch(stretch, at);
+            acceptBatch(chunk, at);
             end = Batch.end(memory, at);
             ends[ordinal] = end;
             at = segment.published(end);
@@ -202,7 +202,7 @@ final class LogRecovery {
         return true;
     }
 
-    private boolean continuesLog(final int ordinal, final IndexedSegment stretch, final int at) {
+    private boolean continuesLog(final int ordinal, final IndexedSegment chunk, final int at) {
         final SealedSegment segment = sealed.get(ordinal);
         final DirectBuffer memory = segment.memory();
         if (!belongsHere(segment, at) || Batch.end(memory, at) < 0) {
@@ -212,9 +212,9 @@ final class LogRecovery {
         if (kept.size() == 0) {
             return beginsLog(ordinal, first);
         }
-        final boolean isFirstOfSegment = kept.last() != stretch;
+        final boolean isFirstOfSegment = kept.last() != chunk;
         return first <= lastIndex + 1
-                && (isFirstOfSegment || first >= stretch.base())
+                && (isFirstOfSegment || first >= chunk.base())
                 && (first < kept.first().base()
                         || termAt(first - 1) == Batch.termBefore(memory, at));
     }
@@ -283,26 +283,26 @@ final class LogRecovery {
         return isJoint ? first : first - 1;
     }
 
-    private void acceptBatch(final IndexedSegment stretch, final int at) {
-        final DirectBuffer memory = stretch.memory();
+    private void acceptBatch(final IndexedSegment chunk, final int at) {
+        final DirectBuffer memory = chunk.memory();
         final long first = Batch.firstIndex(memory, at);
-        if (kept.size() == 0 || kept.last() != stretch) {
-            startSegment(stretch, first, Batch.termBefore(memory, at));
+        if (kept.size() == 0 || kept.last() != chunk) {
+            startSegment(chunk, first, Batch.termBefore(memory, at));
         }
-        stretch.truncateFrom(first);
+        chunk.truncateFrom(first);
         kept.last().beginRun();
         final int end = Batch.end(memory, at);
         lastTerm = Batch.termBefore(memory, at);
         noteDurable(Batch.durableIndex(memory, at));
         for (int position = at + Batch.HEADER_LENGTH; position < end;
                 position += EntryFrame.frameLengthAt(memory, position)) {
-            stretch.add(position, EntryFrame.count(memory, position));
+            chunk.add(position, EntryFrame.count(memory, position));
             lastTerm = EntryFrame.term(memory, position);
         }
-        lastIndex = stretch.last();
+        lastIndex = chunk.last();
     }
 
-    private void startSegment(final IndexedSegment stretch, final long first,
+    private void startSegment(final IndexedSegment chunk, final long first,
             final long termBefore) {
         while (kept.size() > 0 && kept.last().base() >= first) {
             superseded.addLast(kept.removeLast());
@@ -312,8 +312,8 @@ final class LogRecovery {
         } else {
             kept.last().truncateFrom(first);
         }
-        stretch.reset(first);
-        kept.add(stretch);
+        chunk.reset(first);
+        kept.add(chunk);
     }
 
     /** What must be done to the files before the log can go on. */

@@ -1,7 +1,7 @@
 package io.quorate.storage.segment;
 
 import io.quorate.FileErrors;
-import io.quorate.storage.Stretches;
+import io.quorate.storage.LogChunks;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -16,7 +16,7 @@ final class SegmentRepair {
     private final List<SealedSegment> sealed;
     private final List<SealedSegment> voided;
     private final Collection<IndexedSegment> superseded;
-    private final Stretches<IndexedSegment> kept;
+    private final LogChunks<IndexedSegment> kept;
     private final int[] ends;
     private final boolean[] hasLeftovers;
 
@@ -31,7 +31,7 @@ final class SegmentRepair {
      * @param hasLeftovers whether anything follows that end
      */
     SegmentRepair(final List<SealedSegment> sealed, final List<SealedSegment> voided,
-            final Collection<IndexedSegment> superseded, final Stretches<IndexedSegment> kept,
+            final Collection<IndexedSegment> superseded, final LogChunks<IndexedSegment> kept,
             final int[] ends, final boolean[] hasLeftovers) {
         this.sealed = sealed;
         this.voided = voided;

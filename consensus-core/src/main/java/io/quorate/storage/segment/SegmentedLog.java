@@ -4,8 +4,8 @@ import io.quorate.Internal;
 import io.quorate.port.Durability;
 import io.quorate.port.LogStorage;
 import io.quorate.port.StorageException;
-import io.quorate.storage.Stretch;
-import io.quorate.storage.Stretches;
+import io.quorate.storage.LogChunk;
+import io.quorate.storage.LogChunks;
 import io.quorate.wire.EntryFrame;
 import java.io.UncheckedIOException;
 import java.util.concurrent.TimeUnit;
@@ -31,10 +31,10 @@ public final class SegmentedLog implements LogStorage {
     private final FailureLatch failure;
     private final String name;
     private final int maxPayloadLength;
-    private final Stretches<IndexedSegment> segments;
+    private final LogChunks<IndexedSegment> segments;
     private final BatchWriter writer;
     private final SegmentPool pool;
-    private final Watermark watermark;
+    private final DurabilityWatermark watermark;
     private final Syncer syncer;             // these two are null without fsync
     private final StorageThread sync;
     private final LogEndRecorder recorder;
@@ -53,7 +53,7 @@ public final class SegmentedLog implements LogStorage {
         segments = recovered.segments();
         termBeforeFirst = recovered.termBeforeFirst();
         writer = new BatchWriter(settings.identity(), recovered.lastIndex(), recovered.lastTerm());
-        watermark = new Watermark(recovered.lastIndex());
+        watermark = new DurabilityWatermark(recovered.lastIndex());
         pool = new SegmentPool("quorate-segments " + name, failure, made, recovered.nextNumber());
         final boolean isSynced = settings.durability() == Durability.FSYNC;
         syncer = isSynced ? new Syncer(watermark, pool) : null;
@@ -120,7 +120,7 @@ public final class SegmentedLog implements LogStorage {
             final DirectBuffer payload, final int offset, final int length) {
         failure.check();
         try {
-            makeRoom(Stretch.checkedFrameLength(length, maxPayloadLength));
+            makeRoom(LogChunk.checkedFrameLength(length, maxPayloadLength));
             writer.write(term, type, count, payload, offset, length);
             return writer.lastIndex();
         } catch (final InternalError e) {

@@ -141,7 +141,7 @@ public final class SegmentedStorage {
         FileSnapshotStore files = null;
         try {
             checkOwner(votes.state());
-            LocalizedNames.rename(directory.log(), directory.snapshots());
+            AsciiFileNames.rename(directory.log(), directory.snapshots());
             snapshots.scan();
             final LogRecovery recovery = recover(votes.state(), snapshots);
             final int synced = repair(recovery, votes, snapshots);

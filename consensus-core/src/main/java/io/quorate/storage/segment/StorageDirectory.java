@@ -34,8 +34,8 @@ final class StorageDirectory implements AutoCloseable {
      * by a node with {@code storage = memory}, or present in the top directory of a file system.
      */
     private static final Set<String> BEFORE_BEGINNING = Set.of(DirectoryLock.FILE, LOG, SNAPSHOTS,
-            HARD_STATE + ".new", "counters.dat", "health.probe", "lost+found", BootClock.FILE,
-            "transport");
+            HARD_STATE + ".new", "counters.dat", "health.probe", "lost+found",
+            RebootCheckByClocks.FILE, "transport");
 
     private final Path path;
     private final OperatorAdvice advice;

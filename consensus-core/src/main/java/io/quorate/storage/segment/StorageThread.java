@@ -1,6 +1,6 @@
 package io.quorate.storage.segment;
 
-import io.quorate.Threads;
+import io.quorate.ThreadEnd;
 import java.io.IOException;
 import java.util.concurrent.locks.LockSupport;
 
@@ -85,6 +85,6 @@ final class StorageThread implements Runnable {
     void close() {
         isClosing = true;
         LockSupport.unpark(thread);
-        Threads.awaitEnd(thread);
+        ThreadEnd.awaitEnd(thread);
     }
 }

@@ -11,13 +11,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * were published while the one before it ran.
  */
 final class Syncer implements StorageThread.Task {
-    private final Watermark watermark;
+    private final DurabilityWatermark watermark;
     private final SegmentPool pool;
     private final Queue<IndexedSegment> added = new ConcurrentLinkedQueue<>();
     private final List<IndexedSegment> dirty = new ArrayList<>();   // oldest first
     private long handledRequests;
 
-    Syncer(final Watermark watermark, final SegmentPool pool) {
+    Syncer(final DurabilityWatermark watermark, final SegmentPool pool) {
         this.watermark = watermark;
         this.pool = pool;
         this.handledRequests = watermark.requests();

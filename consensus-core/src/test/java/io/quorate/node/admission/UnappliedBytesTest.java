@@ -19,9 +19,9 @@ class UnappliedBytesTest {
             log.append(1, EntryType.COMMAND, new UnsafeBuffer(new byte[LENGTH]), 0, LENGTH);
         }
         final UnappliedBytes unapplied = new UnappliedBytes(log);
-        assertEquals(8L * EntryFrame.frameLength(LENGTH), unapplied.settle(0, 0, 0, 8));
-        assertEquals(4L * EntryFrame.frameLength(LENGTH), unapplied.settle(6, 0, 6, 10));
+        assertEquals(8L * EntryFrame.frameLength(LENGTH), unapplied.recount(0, 0, 0, 8));
+        assertEquals(4L * EntryFrame.frameLength(LENGTH), unapplied.recount(6, 0, 6, 10));
         assertEquals(3L * EntryFrame.frameLength(LENGTH),
-                unapplied.settle(7, EntryFrame.frameLength(LENGTH), 6, 10));
+                unapplied.recount(7, EntryFrame.frameLength(LENGTH), 6, 10));
     }
 }

@@ -14,7 +14,7 @@ class LeadershipEventsTest {
 
     private final List<String> logged = new ArrayList<>();
     private final LeadershipEvents events = new LeadershipEvents(SELF,
-            (role, leaderId, newRole, isNewerTerm) -> Message.of(role, " became ", newRole),
+            (role, leaderId, newRole, isNewerTerm) -> LazyLogText.of(role, " became ", newRole),
             3 * SECOND, 0, () -> "explained", (level, text) -> logged.add(level + " " + text));
 
     @Test

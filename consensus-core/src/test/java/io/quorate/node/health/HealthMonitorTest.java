@@ -39,7 +39,7 @@ class HealthMonitorTest {
     private Health settle() {
         monitor.onLog(lastIndex, durableIndex);
         monitor.onApply(durableIndex, appliedIndex);
-        return monitor.settle();
+        return monitor.judge();
     }
 
     /** Cycles a millisecond apart; returns how it ends. */
@@ -98,7 +98,7 @@ class HealthMonitorTest {
     @Test
     void anEntryIsNoYoungerThanToldByMoreThanASpacing() {
         final SplittableRandom random = new SplittableRandom(7);
-        final OldestWaiting backlog = new OldestWaiting(BOUND);
+        final OldestEntryAge backlog = new OldestEntryAge(BOUND);
         final long[] arrivedNs = new long[1 << 16];
         long arrived = 0;
         long done = 0;
@@ -110,7 +110,7 @@ class HealthMonitorTest {
             if (random.nextInt(20) == 0) {
                 done += random.nextLong(arrived - done + 1);
             }
-            backlog.settle(nowNs, arrived, done);
+            backlog.update(nowNs, arrived, done);
             final long age = done == arrived ? 0 : nowNs - arrivedNs[(int) done + 1];
             final long told = backlog.ageNs(nowNs);
             assertTrue(told <= age && age - told <= BOUND / 16 + MS, told + " of " + age);

@@ -73,7 +73,7 @@ final class AddressedCluster {
                     TIMEOUT_MAX, address.hashCode()), new IngressConfig(256, 256, 64 << 10), disk,
                     this, (index, command, offset, length, reply) -> 0,
                     new Clocks(() -> nowNs, () -> nowNs / MS), NodeCounters.inMemory());
-            node.acquaint(listed);
+            node.connectAlsoTo(listed);
             node.reportTo((level, text) -> warnings.add(text));
         }
 

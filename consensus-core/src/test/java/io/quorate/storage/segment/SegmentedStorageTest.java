@@ -100,7 +100,7 @@ class SegmentedStorageTest {
         kill(open(Durability.PAGE_CACHE, "test", HostBootId.UNKNOWN));
         kill(open(Durability.PAGE_CACHE, "test", HostBootId.UNKNOWN));
 
-        Files.delete(directory.resolve("m").resolve(BootClock.FILE));
+        Files.delete(directory.resolve("m").resolve(RebootCheckByClocks.FILE));
 
         final String refusal = refusal(Durability.PAGE_CACHE, HostBootId.UNKNOWN);
         assertTrue(refusal.contains("neither boot id nor clocks"), refusal);

@@ -49,7 +49,7 @@ public final class AeronDriver implements AutoCloseable {
     private final DriverSelector selector;
     private final Closeable lock;                        // locks an embedded driver's directory
     private final ClientFlowControl clientFlowControl;   // null if external
-    private final StreamMemory streamMemory;             // null if external
+    private final LogBufferAllocator streamMemory;             // null if external
     private final SendSockets sendSockets = new SendSockets();
     private final Set<String> members = ConcurrentHashMap.newKeySet();
     private final int[] pending = new int[RECEIVERS];   // datagrams not yet received, by receiver
@@ -71,7 +71,7 @@ public final class AeronDriver implements AutoCloseable {
         this.invoker = mediaDriver == null ? null : mediaDriver.sharedAgentInvoker();
         this.thread = thread;
         this.lock = mediaDriver == null ? () -> {} : lock(mediaDriver, directory);
-        streamMemory = mediaDriver == null ? null : new StreamMemory(directory,
+        streamMemory = mediaDriver == null ? null : new LogBufferAllocator(directory,
                 new AeronErrors("the media driver in " + directory));
     }
 

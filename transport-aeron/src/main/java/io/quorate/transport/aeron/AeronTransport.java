@@ -22,7 +22,7 @@ import org.agrona.DirectBuffer;
  * than the limit with which the transport was opened.
  */
 public final class AeronTransport implements Transport {
-    private final Reopener<MemberConnections> reopener;
+    private final ConnectionReopener<MemberConnections> reopener;
     private final TransportCounters counters;
     private final int frameCapacity;
     private List<Peer> peers;                            // null until the node sets them
@@ -30,7 +30,8 @@ public final class AeronTransport implements Transport {
     private long errorsCounted = AeronErrors.count();
     private boolean isClosed;
 
-    AeronTransport(final Reopener<MemberConnections> reopener, final TransportCounters counters) {
+    AeronTransport(final ConnectionReopener<MemberConnections> reopener,
+            final TransportCounters counters) {
         this.reopener = reopener;
         this.counters = counters;
         connections = reopener.current();

@@ -63,11 +63,11 @@ public final class AeronTransportFactory implements TransportFactory {
         JvmFlags.requireCore(List.of());
         final AeronOptions options = AeronOptions.of(settings);
         final TransportCounters counters = new TransportCounters();
-        return new AeronTransport(new Reopener<>(() -> {
+        return new AeronTransport(new ConnectionReopener<>(() -> {
             final MemberAddresses endpoints = new MemberAddresses(settings);
-            return new TransportStartup(settings, options, endpoints, lease(options),
+            return new MemberTransportStartup(settings, options, endpoints, lease(options),
                     counters).open();
-        }, given == null ? REOPEN_NS : 0, new AeronErrors(TransportStartup.name(settings)),
+        }, given == null ? REOPEN_NS : 0, new AeronErrors(MemberTransportStartup.name(settings)),
                 SystemNanoClock.INSTANCE), counters);
     }
 
@@ -100,10 +100,10 @@ public final class AeronTransportFactory implements TransportFactory {
     public ClientTransport openClient(final Settings settings) {
         JvmFlags.requireCore(List.of());
         final AeronOptions options = AeronOptions.of(settings);
-        return new AeronClient(new Reopener<>(() -> {
+        return new AeronClientTransport(new ConnectionReopener<>(() -> {
             final MemberAddresses endpoints = new MemberAddresses(settings);
-            return new ClientStartup(settings, options, endpoints, lease(options)).open();
-        }, Long.MAX_VALUE, new AeronErrors(ClientStartup.name(settings)),
+            return new ClientTransportStartup(settings, options, endpoints, lease(options)).open();
+        }, Long.MAX_VALUE, new AeronErrors(ClientTransportStartup.name(settings)),
                 SystemNanoClock.INSTANCE));
     }
 }

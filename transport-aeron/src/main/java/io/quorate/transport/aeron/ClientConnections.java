@@ -30,7 +30,7 @@ final class ClientConnections implements Connections {
     private final Int2ObjectHashMap<ClientConnection> linkByMember = new Int2ObjectHashMap<>();
     private ClientConnection[] links = {};
     private BiFunction<Peer, String, ClientConnection> newLink;
-    private PeerLookups lookups;
+    private PeerAddressLookups lookups;
     private FrameHandler handler;
     private Throwable thrown;
     private String whyLost;
@@ -53,7 +53,7 @@ final class ClientConnections implements Connections {
     }
 
     /** Connects the members: at once by IP address, or as soon as a host name is looked up. */
-    void members(final List<Peer> members, final PeerLookups named,
+    void members(final List<Peer> members, final PeerAddressLookups named,
             final BiFunction<Peer, String, ClientConnection> toMember) {
         lookups = named;
         newLink = toMember;
@@ -73,7 +73,7 @@ final class ClientConnections implements Connections {
         lookups.keep(members);
         members.stream().filter(member -> !linkByMember.containsKey(member.id()))
                 .forEach(member -> lookups.expect(member, namedNs));
-        lookups.settle(namedNs, this::link);
+        lookups.pollResolved(namedNs, this::link);
     }
 
     /** Connects a member whose endpoint was looked up, unless it is connected there already. */
@@ -153,7 +153,7 @@ final class ClientConnections implements Connections {
             lookUpLost(nowNs);
         }
         if (lookups.underWay() > 0) {
-            lookups.settle(nowNs, this::link);
+            lookups.pollResolved(nowNs, this::link);
         }
         for (final ClientConnection link : links) {
             link.tend(nowNs);

@@ -18,7 +18,7 @@ final class DriverConnection implements AutoCloseable {
     private final AeronErrors errors;
     private final AtomicReference<Throwable> end = new AtomicReference<>();
     private final Aeron aeron;
-    private final StaleClients staleClients;              // null unless the driver is external
+    private final StaleAeronClients staleClients;              // null unless the driver is external
     private final ApplicationClients applicationClients;  // null unless it is invoked
     private DriverFileWatch fileWatch;                    // null unless it is external
     private boolean isClosed;
@@ -43,7 +43,8 @@ final class DriverConnection implements AutoCloseable {
         }
         driver.selector().count(1);
         staleClients = driver.isExternal()
-                ? new StaleClients(aeron, name, aeron.context().epochClock(), System.nanoTime())
+                ? new StaleAeronClients(aeron, name, aeron.context().epochClock(),
+                        System.nanoTime())
                 : null;
         applicationClients =
                 driver.isInvoked() ? new ApplicationClients(aeron, driver.selector()) : null;

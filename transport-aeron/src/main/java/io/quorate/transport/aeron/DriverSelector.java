@@ -29,12 +29,12 @@ import org.agrona.concurrent.status.AtomicCounter;
  * The driver creates its endpoints through this class, which registers each socket.
  *
  * <p>The driver tries to read all of its sockets in each run, which costs a system call each. Those
- * that have no datagram, as their {@link SocketBacklog} knows, are left out. A run that only sends
- * reads none.
+ * that have no datagram, as their {@link DatagramForecast} knows, are left out. A run that only
+ * sends reads none.
  */
 final class DriverSelector implements AutoCloseable {
-    private final Map<DatagramChannel, SocketBacklog> open = new ConcurrentHashMap<>();
-    private final Map<SocketAddress, SocketBacklog> receivers = new ConcurrentHashMap<>();
+    private final Map<DatagramChannel, DatagramForecast> open = new ConcurrentHashMap<>();
+    private final Map<SocketAddress, DatagramForecast> receivers = new ConcurrentHashMap<>();
     private final Consumer<SelectionKey> onReadable = this::noteReadable;
     private final AtomicInteger clients = new AtomicInteger();
     private final IncomingStreams streams;
@@ -123,7 +123,7 @@ final class DriverSelector implements AutoCloseable {
     }
 
     private void noteReadable(final SelectionKey key) {
-        ((SocketBacklog) key.attachment()).onReadable(waits);
+        ((DatagramForecast) key.attachment()).onReadable(waits);
     }
 
     private void open() throws IOException {
@@ -145,7 +145,7 @@ final class DriverSelector implements AutoCloseable {
     }
 
     /** Whether a read of that socket can be left out. */
-    private boolean isEmpty(final SocketBacklog socket, final long nowNs) {
+    private boolean isEmpty(final DatagramForecast socket, final long nowNs) {
         if (isSending) {
             return true;
         }
@@ -153,11 +153,11 @@ final class DriverSelector implements AutoCloseable {
             return false;
         }
         final boolean isWaitedFor = waits > 0 && hasOneClient();
-        return isWaitedFor && nowNs - waitedNs < SocketBacklog.EMPTY_NS
+        return isWaitedFor && nowNs - waitedNs < DatagramForecast.EMPTY_NS
                 || socket.isEmpty(nowNs, isWaitedFor);
     }
 
-    private static InetSocketAddress received(final SocketBacklog socket, final long nowNs,
+    private static InetSocketAddress received(final DatagramForecast socket, final long nowNs,
             final InetSocketAddress from) {
         if (from == null) {
             socket.onEmpty(nowNs);
@@ -167,14 +167,14 @@ final class DriverSelector implements AutoCloseable {
         return from;
     }
 
-    private void opened(final DatagramChannel channel, final SocketBacklog socket) {
+    private void opened(final DatagramChannel channel, final DatagramForecast socket) {
         open.put(channel, socket);
         if (selector != null) {
             register(channel, socket);
         }
     }
 
-    private void register(final DatagramChannel channel, final SocketBacklog socket) {
+    private void register(final DatagramChannel channel, final DatagramForecast socket) {
         try {
             channel.register(selector, SelectionKey.OP_READ, socket);
         } catch (final ClosedChannelException closedMeanwhile) {
@@ -218,7 +218,7 @@ final class DriverSelector implements AutoCloseable {
 
     /** Receives data. */
     private final class Receiving extends ReceiveChannelEndpoint {
-        private final SocketBacklog socket = new SocketBacklog(true);
+        private final DatagramForecast socket = new DatagramForecast(true);
         private final NanoClock clock;
         private SocketAddress address;
 
@@ -263,7 +263,7 @@ final class DriverSelector implements AutoCloseable {
 
     /** Sends data, and receives status messages. */
     private final class Sending extends SendChannelEndpoint {
-        private final SocketBacklog socket = new SocketBacklog(false);
+        private final DatagramForecast socket = new DatagramForecast(false);
         private final NanoClock clock;
 
         Sending(final UdpChannel channel, final AtomicCounter status,
@@ -280,7 +280,7 @@ final class DriverSelector implements AutoCloseable {
 
         @Override
         public int send(final ByteBuffer buffer) {
-            final SocketBacklog receiver =
+            final DatagramForecast receiver =
                     connectAddress == null ? null : receivers.get(connectAddress);
             if (receiver != null) {
                 receiver.onSent(clock.nanoTime());

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.collections.ArrayUtil;
 
 /**
- * The streams that an embedded media driver receives, each with its {@link LinkWindow} and its
- * {@link RepairRequests}. Only the thread that runs the driver uses it.
+ * The streams that an embedded media driver receives, each with its {@link AdaptiveReceiverWindow}
+ * and its {@link NakTiming}. Only the thread that runs the driver uses it.
  */
 final class IncomingStreams {
     /** How often the driver looks whether a gap must be asked for again. */
@@ -21,14 +21,14 @@ final class IncomingStreams {
     private final class Stream {
         private final int sessionId;
         private final int streamId;
-        private final LinkWindow window;
-        private final RepairRequests repairs = new RepairRequests();
+        private final AdaptiveReceiverWindow window;
+        private final NakTiming repairs = new NakTiming();
 
         Stream(final int sessionId, final int streamId, final CongestionControl limit,
                 final int mtu) {
             this.sessionId = sessionId;
             this.streamId = streamId;
-            window = new LinkWindow(limit, mtu, this::remove);
+            window = new AdaptiveReceiverWindow(limit, mtu, this::remove);
         }
 
         private void remove() {

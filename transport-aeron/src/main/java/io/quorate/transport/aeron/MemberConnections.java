@@ -36,9 +36,9 @@ final class MemberConnections implements Connections {
 
     private BiFunction<Peer, String, PeerConnection> newLink;
     private BiConsumer<PeerConnection, String> publishAt;
-    private PeerLookups lookups;
+    private PeerAddressLookups lookups;
     private ClientEndpoint clients;
-    private ListenWatch listenWatch;
+    private ListenAddressWatch listenWatch;
     private FrameHandler handler;
     private Throwable thrown;
     private String whyLost;
@@ -63,7 +63,7 @@ final class MemberConnections implements Connections {
     }
 
     /** Sets which peers are connected at first, and how new and moved ones are connected. */
-    void links(final PeerConnection[] toPeers, final PeerLookups newPeers,
+    void links(final PeerConnection[] toPeers, final PeerAddressLookups newPeers,
             final BiFunction<Peer, String, PeerConnection> toNewPeer,
             final BiConsumer<PeerConnection, String> toMovedPeer) {
         publishAt = toMovedPeer;
@@ -95,7 +95,7 @@ final class MemberConnections implements Connections {
             }
         }
         onLinks();
-        lookups.settle(nowNs, this::link);
+        lookups.pollResolved(nowNs, this::link);
         isConnecting = true;
     }
 
@@ -143,7 +143,7 @@ final class MemberConnections implements Connections {
     }
 
     /** Sets what notices that the member is not reached where it listens. */
-    void watchBy(final ListenWatch watch) {
+    void watchBy(final ListenAddressWatch watch) {
         listenWatch = watch;
     }
 
@@ -195,7 +195,7 @@ final class MemberConnections implements Connections {
             listenWatch.look(links);
         }
         if (lookups.underWay() > 0) {
-            lookups.settle(nowNs, this::link);
+            lookups.pollResolved(nowNs, this::link);
         }
         for (final PeerConnection link : links) {
             isConnecting |= link.tend(nowNs);

@@ -38,7 +38,7 @@ final class PeerConnection {
 
     /** Whether it is a connection to that member, at that address unless it is empty. */
     boolean isTo(final Peer wanted) {
-        return PeerLookups.isSame(peer, wanted);
+        return PeerAddressLookups.isSame(peer, wanted);
     }
 
     /** Stops sending, as the peer has another address. The subscriptions stay. */

@@ -27,15 +27,15 @@
  * to an endpoint, so a new publication would keep a source address or a translated flow that no
  * longer works ({@code SendSockets}). Only the small control stream tries this with a silent peer.
  *
- * <p><b>A receiver's window follows losses and the queue's delay</b> ({@code LinkWindow}). Aeron's
- * static window overruns slow links, and its CUBIC reacts to losses alone, which leaves a long
- * queue in front of heartbeats. A gap is asked for in the cycle after it was found, then once a
- * round trip ({@code RepairRequests}).
+ * <p><b>A receiver's window follows losses and the queue's delay</b>
+ * ({@code AdaptiveReceiverWindow}). Aeron's static window overruns slow links, and its CUBIC reacts
+ * to losses alone, which leaves a long queue in front of heartbeats. A gap is asked for in the
+ * cycle after it was found, then once a round trip ({@code NakTiming}).
  *
  * <p><b>Connections are reopened together.</b> If the media driver or Aeron client fails, or the
  * driver's files are removed or replaced, the transport closes everything and starts as a new
  * process does. Clients of dead processes are removed from a shared driver first
- * ({@code StaleClients}), since their unread data would block the stream.
+ * ({@code StaleAeronClients}), since their unread data would block the stream.
  *
  * <p><b>A shared invoked driver runs once per need.</b> Where members of one loop share a driver, a
  * poll runs it only if it received nothing while something is expected. One run takes one datagram
@@ -44,7 +44,7 @@
  * <p><b>A driver reads no socket that is known to be empty.</b> Each such read costs a system call,
  * and delays the next datagram. A driver knows what it has sent to its own sockets, as members and
  * clients of one process do. A socket that was found empty is left out for 200 us, unless another
- * driver sends data to it ({@code SocketBacklog}).
+ * driver sends data to it ({@code DatagramForecast}).
  *
  * <p><b>A member with a driver of its own sends within the cycle.</b> {@code Transport.flush} runs
  * the driver once after the messages to members and once after the replies, and such a run reads no

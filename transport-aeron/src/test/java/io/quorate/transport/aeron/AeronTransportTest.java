@@ -139,8 +139,8 @@ class AeronTransportTest {
     }
 
     private static int term(final int longestBody) {
-        return TransportStartup.bulkTerm(new Settings(AeronTransportFactory.UDP, CLUSTER_ID, 1,
-                List.of(), Map.of(), longestBody));
+        return MemberTransportStartup.bulkTerm(new Settings(AeronTransportFactory.UDP, CLUSTER_ID,
+                1, List.of(), Map.of(), longestBody));
     }
 
     @Test

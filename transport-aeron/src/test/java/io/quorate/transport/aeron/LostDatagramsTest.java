@@ -124,7 +124,7 @@ class LostDatagramsTest {
 
     @Test
     void aGapIsNotAskedForAgainWhileItsRepairArrives() {
-        final RepairRequests repairs = new RepairRequests();
+        final NakTiming repairs = new NakTiming();
         final long rttNs = 40 * MS;
         assertTrue(repairs.isDue(1, 0, 5_000, rttNs, 0));
         assertFalse(repairs.isDue(1, 0, 5_000, rttNs, rttNs));

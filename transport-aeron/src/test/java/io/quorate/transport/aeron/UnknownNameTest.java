@@ -73,8 +73,8 @@ class UnknownNameTest {
 
     private Transport open(final int self) {
         final TransportCounters counters = new TransportCounters();
-        final AeronTransport opened = new AeronTransport(new Reopener<>(() ->
-                new TransportStartup(settings(self), AeronOptions.parse(Map.of()),
+        final AeronTransport opened = new AeronTransport(new ConnectionReopener<>(() ->
+                new MemberTransportStartup(settings(self), AeronOptions.parse(Map.of()),
                 new MemberAddresses(settings(self), this::find), lease(), counters).open(),
                 0, new AeronErrors("member " + self), SystemNanoClock.INSTANCE), counters);
         toClose.push(opened);
@@ -82,8 +82,8 @@ class UnknownNameTest {
     }
 
     private ClientTransport connect() {
-        final AeronClient client = new AeronClient(new Reopener<>(() ->
-                new ClientStartup(settings(0), AeronOptions.parse(Map.of()),
+        final AeronClientTransport client = new AeronClientTransport(new ConnectionReopener<>(() ->
+                new ClientTransportStartup(settings(0), AeronOptions.parse(Map.of()),
                 new MemberAddresses(settings(0), this::find), lease()).open(),
                 0, new AeronErrors("a client"), SystemNanoClock.INSTANCE));
         toClose.push(client);

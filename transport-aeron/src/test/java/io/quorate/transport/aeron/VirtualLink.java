@@ -11,8 +11,8 @@ import java.util.SplittableRandom;
 
 /**
  * A sender that always has data, a link with a rate and a queue that drops at its tail, and a
- * receiver that uses {@link LinkWindow} and {@link RepairRequests} as Aeron's driver does. All in
- * virtual time; the way back has a delay, but no limit.
+ * receiver that uses {@link AdaptiveReceiverWindow} and {@link NakTiming} as Aeron's driver does.
+ * All in virtual time; the way back has a delay, but no limit.
  */
 final class VirtualLink {
     static final int LONGEST = 2 << 20;
@@ -25,11 +25,13 @@ final class VirtualLink {
 
     private final PriorityQueue<Event> events = new PriorityQueue<>(
             Comparator.comparingLong(Event::atNs).thenComparingLong(Event::order));
-    private final LinkWindow window = new LinkWindow(new StaticWindowCongestionControl(0,
-            UdpChannel.parse("aeron:udp?endpoint=127.0.0.1:9100"), 0, 0, 8 * LONGEST, MTU, null,
-            null, null, new MediaDriver.Context().initialWindowLength(LONGEST), null), MTU,
-            () -> {});
-    private final RepairRequests repairs = new RepairRequests();
+    private final AdaptiveReceiverWindow window =
+            new AdaptiveReceiverWindow(new StaticWindowCongestionControl(0,
+                    UdpChannel.parse("aeron:udp?endpoint=127.0.0.1:9100"), 0, 0, 8 * LONGEST, MTU,
+                    null,
+                    null, null, new MediaDriver.Context().initialWindowLength(LONGEST), null), MTU,
+                    () -> {});
+    private final NakTiming repairs = new NakTiming();
     private final BitSet received = new BitSet();         // by the number of a datagram
     private final long queueBytes;
     private final long delayNs;

@@ -1,0 +1,171 @@
+package io.quorate.client;
+
+import io.quorate.node.Outcome;
+import io.quorate.wire.ClientReply;
+import io.quorate.wire.ClientRequest;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import org.agrona.collections.Long2ObjectHashMap;
+
+/**
+ * Calls that need no session. Reads and status requests are resent after a refusal or a loss, as
+ * executing them twice does no harm. An operator's requests to change something are never resent.
+ */
+final class SessionlessCalls {
+    private static final long MARK = 1L << 62;
+
+    private final ClientRequest request;
+    private final Channel channel;
+    private final boolean retriesOverload;
+    private final Deque<Call> due = new ArrayDeque<>();
+    private final Long2ObjectHashMap<Call> unanswered = new Long2ObjectHashMap<>();
+    private long number = MARK;
+
+    SessionlessCalls(final ClientRequest request, final Channel channel,
+            final boolean retriesOverload) {
+        this.retriesOverload = retriesOverload;
+        this.request = request;
+        this.channel = channel;
+    }
+
+    static boolean ownsCorrelation(final long correlation) {
+        return (correlation & MARK) != 0;
+    }
+
+    /** Queues a call; {@link #sendDue} sends it. */
+    void add(final Call call) {
+        due.add(call);
+    }
+
+    /** Whether a call still waits for the reply with that correlation id. */
+    boolean awaits(final long correlation) {
+        return unanswered.containsKey(correlation);
+    }
+
+    /** Calls without an answer, sent or not. */
+    int size() {
+        return due.size() + unanswered.size();
+    }
+
+    /** Sends the queued calls to that member until it takes no more; returns how many it sent. */
+    int sendDue(final int target, final long nowNs) {
+        int sent = 0;
+        while (!due.isEmpty() && send(target, due.peek(), nowNs)) {
+            due.remove();
+            sent++;
+        }
+        return sent;
+    }
+
+    private boolean send(final int target, final Call call, final long nowNs) {
+        number++;
+        request.kind(call.kind, call.level).correlation(number).session(0).seq(0, 0)
+                .body(call.body, 0, call.length);
+        if (!channel.send(target, request, call.body, 0, call.length)) {
+            return false;
+        }
+        call.sent(nowNs);
+        unanswered.put(number, call);
+        return true;
+    }
+
+    /** Completes the call that the reply answers. Returns false if it will be resent instead. */
+    boolean onReply(final Outcome outcome, final ClientReply reply) {
+        final Call call = unanswered.remove(reply.correlation());
+        if (call == null) {
+            return true;
+        }
+        final boolean isFailed = outcome == Outcome.OVERLOADED && !retriesOverload;
+        if (isFailed || !isRetried(call, outcome)) {
+            call.done(outcome == Outcome.STOPPED ? Outcome.INDETERMINATE : outcome, reply);
+            return true;
+        }
+        call.onNoResult(outcome);
+        if (outcome == Outcome.OVERLOADED) {
+            call.overloaded(reply);
+        }
+        requeue(call);
+        return false;
+    }
+
+    /** Whether to resend the call after that reply: not a change that may have happened. */
+    private static boolean isRetried(final Call call, final Outcome outcome) {
+        return switch (outcome) {
+            case NOT_LEADER, BACK_PRESSURED, OVERLOADED -> true;
+            case INDETERMINATE, STOPPED -> isRepeatable(call);
+            default -> false;
+        };
+    }
+
+    private void requeue(final Call call) {
+        if (isRepeatable(call)) {
+            call.forgetAttempts();
+        }
+        due.add(call);
+    }
+
+    private static boolean isRepeatable(final Call call) {
+        return call.kind == ClientRequest.READ || call.kind == ClientRequest.STATUS
+                || call.kind == ClientRequest.MEMBERS || call.kind == ClientRequest.SNAPSHOT;
+    }
+
+    /** Queues again what was sent, as another member is asked now. Changes end as in doubt. */
+    void resendAll() {
+        resendRepeatable();
+        if (!unanswered.isEmpty()) {
+            final List<Call> changes = List.copyOf(unanswered.values());
+            unanswered.clear();
+            changes.forEach(call -> call.done(Outcome.INDETERMINATE));
+        }
+    }
+
+    /** Queues again what was sent and may be executed twice. */
+    void resendRepeatable() {
+        if (unanswered.isEmpty()) {
+            return;                      // most often, and a failover waits for what follows
+        }
+        unanswered.values().stream().filter(SessionlessCalls::isRepeatable).toList()
+                .forEach(this::requeue);
+        unanswered.values().removeIf(SessionlessCalls::isRepeatable);
+    }
+
+    /** Whether a read or status request waits for longer than that. Changes may take any time. */
+    boolean isOverdue(final long nowNs, final long limitNs) {
+        for (final Call call : unanswered.values()) {
+            if (isRepeatable(call) && nowNs - call.sentNs > limitNs) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Fails the calls whose deadline has passed; returns how many. */
+    int expire(final long nowNs) {
+        if (size() == 0) {
+            return 0;
+        }
+        final int before = size();
+        unanswered.values().removeIf(call -> hasExpired(call, nowNs));
+        due.removeIf(call -> hasExpired(call, nowNs));
+        return before - size();
+    }
+
+    private static boolean hasExpired(final Call call, final long nowNs) {
+        final boolean isOver = nowNs - call.deadlineNs >= 0;
+        if (isOver) {
+            call.giveUp(Outcome.NOT_LEADER);
+        }
+        return isOver;
+    }
+
+    /** Fails all calls, as the client is closed. */
+    void close() {
+        final List<Call> all = new ArrayList<>(due);
+        all.addAll(unanswered.values());
+        due.clear();
+        unanswered.clear();
+        all.forEach(call -> call.giveUp(Outcome.STOPPED));
+    }
+}

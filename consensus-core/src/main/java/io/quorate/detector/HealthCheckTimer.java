@@ -1,0 +1,78 @@
+package io.quorate.detector;
+
+/**
+ * Times health checks, one at a time: the next is due an interval after the last one has ended, by
+ * its answer or its timeout.
+ * <pre>
+ *   ---interval---| sent ~~~~~~ answer |---interval---| sent ~~~~~~~~~ timeout |---interval---
+ * </pre>
+ * The timeout starts when a check is due, even if it can't be sent.
+ */
+final class HealthCheckTimer {
+    private final long intervalNs;
+    private final long timeoutNs;
+    private long number;
+    private boolean isOpen;
+    private boolean isUnsent;
+    private long beganNs;
+    private long dueNs;                // of the next check, or of the open one's timeout
+
+    HealthCheckTimer(final long intervalNs, final long timeoutNs) {
+        this.intervalNs = intervalNs;
+        this.timeoutNs = timeoutNs;
+    }
+
+    /** Drops the open check; the next one is due after an interval. */
+    void restart(final long nowNs) {
+        end(nowNs);
+    }
+
+    private void end(final long nowNs) {
+        isOpen = false;
+        isUnsent = false;
+        dueNs = nowNs + intervalNs;
+    }
+
+    /** Whether a check has timed out; true once for each. Opens the next check when it is due. */
+    boolean hasTimedOut(final long nowNs) {
+        if (nowNs - dueNs < 0) {
+            return false;
+        }
+        if (isOpen) {
+            end(nowNs);
+            return true;
+        }
+        number++;
+        isOpen = true;
+        isUnsent = true;
+        beganNs = nowNs;
+        dueNs = nowNs + timeoutNs;
+        return false;
+    }
+
+    /** Ends the open check; false if the answered one is another. */
+    boolean answered(final long check, final long nowNs) {
+        final boolean isThis = isOpen && !isUnsent && check == number;
+        if (isThis) {
+            end(nowNs);
+        }
+        return isThis;
+    }
+
+    /** The time since the newest check was due. */
+    long ageNs(final long nowNs) {
+        return nowNs - beganNs;
+    }
+
+    long dueCheck() {
+        return isUnsent ? number : FailureDetector.NO_CHECK;
+    }
+
+    void checkSent() {
+        isUnsent = false;
+    }
+
+    long dueNs() {
+        return dueNs;
+    }
+}

@@ -1,0 +1,78 @@
+package io.quorate.node.config;
+
+import io.quorate.FileErrors;
+import io.quorate.node.ConfigException;
+import io.quorate.node.config.DirectoryParser;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+
+/**
+ * How many shards a member's directory was founded with. The file {@code shards} says so in
+ * decimal; a member without shards has no such file. Internal.
+ */
+public final class ShardCountFile {
+    /** The most that a cluster may have. */
+    public static final int MAX = 1024;
+
+    private static final String FILE = "shards";
+
+    private ShardCountFile() {
+    }
+
+    /**
+     * Checks that a directory, if it holds a member, was founded with that many shards.
+     *
+     * @param directory null for a member that keeps no files
+     * @throws ConfigException if it was founded with another number
+     */
+    public static void require(final Path directory, final int shards) {
+        final int founded = directory == null ? 0 : of(directory);
+        if (founded != 0 && founded != shards) {
+            throw new ConfigException("shards = " + shards + ", but the member in " + directory
+                    + " was founded with shards = " + founded + "; this number never changes, so"
+                    + " set shards = " + founded);
+        }
+    }
+
+    /** Checks the number as {@link #require} does, and stores it in a directory without one. */
+    public static void found(final Path directory, final int shards) {
+        require(directory, shards);
+        if (directory == null || of(directory) != 0) {
+            return;
+        }
+        try {
+            Files.createDirectories(directory);
+            final Path whole = Files.writeString(directory.resolve(FILE + ".new"), shards + "\n");
+            Files.move(whole, directory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+        } catch (final IOException e) {
+            throw new ConfigException("cannot store the number of shards in "
+                    + directory.resolve(FILE) + " (" + FileErrors.describe(e)
+                    + "); make the directory writable", e);
+        }
+    }
+
+    /** Whether a member with shards was founded there. */
+    static boolean isStored(final Path directory) {
+        return Files.exists(directory.resolve(FILE));
+    }
+
+    /** Returns 0 if no member was founded there. */
+    private static int of(final Path directory) {
+        final Path file = directory.resolve(FILE);
+        if (!Files.exists(file)) {
+            return DirectoryParser.holdsMember(directory) ? 1 : 0;
+        }
+        try {
+            return Integer.parseInt(Files.readString(file).strip());
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot read " + file + " (" + FileErrors.describe(e)
+                    + "); check the disk and the permissions", e);
+        } catch (final NumberFormatException e) {
+            throw new ConfigException(file + " must hold the number of shards, and does not; put"
+                    + " back what was in it, which all members have", e);
+        }
+    }
+}

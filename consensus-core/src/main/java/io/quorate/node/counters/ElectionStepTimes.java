@@ -1,0 +1,45 @@
+package io.quorate.node.counters;
+
+import io.quorate.node.NodeCounter;
+import io.quorate.raft.Raft;
+import io.quorate.raft.Role;
+
+/**
+ * Publishes when this member's newest election reached each of its steps, so that another process
+ * can tell where the time of a failover went.
+ */
+public final class ElectionStepTimes {
+    private final CounterValues counters;
+    private Role role = Role.FOLLOWER;
+    private boolean isEstablished = true;
+    private long firstIndex;             // of the newest election's own entries, or a little later
+
+    public ElectionStepTimes(final CounterValues counters) {
+        this.counters = counters;
+    }
+
+    /** Looks for a new step in the cycle that began at that time. */
+    public void publish(final Raft raft, final long nowNs) {
+        if (raft.role() != role) {
+            role = raft.role();
+            isEstablished = role != Role.LEADER;
+            firstIndex = raft.lastIndex();
+            if (role != Role.FOLLOWER) {
+                counters.set(counterOf(role), nowNs);
+            }
+        }
+        if (!isEstablished && raft.commitIndex() >= firstIndex) {
+            isEstablished = true;
+            counters.set(NodeCounter.ESTABLISHED_NS, nowNs);
+        }
+    }
+
+    private static NodeCounter counterOf(final Role reached) {
+        return switch (reached) {
+            case PRE_CANDIDATE -> NodeCounter.SUSPECTED_NS;
+            case CANDIDATE -> NodeCounter.STOOD_NS;
+            case LEADER -> NodeCounter.ELECTED_NS;
+            case FOLLOWER -> throw new IllegalArgumentException("a follower reaches no step");
+        };
+    }
+}

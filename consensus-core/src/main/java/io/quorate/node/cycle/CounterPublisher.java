@@ -1,0 +1,98 @@
+package io.quorate.node.cycle;
+
+import io.quorate.node.ClusterHealth;
+import io.quorate.node.NodeCounter;
+import io.quorate.node.NodeCounters;
+import io.quorate.node.apply.Applier;
+import io.quorate.node.counters.CounterValues;
+import io.quorate.node.counters.ElectionStepTimes;
+import io.quorate.node.health.HealthMonitor;
+import io.quorate.node.health.HealthPolicy;
+import io.quorate.node.snapshots.SnapshotManager;
+import io.quorate.port.GrowingStateMachine;
+import io.quorate.port.Liveness;
+import io.quorate.port.Storage;
+import io.quorate.port.Transport;
+import io.quorate.port.TransportCounters;
+import io.quorate.raft.Raft;
+
+/** Copies the state of the node's parts into its counters, at the end of each cycle. */
+public final class CounterPublisher {
+    private final NodeCounters published;
+    private final CounterValues counters;
+    private final Raft raft;
+    private final Storage storage;
+    private final Transport transport;
+    private final RequestPipeline pipeline;
+    private final Applier applier;
+    private final SnapshotManager snapshots;
+    private final ElectionStepTimes elections;
+
+    public CounterPublisher(final NodeCounters counters, final Raft raft, final Storage storage,
+            final Transport transport, final RequestPipeline pipeline, final Applier applier,
+            final SnapshotManager snapshots) {
+        published = counters;
+        this.counters = counters.values();
+        this.raft = raft;
+        this.storage = storage;
+        this.transport = transport;
+        this.pipeline = pipeline;
+        this.applier = applier;
+        this.snapshots = snapshots;
+        elections = new ElectionStepTimes(this.counters);
+    }
+
+    /** Reads all parts of the node, then lets any thread see the values. */
+    @SuppressWarnings("EnumOrdinal")
+    public void publish(final HealthPolicy health, final Liveness liveness, final long nowNs) {
+        final TransportCounters lost = transport.counters();
+        counters.set(NodeCounter.ROLE, raft.role().ordinal());
+        counters.set(NodeCounter.TERM, raft.term());
+        counters.set(NodeCounter.LEADER, raft.leaderId());
+        counters.set(NodeCounter.LAST_INDEX, raft.lastIndex());
+        counters.set(NodeCounter.DURABLE_INDEX, raft.durableIndex());
+        counters.set(NodeCounter.COMMIT_INDEX, raft.commitIndex());
+        counters.set(NodeCounter.APPLIED_INDEX, applier.appliedIndex());
+        counters.set(NodeCounter.EXECUTED, applier.executed());
+        counters.set(NodeCounter.FIRST_INDEX, storage.log().firstIndex());
+        counters.set(NodeCounter.SNAPSHOT_INDEX, snapshots.newestIndex());
+        snapshots.progress().publish(counters);
+        counters.set(NodeCounter.CONFIRMED_ROUND, raft.reads().confirmedRound());
+        counters.set(NodeCounter.INACTIVE_PEERS, raft.condition().inactivePeers());
+        counters.set(NodeCounter.CONFIGURATION_INDEX, raft.configurationIndex());
+        counters.set(NodeCounter.CLUSTER, ClusterHealth.of(raft).ordinal());
+        counters.set(NodeCounter.UPGRADED, raft.upgrade().isInEffectAt(raft.commitIndex()) ? 1 : 0);
+        publishHealth(health);
+        publishState(pipeline.room.machine());
+        counters.set(NodeCounter.READS_WAITING, pipeline.reads.waiting());
+        counters.set(NodeCounter.SESSIONS, pipeline.sessions.size());
+        counters.set(NodeCounter.MALFORMED_ENTRIES, raft.malformed());
+        counters.set(NodeCounter.STALE_INCARNATION, raft.condition().staleReplies());
+        counters.set(NodeCounter.REFUSED, raft.refused());
+        counters.set(NodeCounter.TRANSPORT_LOST, lost.lost());
+        counters.set(NodeCounter.TRANSPORT_REFUSED, lost.refused());
+        counters.set(NodeCounter.TRANSPORT_RECONNECTS, lost.reconnects());
+        counters.set(NodeCounter.TRANSPORT_ERRORS, lost.errors());
+        counters.set(NodeCounter.LEADER_HEARD_NS, raft.condition().leaderHeardNs());
+        counters.set(NodeCounter.LINK_ENDED_NS, liveness.endedNs());
+        elections.publish(raft, nowNs);
+        published.publish();
+    }
+
+    private void publishState(final GrowingStateMachine machine) {
+        if (machine != null) {
+            counters.set(NodeCounter.STATE_ITEMS, machine.items());
+            counters.set(NodeCounter.STATE_BYTES, machine.usedBytes());
+            counters.set(NodeCounter.STATE_LIMIT, raft.stateLimits().own());
+        }
+    }
+
+    @SuppressWarnings("EnumOrdinal")
+    private void publishHealth(final HealthPolicy health) {
+        final HealthMonitor monitor = health.monitor();
+        counters.set(NodeCounter.HAND_OVERS, health.transfers());
+        counters.set(NodeCounter.HEALTH, monitor.health().ordinal());
+        counters.set(NodeCounter.DISK_WAIT_US, monitor.diskNs() / 1000);
+        counters.set(NodeCounter.APPLY_WAIT_US, monitor.applyNs() / 1000);
+    }
+}

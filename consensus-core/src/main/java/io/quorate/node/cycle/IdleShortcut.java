@@ -1,0 +1,29 @@
+package io.quorate.node.cycle;
+
+/**
+ * Skips most of a cycle while nothing happens, for a node that spins. After a cycle without work,
+ * only a message or a deadline can bring new work. Requests of other threads wait for {@value #NS}
+ * ns at most. A node that parks between its cycles parks for longer than that, and skips nothing.
+ */
+public final class IdleShortcut {
+    private static final long NS = 20_000;
+
+    private long untilNs;
+    private boolean isBegun;
+
+    /** A cycle had nothing to do, and the next deadline is at {@code deadlineNs}. */
+    public void begin(final long nowNs, final long deadlineNs) {
+        isBegun = true;
+        untilNs = nowNs + Math.min(NS, deadlineNs - nowNs);
+    }
+
+    /** There is work, or there may be. */
+    public void end() {
+        isBegun = false;
+    }
+
+    /** Whether a cycle without messages can be skipped. */
+    public boolean lasts(final long nowNs) {
+        return isBegun && nowNs - untilNs < 0;
+    }
+}

@@ -1,0 +1,44 @@
+package io.quorate.node.events;
+
+import io.quorate.port.Liveness;
+import io.quorate.raft.Raft;
+import io.quorate.raft.Role;
+import io.quorate.raft.TransferOutcome;
+import java.util.concurrent.TimeUnit;
+
+/** Tells why a member has lost its leader, from what it sees at that moment. */
+final class LeaderLossReasons implements LeadershipEvents.Reasons {
+    private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final LazyLogText TRANSFERRED = LazyLogText.of("it transferred leadership");
+    private static final LazyLogText ENDED = LazyLogText.of("its process ended");
+    private static final LazyLogText SUPERSEDED = LazyLogText.of("a newer term began");
+    private static final LazyLogText ISOLATED = LazyLogText.of("it had no contact with a majority");
+
+    private final Raft raft;
+    private final Liveness links;
+
+    LeaderLossReasons(final Raft raft, final Liveness links) {
+        this.raft = raft;
+        this.links = links;
+    }
+
+    @Override
+    public LazyLogText explain(final Role role, final int leaderId, final Role newRole,
+            final boolean isNewerTerm) {
+        if (role == Role.LEADER) {
+            return raft.transferOutcome() == TransferOutcome.UNDER_WAY ? TRANSFERRED
+                    : isNewerTerm ? SUPERSEDED : ISOLATED;
+        }
+        final long heardNs = raft.condition().leaderHeardNs();
+        final long endedNs = links.endedNs();
+        if (endedNs != 0 && endedNs - heardNs > -SECOND_NS && !links.isWatching(leaderId)) {
+            return ENDED;
+        }
+        if (newRole == Role.PRE_CANDIDATE) {
+            return LazyLogText.of("it was silent for ",
+                    TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - heardNs), " ms");
+        }
+        // only a leader's request makes a follower a candidate without a pre-vote
+        return newRole == Role.FOLLOWER ? SUPERSEDED : TRANSFERRED;
+    }
+}

@@ -1,0 +1,49 @@
+package io.quorate.node.health;
+
+import io.quorate.node.ClusterHealth;
+import io.quorate.node.Explanation.Detail;
+import io.quorate.node.Explanation.Finding;
+import io.quorate.node.Explanation.Subject;
+import io.quorate.wire.Trouble;
+import java.util.List;
+import java.util.Map;
+
+/** Names the members that the leader cannot count on, each with the reason. */
+public final class TroubledMembersReport {
+    private TroubledMembersReport() {
+    }
+
+    /**
+     * One finding if the cluster is yellow or a member is displaced; else none.
+     *
+     * @param troubles by member; a follower's may be a few heartbeats old
+     */
+    static List<Finding> of(final Map<Integer, Trouble> troubles, final ClusterHealth cluster,
+            final int leaderId) {
+        final List<Detail> details = troubles.entrySet().stream()
+                .filter(entry -> cluster == ClusterHealth.YELLOW
+                        || entry.getValue() == Trouble.DISPLACED)
+                .map(entry -> new Detail(entry.getKey(), words(entry.getKey(), entry.getValue())))
+                .toList();
+        if (!details.isEmpty()) {
+            return List.of(new Finding(Subject.MEMBERS, "the cluster cannot count on "
+                    + (details.size() == 1 ? "1 member" : details.size() + " members"), details));
+        }
+        return cluster != ClusterHealth.YELLOW ? List.of() : List.of(new Finding(Subject.MEMBERS,
+                "the leader, member " + leaderId + ", does not say which voter it misses; ask it",
+                List.of()));
+    }
+
+    /** What is wrong with that member, as the end of a sentence about it. */
+    public static String words(final int id, final Trouble trouble) {
+        return switch (trouble) {
+            case NONE -> "is up to date";
+            case SILENT -> "does not answer the leader";
+            case BEHIND -> "lacks entries that are committed";
+            case DISPLACED -> "has lost its disk: the cluster knows it by another storage, so it"
+                    + " has no vote and gets no entries. Bring its own directory back, or let it"
+                    + " rejoin: \"members remove " + id + "\", start it with an empty directory and"
+                    + " join = true, \"members add " + id + " HOST:PORT\"";
+        };
+    }
+}

@@ -1,0 +1,173 @@
+package io.quorate.node.launch;
+
+import io.quorate.ThreadEnd;
+import io.quorate.Uninterrupted;
+import io.quorate.node.NodeAgent;
+import io.quorate.node.events.NodeEventLogger;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.IdleStrategy;
+
+/**
+ * Runs the duty cycles of a node, on a thread of its own or in its caller's loop. When the node
+ * stops, it reports why, and closes the node once. An error between two cycles, while the node
+ * idles, stops it as one within a cycle does.
+ *
+ * <p>An interrupt must not reach a cycle, as it would close the file channels in use. The node's
+ * own thread ignores interrupts. In a caller's loop the interrupt is set again after the cycle.
+ */
+public final class NodeRunner {
+    private final NodeAgent agent;
+    private final NodeEventLogger events;
+    private final ErrorHandler onFailure;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
+    private final Thread thread;
+
+    private NodeRunner(final NodeAgent agent, final NodeEventLogger events,
+            final ErrorHandler onFailure, final ThreadFactory threads, final IdleStrategy idle) {
+        this.agent = agent;
+        this.events = events;
+        this.onFailure = onFailure;
+        thread = idle == null ? null : threads.newThread(() -> run(idle));
+    }
+
+    /** Creates a runner without a thread: {@link #doWork} runs the node. */
+    public static NodeRunner inline(final NodeAgent agent, final NodeEventLogger events,
+            final ErrorHandler onFailure) {
+        return new NodeRunner(agent, events, onFailure, null, null);
+    }
+
+    /** Starts a thread that runs the node. */
+    public static NodeRunner start(final NodeAgent agent, final NodeEventLogger events,
+            final ErrorHandler onFailure, final ThreadFactory threads, final IdleStrategy idle) {
+        final NodeRunner runner = new NodeRunner(agent, events, onFailure, threads, idle);
+        runner.thread.setName(agent.roleName());
+        runner.thread.start();
+        return runner;
+    }
+
+    public boolean isInline() {
+        return thread == null;
+    }
+
+    /** Whether the caller is the node's own thread, which must not wait for itself. */
+    public boolean isOwnThread() {
+        return thread == Thread.currentThread();
+    }
+
+    private void run(final IdleStrategy idle) {
+        while (!isClosed.get()) {
+            Thread.interrupted();                // clears an interrupt, which the node ignores
+            final int work = cycle();
+            if (!isClosed.get()) {
+                idle(idle, work);
+            }
+        }
+    }
+
+    private void idle(final IdleStrategy idle, final int work) {
+        try {
+            idle.idle(work);
+        } catch (final Throwable reason) {
+            fail(reason);
+        }
+    }
+
+    /** How long an inline node needs no cycle; for ever once it is closed. */
+    public long idleNs() {
+        try {
+            return agent.isStopped() ? Long.MAX_VALUE : agent.idleNs();
+        } catch (final Throwable reason) {
+            Uninterrupted.run(() -> fail(reason));
+            return Long.MAX_VALUE;
+        }
+    }
+
+    /** Runs one cycle on the caller's thread; returns 0 once the node is closed. */
+    public int doWork() {
+        final boolean isInterrupted = Thread.interrupted();
+        try {
+            return cycle();
+        } finally {
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private int cycle() {
+        if (isClosed.get()) {
+            return 0;
+        }
+        try {
+            return events.onCycle(agent.doWork());
+        } catch (final AgentTerminationException stopped) {
+            reportAndClose();
+        } catch (final Throwable reason) {
+            fail(reason);
+        }
+        return 0;
+    }
+
+    private void fail(final Throwable reason) {
+        try {
+            agent.fail(reason);
+        } finally {
+            reportAndClose();
+        }
+    }
+
+    private void reportAndClose() {
+        try {
+            if (agent.failure() != null) {
+                report(agent.failure());
+            }
+        } finally {
+            closeAgent();
+        }
+    }
+
+    /**
+     * Calls the embedder's handler. An exception of the handler must not keep the node from closing
+     * its files.
+     */
+    private void report(final Throwable reason) {
+        try {
+            onFailure.onError(reason);
+        } catch (final RuntimeException e) {
+            if (e != reason) {
+                reason.addSuppressed(e);
+            }
+            events.onUnhandledFailure(reason);
+        }
+    }
+
+    private void closeAgent() {
+        if (!isClosed.compareAndSet(false, true)) {
+            return;
+        }
+        try {
+            Uninterrupted.run(agent::onClose);
+        } catch (final RuntimeException e) {
+            report(e);
+        }
+    }
+
+    /**
+     * Stops the node and returns when it is closed. If the node's thread has called
+     * {@link System#exit}, it never returns from that, so the caller closes the node instead: the
+     * caller may be the shutdown hook that the exit waits for.
+     */
+    public void close() {
+        if (isInline()) {
+            closeAgent();
+            return;
+        }
+        agent.askToStop();
+        if (!isOwnThread() && !ThreadEnd.awaitEndOrExit(thread)) {
+            closeAgent();
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.quorate.raft;
+
+import io.quorate.Internal;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The founding of a cluster as an operator sees it: what keeps a member with an empty log waiting,
+ * and the order to found the cluster without the members that do not answer. The rule itself is
+ * {@link BootstrapGuard}'s. Only the node's thread may call this.
+ */
+@Internal
+public final class ClusterFounding {
+    /** What a listed member has lately answered to one with an empty log. */
+    public enum Answer {
+        /** Nothing, for the shortest election timeout. */
+        SILENT,
+        /** Its log is empty, and it lists the same members. */
+        EMPTY,
+        /** It has a log. */
+        HAS_LOG,
+        /** Its log is empty, and it has heard of a member that has one. */
+        KNOWS_LOG,
+        /** Its log is empty, and it lists other members, or other roles. */
+        LISTS_OTHERS,
+        /** It waits to be added to a cluster. */
+        JOINS;
+
+        /** Whether it prevents a founding, also one that an operator orders. */
+        public boolean isObjection() {
+            return this != SILENT && this != EMPTY;
+        }
+    }
+
+    private final RaftState state;
+    private final BootstrapGuard guard;
+    private final Candidate candidate;
+
+    ClusterFounding(final RaftState state, final BootstrapGuard guard, final Candidate candidate) {
+        this.state = state;
+        this.guard = guard;
+        this.candidate = candidate;
+    }
+
+    /**
+     * The answers of the other listed members, by id; none unless this member is listed and its log
+     * is empty. Allocates.
+     */
+    public SortedMap<Integer, Answer> answers() {
+        final SortedMap<Integer, Answer> answers = new TreeMap<>();
+        if (state.lastIndex() == 0 && state.configuration().member(state.id()) != null) {
+            state.configuration().members().stream().map(Configuration.Member::id)
+                    .filter(id -> id != state.id())
+                    .forEach(id -> answers.put(id, guard.answerOf(id)));
+        }
+        return answers;
+    }
+
+    /** The member whose log this one has heard of, while its own log names no members; else 0. */
+    public int logHolder() {
+        return guard.logHolder();
+    }
+
+    /**
+     * Starts an election that a majority of the listed voters decides, unless a member objects
+     * within the shortest election timeout. Logs that were only heard of earlier do not count in
+     * it. Call it after {@link Raft#onTime}.
+     *
+     * @return false if this member has a log, follows a leader or is no voter
+     */
+    public boolean order() {
+        if (state.lastIndex() > 0 || state.leaderId() != 0 || !candidate.mayLead()) {
+            return false;
+        }
+        guard.order();
+        candidate.startElectionNow();
+        return true;
+    }
+
+    /** Whether the order can still succeed: it is recent, none objects, and a majority answers. */
+    public boolean isOrderOpen() {
+        if (!guard.hasWaitedForSilent()) {
+            return guard.isOrdered();
+        }
+        final SortedMap<Integer, Answer> answers = answers();
+        final long[] isEmpty = new long[MemberSlots.CAPACITY];
+        isEmpty[MemberSlots.SELF] = 1;
+        answers.forEach((id, answer) ->
+                isEmpty[state.membership().slots().slotOf(id)] = answer == Answer.EMPTY ? 1 : 0);
+        return answers.values().stream().noneMatch(Answer::isObjection)
+                && state.membership().quorum().reached(isEmpty) == 1;
+    }
+
+    /** Ends the order: from now on all listed members are needed again. */
+    public void withdrawOrder() {
+        guard.withdrawOrder();
+    }
+}

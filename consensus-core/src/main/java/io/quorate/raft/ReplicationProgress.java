@@ -1,0 +1,336 @@
+package io.quorate.raft;
+
+import io.quorate.port.Snapshot;
+
+/**
+ * What a leader knows of one peer's log, and how it sends to that peer:
+ * <pre>
+ *   PROBE      finds the last entry on which both logs agree, one message at a time
+ *   REPLICATE  sends entries ahead of the replies, up to the in-flight window
+ *   SNAPSHOT   sends a snapshot, as the leader no longer has the entries that the peer lacks
+ * </pre>
+ * Entries are sent again only after the peer has rejected a message. If it makes no progress, it
+ * gets a <i>loss check</i>: an append without entries, behind those in flight. It accepts that if
+ * they were only slow, and rejects it if any was lost.
+ */
+final class ReplicationProgress {
+    /** How entries are sent to a peer. */
+    enum State {
+        PROBE,
+        REPLICATE,
+        SNAPSHOT
+    }
+
+    /** Heartbeat rounds without progress after which entries in flight are checked for loss. */
+    private static final int IDLE_ROUNDS_MAX = 2;
+
+    final int id;
+    final int slot;
+    private final InflightWindow window;
+    private final SnapshotTransfer snapshotTransfer = new SnapshotTransfer();
+    private State state = State.PROBE;
+    private long matchIndex;          // the peer's last entry on disk
+    private long agreedIndex;         // the last that it has at all
+    private long nextIndex;
+    private boolean isProbing;        // a probe is in flight
+    private long probeEnd;            // its last entry
+    private long resumeIndex;         // PROBE lasts until the peer has this entry
+    private int idleRounds;           // rounds since the peer's last progress
+    private boolean isLossCheckDue;
+    private boolean isHeartbeatDue;
+    private long acknowledgedRound;
+    private long contactNs;           // when its newest acknowledged round was sent
+    private int incarnation;          // of the peer's storage; 0 before its first reply
+    private long firstRound;          // replies to earlier rounds are of an older storage
+    private long identity;            // of the peer's storage; 0 while unknown
+    private boolean isUnhealthy;      // as the peer itself reports
+    private boolean isRestoring;      // likewise
+
+    ReplicationProgress(final int id, final int slot, final RaftConfig config) {
+        this.id = id;
+        this.slot = slot;
+        window = new InflightWindow(config.windowMessages(), config.windowBytes());
+    }
+
+    /**
+     * Forgets all that is known of the peer, for a new term or a new member.
+     *
+     * @param nextIndex the first entry to send
+     * @param fromRound the first heartbeat round whose acknowledgement counts; replies to earlier
+     *                  ones may come from another storage
+     */
+    void begin(final long nextIndex, final long fromRound, final long nowNs) {
+        matchIndex = 0;
+        agreedIndex = 0;
+        acknowledgedRound = 0;
+        contactNs = nowNs;
+        incarnation = 0;
+        firstRound = fromRound;
+        identity = Configuration.UNBOUND;
+        isUnhealthy = false;
+        isRestoring = false;
+        isHeartbeatDue = false;
+        becomeProbe(nextIndex);
+    }
+
+    private void becomeProbe(final long from) {
+        state = State.PROBE;
+        nextIndex = from;
+        resumeIndex = 0;
+        isProbing = false;
+        isLossCheckDue = false;
+        idleRounds = 0;
+        window.clear();
+        snapshotTransfer.end();
+    }
+
+    /** Starts to send a snapshot, as the peer lacks entries that this log no longer has. */
+    void becomeSnapshot(final Snapshot snapshot) {
+        state = State.SNAPSHOT;
+        isProbing = false;
+        isLossCheckDue = false;
+        window.clear();
+        snapshotTransfer.begin(snapshot);
+    }
+
+    /** Stops sending a snapshot, if one is being sent. */
+    void cancelSnapshot() {
+        if (state == State.SNAPSHOT) {
+            becomeProbe(nextIndex);
+        }
+    }
+
+    private void becomeReplicate() {
+        state = State.REPLICATE;
+        isProbing = false;
+        isLossCheckDue = false;
+        nextIndex = agreedIndex + 1;
+        snapshotTransfer.end();
+    }
+
+    /**
+     * Whether a message with entries may be sent now.
+     *
+     * @param lastIndex the last entry of the leader's log
+     */
+    boolean isDue(final long lastIndex) {
+        if (nextIndex > lastIndex) {
+            return false;
+        }
+        return switch (state) {
+            case PROBE -> !isProbing;
+            case REPLICATE -> !window.isFull();
+            case SNAPSHOT -> false;
+        };
+    }
+
+    /**
+     * The entry that a heartbeat names as its predecessor: one that the peer is known to have, so
+     * that the heartbeat fits even if it overtakes entries. If there are no entries to probe with,
+     * the heartbeat is the probe.
+     */
+    long heartbeatPrev(final long lastIndex) {
+        return state == State.PROBE && nextIndex > lastIndex ? nextIndex - 1 : matchIndex;
+    }
+
+    /** A message with entries up to {@code lastIndex} has been sent. */
+    void sent(final long lastIndex, final int bytes) {
+        if (state == State.PROBE) {
+            isProbing = true;
+            probeEnd = lastIndex;
+        } else {
+            nextIndex = lastIndex + 1;
+            window.add(lastIndex, bytes);
+        }
+    }
+
+    /**
+     * The peer has accepted entries.
+     *
+     * @param match  the last entry on its disk
+     * @param agreed the last entry that it has at all
+     */
+    void accepted(final long match, final long agreed) {
+        matched(match, agreed);
+        if (state == State.PROBE && agreed >= Math.max(nextIndex - 1, resumeIndex)) {
+            becomeReplicate();
+        }
+    }
+
+    /** The peer's log agrees up to {@code agreed}, and up to {@code match} on disk. */
+    void matched(final long match, final long agreed) {
+        if (agreed > agreedIndex || match > matchIndex) {
+            idleRounds = 0;
+        }
+        agreedIndex = Math.max(agreedIndex, agreed);
+        matchIndex = Math.max(matchIndex, match);
+        window.free(agreedIndex);
+        nextIndex = Math.max(nextIndex, agreedIndex + 1);
+        if (state == State.SNAPSHOT && agreedIndex >= snapshotTransfer.snapshot().lastIndex()) {
+            becomeReplicate();                 // by this snapshot, another one or entries
+        }
+    }
+
+    /**
+     * Whether a reply tells of the storage that the peer has open now. When the peer has restarted,
+     * it may have lost entries that it had acknowledged (by a power failure, or an old copy of its
+     * disk). All that was known of its log is then void, and replies count again from the next
+     * round on.
+     *
+     * @param its       the incarnation that the reply names
+     * @param round     the heartbeat round that it acknowledges
+     * @param nextRound the next round to begin
+     */
+    boolean checkIncarnation(final int its, final long round, final long nextRound) {
+        if (round < firstRound) {
+            return false;
+        }
+        final boolean isReopened = incarnation != 0 && incarnation != its;
+        incarnation = its;
+        if (isReopened) {
+            firstRound = nextRound;
+            final long probeAt = matchIndex + 1;
+            matchIndex = 0;
+            agreedIndex = 0;
+            if (state != State.SNAPSHOT) {
+                becomeProbe(probeAt);
+            }
+        }
+        return !isReopened;
+    }
+
+    /**
+     * The peer does not have the entry {@code rejectedPrev}; the logs may agree up to {@code
+     * probeAt}. Messages that are still in flight will be rejected, too. So replication resumes
+     * only when the probe has arrived behind them, and not at the next heartbeat's reply.
+     */
+    void rejected(final long rejectedPrev, final long probeAt) {
+        final boolean isStale = rejectedPrev <= matchIndex || state == State.SNAPSHOT
+                || state == State.PROBE && rejectedPrev != nextIndex - 1
+                        && rejectedPrev != lastSentIndex();
+        if (!isStale) {
+            agreedIndex = matchIndex;          // entries that were not on its disk may be gone
+            becomeProbe(Math.max(Math.min(probeAt, nextIndex - 1), matchIndex) + 1);
+            resumeIndex = Math.min(nextIndex, rejectedPrev);
+        }
+    }
+
+    /** A heartbeat round begins: a heartbeat is due, and a loss check if replies are overdue. */
+    void onHeartbeatRound() {
+        isHeartbeatDue = true;
+        snapshotTransfer.onHeartbeatRound();
+        if (!window.isEmpty() && !isOverdue()) {
+            idleRounds++;
+        }
+        isLossCheckDue = isProbing || isOverdue();
+    }
+
+    /** Whether to send an append without entries whose predecessor is {@link #lastSentIndex}. */
+    boolean isLossCheckDue() {
+        return isLossCheckDue;
+    }
+
+    /** The last entry that is in flight or has arrived. */
+    long lastSentIndex() {
+        return isProbing ? probeEnd : nextIndex - 1;
+    }
+
+    /** Whether entries in flight have been without a reply for so long that they are checked. */
+    boolean isOverdue() {
+        return !window.isEmpty() && idleRounds > IDLE_ROUNDS_MAX;
+    }
+
+    void lossCheckSent() {
+        isLossCheckDue = false;
+    }
+
+    /** Takes the entries in flight for lost, as the log no longer has what a check would name. */
+    void giveUpInFlight() {
+        becomeProbe(state == State.PROBE ? nextIndex : agreedIndex + 1);
+    }
+
+    /** A round begins that only serves reads: a heartbeat is due, nothing else. */
+    void requestHeartbeat() {
+        isHeartbeatDue = true;
+    }
+
+    boolean isHeartbeatDue() {
+        return isHeartbeatDue;
+    }
+
+    void heartbeatSent() {
+        isHeartbeatDue = false;
+    }
+
+    /** The peer has acknowledged a round, which was sent at {@code sentNs}. */
+    void acknowledged(final long round, final long sentNs) {
+        acknowledgedRound = Math.max(acknowledgedRound, round);
+        if (sentNs - contactNs > 0) {
+            contactNs = sentNs;
+        }
+    }
+
+    /** The newest round that the peer has acknowledged in this term; 0 before the first. */
+    long acknowledgedRound() {
+        return acknowledgedRound;
+    }
+
+    long contactNs() {
+        return contactNs;
+    }
+
+    /** Records the identity of the peer's storage; true if it is another than before. */
+    boolean updateIdentity(final long itsIdentity) {
+        final boolean isNews = identity != itsIdentity;
+        identity = itsIdentity;
+        return isNews;
+    }
+
+    long identity() {
+        return identity;
+    }
+
+    void isUnhealthy(final boolean saysSo) {
+        isUnhealthy = saysSo;
+    }
+
+    /** Whether the peer reports that it is not healthy enough to lead, or has no state yet. */
+    boolean isUnhealthy() {
+        return isUnhealthy || isRestoring;
+    }
+
+    /** Records what a reply says of a restore, unless it is from before the snapshot came. */
+    void onRestoring(final boolean saysSo, final long agreed) {
+        isRestoring = agreed >= agreedIndex ? saysSo : isRestoring;
+    }
+
+    /** Whether the peer reports that its state machine has a snapshot to restore. */
+    boolean isRestoring() {
+        return isRestoring;
+    }
+
+    State state() {
+        return state;
+    }
+
+    /** The transfer of a snapshot to the peer; idle except in {@link State#SNAPSHOT}. */
+    SnapshotTransfer snapshotTransfer() {
+        return snapshotTransfer;
+    }
+
+    boolean isWindowFull() {
+        return window.isFull();
+    }
+
+    long agreedIndex() {
+        return agreedIndex;
+    }
+
+    long matchIndex() {
+        return matchIndex;
+    }
+
+    long nextIndex() {
+        return nextIndex;
+    }
+}

@@ -1,0 +1,71 @@
+package io.quorate.raft;
+
+import io.quorate.Internal;
+import io.quorate.wire.AppendEntries;
+import io.quorate.wire.Trouble;
+import java.util.Arrays;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The members that the leader cannot count on, and why. A leader sees them itself, and names one of
+ * them in each heartbeat round, in turn. So followers know them too, and a member that has lost its
+ * disk learns it, though it gets no entries. Only the node's thread may call this.
+ */
+@Internal
+public final class TroubledMembers {
+    private final RaftState state;
+    private final RaftConfig config;
+    private final ProgressTracker tracker;
+    private final Trouble[] reported = new Trouble[AppendEntries.TAGS];    // by a member's tag
+    private final long[] reportedNs = new long[AppendEntries.TAGS];
+
+    TroubledMembers(final RaftState state, final RaftConfig config, final ProgressTracker tracker) {
+        this.state = state;
+        this.config = config;
+        this.tracker = tracker;
+        Arrays.fill(reported, Trouble.NONE);
+    }
+
+    /** Notes whom a message of the leader names. */
+    void onAppendEntries(final AppendEntries message) {
+        if (message.trouble() != Trouble.NONE) {
+            reported[message.troubledTag()] = message.trouble();
+            reportedNs[message.troubledTag()] = state.nowNs();
+        }
+    }
+
+    /** What is wrong with that member, as far as this one knows. */
+    public Trouble of(final int id) {
+        if (id == state.id() && state.isDisplaced()) {
+            return Trouble.DISPLACED;
+        }
+        if (state.role() == Role.LEADER) {
+            return tracker.troubleOf(id);
+        }
+        final int tag = AppendEntries.tagOf(id);
+        final long turnNs = config.electionTimeoutNsMax()
+                + state.configuration().members().size() * config.heartbeatNs();
+        return state.leaderId() == 0 || state.nowNs() - reportedNs[tag] > turnNs
+                || isAmbiguous(id) ? Trouble.NONE : reported[tag];
+    }
+
+    private boolean isAmbiguous(final int id) {
+        for (int i = 0; i < state.configuration().members().size(); i++) {
+            final int other = state.configuration().members().get(i).id();
+            if (other != id && AppendEntries.tagOf(other) == AppendEntries.tagOf(id)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** All members with which something is wrong, by id; allocates. */
+    public SortedMap<Integer, Trouble> all() {
+        final SortedMap<Integer, Trouble> all = new TreeMap<>();
+        all.put(state.id(), of(state.id()));
+        state.configuration().members().forEach(member -> all.put(member.id(), of(member.id())));
+        all.values().removeIf(trouble -> trouble == Trouble.NONE);
+        return all;
+    }
+}

@@ -1,0 +1,80 @@
+package io.quorate.shard;
+
+import io.quorate.port.ClientHandler;
+import java.util.concurrent.locks.Lock;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * The frames that wait for one group of a node, up to a limit in bytes.
+ *
+ * <p>When the limit is reached, the node stops reading for a moment, so a burst waits in the
+ * network's buffers and nothing is lost. If the group has not taken its frames by then, further
+ * ones are dropped until it has: the other groups need their messages. Leaders and clients send
+ * again what was dropped.
+ *
+ * <p>The group's thread calls {@link #drain} and {@link #hasFrames}. All other calls hold the lock.
+ */
+final class FrameBacklog {
+    /** How long reading stops for a group; far below any election timeout. */
+    static final long PAUSE_NS = 5_000_000;
+
+    private final FrameQueue queue = new FrameQueue();
+    private final Lock lock;
+    private final int limitBytes;
+    private final NanoClock clock;
+    private boolean isFull;
+    private boolean isDropping;
+    private long fullSinceNs;
+
+    FrameBacklog(final Lock lock, final int limitBytes, final NanoClock clock) {
+        this.lock = lock;
+        this.limitBytes = limitBytes;
+        this.clock = clock;
+    }
+
+    /**
+     * Adds a frame from that client, or from a member (0).
+     *
+     * @return false if it was dropped
+     */
+    boolean add(final long sender, final DirectBuffer frame, final int offset, final int length) {
+        if (isDropping) {
+            return false;
+        }
+        queue.add(sender, frame, offset, length);
+        if (!isFull && queue.addedBytes() > limitBytes) {
+            isFull = true;
+            fullSinceNs = clock.nanoTime();
+        }
+        return true;
+    }
+
+    /** Whether the node shall read nothing now. Begins to drop frames once the pause is over. */
+    boolean pausesReading() {
+        if (isFull && !isDropping) {
+            isDropping = clock.nanoTime() - fullSinceNs >= PAUSE_NS;
+            return !isDropping;
+        }
+        return false;
+    }
+
+    boolean hasFrames() {
+        return queue.hasFrames();
+    }
+
+    /** Passes on up to that many frames; returns how many there were. */
+    int drain(final ClientHandler handler, final int limit) {
+        if (queue.isExchangeDue()) {
+            lock.lock();
+            try {
+                queue.exchange();
+                isFull = false;
+                isDropping = false;
+            } finally {
+                lock.unlock();
+            }
+        }
+        return queue.drain(handler, limit);
+    }
+}

@@ -1,0 +1,88 @@
+package io.quorate.sim.disk;
+
+import io.quorate.raft.Configuration;
+import io.quorate.wire.CommandRun;
+import io.quorate.wire.EntryFrame;
+import io.quorate.wire.UpgradeEntry;
+import org.agrona.DirectBuffer;
+
+/**
+ * An entry as it lies in simulated memory, which never changes once it is written.
+ *
+ * @param nth    which one of its frame, from 0 on
+ * @param offset where the frame begins
+ * @param length of the frame
+ */
+public record SimulatedEntry(long index, long term, int crc, int nth, DirectBuffer chunk,
+        int offset, int length) {
+
+    /** The first entry of the frame that lies there. */
+    public static SimulatedEntry at(final DirectBuffer chunk, final int offset, final long index) {
+        return new SimulatedEntry(index, EntryFrame.term(chunk, offset),
+                EntryFrame.crc(chunk, offset), 0,
+                chunk, offset, EntryFrame.frameLengthAt(chunk, offset));
+    }
+
+    /** Not an entry, but the mark that all before it is void: the log begins after it. */
+    static SimulatedEntry reset(final long index, final long term) {
+        return new SimulatedEntry(index, term, 0, 0, null, 0, 0);
+    }
+
+    /** The one after it in its frame; null if it is the last. */
+    public SimulatedEntry next() {
+        return index == lastOfFrame() ? null
+                : new SimulatedEntry(index + 1, term, crc, nth + 1, chunk, offset, length);
+    }
+
+    /** The index of the frame's last. */
+    public long lastOfFrame() {
+        return index - nth + EntryFrame.count(chunk, offset) - 1;
+    }
+
+    boolean isReset() {
+        return chunk == null;
+    }
+
+    /** Whether both could lie in one log: the same entry, by the checksum over all that it says. */
+    public boolean isSame(final SimulatedEntry other) {
+        return index == other.index && term == other.term && crc == other.crc;
+    }
+
+    /** Whether both are the same bytes in memory: appended at once, not once more. */
+    boolean isVery(final SimulatedEntry other) {
+        return chunk == other.chunk && offset == other.offset;
+    }
+
+    /** Whether the other's bytes follow this one's, so that both can be read in one run. */
+    boolean isFollowedBy(final SimulatedEntry other) {
+        return chunk == other.chunk && offset + length == other.offset;
+    }
+
+    public int type() {
+        return EntryFrame.type(chunk, offset);
+    }
+
+    /** Whether it is the entry with which the new formats begin. */
+    public boolean isUpgrade() {
+        return UpgradeEntry.isOne(type(), chunk, offset + EntryFrame.HEADER_LENGTH,
+                EntryFrame.payloadLength(chunk, offset));
+    }
+
+    /** The members that it names, if it is of that type. */
+    public Configuration configuration() {
+        return Configuration.decode(chunk, offset + EntryFrame.HEADER_LENGTH,
+                EntryFrame.payloadLength(chunk, offset));
+    }
+
+    /** Where its command begins, if it is a plain one. */
+    public int commandOffset() {
+        int at = offset + EntryFrame.HEADER_LENGTH;
+        if (EntryFrame.count(chunk, offset) == 1) {
+            return at;
+        }
+        for (int i = 0; i < nth; i++) {
+            at = CommandRun.next(chunk, at);
+        }
+        return CommandRun.commandOffset(at);
+    }
+}

@@ -1,0 +1,93 @@
+package io.quorate.typed;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.lang.reflect.Type;
+import java.nio.ByteBuffer;
+
+/**
+ * The reply to a typed call as bytes. Its first byte tells what follows; a text is its length in
+ * four bytes, big-endian, then UTF-8.
+ * <pre>
+ *   0xC1  a value     the codec's bytes
+ *   0xC2  a refusal   its message, the name of its reason's class, the codec's bytes
+ *   0xC3  an error    its message
+ * </pre>
+ */
+final class ResponseFormat {
+    private static final byte VALUE = (byte) 0xC1;
+    private static final byte REFUSAL = (byte) 0xC2;
+    private static final byte ERROR = (byte) 0xC3;
+
+    private ResponseFormat() {
+    }
+
+    static byte[] value(final byte[] encoded) {
+        return ByteBuffer.allocate(1 + encoded.length).put(VALUE).put(encoded).array();
+    }
+
+    /** A text is sent once, as the message. */
+    static byte[] refusal(final Object reason, final Codec codec) throws Exception {
+        final Class<?> type = StoredNames.classOf(reason);
+        final byte[] message = text(reason.toString());
+        final byte[] name = text(StoredNames.of(type));
+        final byte[] encoded = type == String.class ? new byte[0] : codec.encode(reason, type);
+        return ByteBuffer.allocate(1 + message.length + name.length + encoded.length).put(REFUSAL)
+                .put(message).put(name).put(encoded).array();
+    }
+
+    static byte[] error(final String message) {
+        final byte[] text = text(message);
+        return ByteBuffer.allocate(1 + text.length).put(ERROR).put(text).array();
+    }
+
+    private static byte[] text(final String text) {
+        final byte[] bytes = text.getBytes(UTF_8);
+        return ByteBuffer.allocate(Integer.BYTES + bytes.length).putInt(bytes.length).put(bytes)
+                .array();
+    }
+
+    private static String text(final ByteBuffer source) {
+        final byte[] bytes = new byte[source.getInt()];
+        source.get(bytes);
+        return new String(bytes, UTF_8);
+    }
+
+    /**
+     * The codec's bytes of the value.
+     *
+     * @throws RefusedException if it is a refusal
+     * @throws CodecException   if it is an error, or no response
+     */
+    static byte[] valueOf(final byte[] response, final Codec codec) {
+        final ByteBuffer source = ByteBuffer.wrap(response);
+        return switch (response.length == 0 ? 0 : source.get()) {
+            case VALUE -> rest(source);
+            case REFUSAL -> throw refused(text(source), text(source), rest(source), codec);
+            case ERROR -> throw new CodecException(text(source));
+            default -> throw new CodecException("the members' state machine is no"
+                    + " TypedStateMachine; call it with bytes, by a QuorateClient");
+        };
+    }
+
+    private static byte[] rest(final ByteBuffer source) {
+        final byte[] rest = new byte[source.remaining()];
+        source.get(rest);
+        return rest;
+    }
+
+    private static RefusedException refused(final String message, final String name,
+            final byte[] reason, final Codec codec) {
+        return new RefusedException(message, type -> !StoredNames.of(type).equals(name) ? null
+                : type == String.class ? message : decode(reason, type, codec));
+    }
+
+    static Object decode(final byte[] value, final Type type, final Codec codec) {
+        try {
+            return codec.decodeReply(value, type);
+        } catch (final Exception e) {
+            throw new CodecException("the call was executed, but its reply cannot be decoded as "
+                    + type.getTypeName(), e);
+        }
+    }
+}

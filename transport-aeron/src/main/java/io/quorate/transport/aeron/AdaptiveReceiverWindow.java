@@ -1,0 +1,161 @@
+package io.quorate.transport.aeron;
+
+import io.aeron.driver.CongestionControl;
+import java.net.InetSocketAddress;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Fits the receiver window of one incoming stream to the link that carries it. A window that is too
+ * long fills the link's queue: datagrams are dropped, and heartbeats wait behind entries.
+ *
+ * <p>The window starts at {@value #FIRST} bytes. Each time that a window of data has been consumed,
+ * the {@link RoundTripMeter} is measured, and the window grows unless data waited in a queue. It
+ * shrinks when data waited for more than 20 ms, or was lost. On a fast link it soon reaches its
+ * limit. Then only long datagrams cause a measurement, once a second, so small commits cost no
+ * system call.
+ *
+ * <p>For a driver whose conductor and receiver share a thread.
+ */
+final class AdaptiveReceiverWindow implements CongestionControl {
+    static final int FIRST = 64 << 10;
+    static final int SHORTEST = 16 << 10;
+    private static final long RECHECK_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final int LONG_DATAGRAM = 1 << 10;
+
+    private final CongestionControl limit;
+    private final Runnable onClose;
+    private final RoundTripMeter roundTrip = new RoundTripMeter();
+    private final int mtu;
+    private final int shortest;
+    private final int longest;
+    private int window;
+    private int doublesUpTo;              // above this, it grows by an eighth
+    private long consumed;                // positions in the stream
+    private long highest;
+    private long lossEnd;                 // losses before it have been answered by a cut
+    private boolean hasGap;
+    private boolean isMeasurementDue = true;
+    private boolean mayGrow;              // a whole window was consumed before this measurement
+    private long consumedWhenAsked;
+    private long bulkBytes;               // in long datagrams, since the last measurement
+
+    /**
+     * Creates the window of a new stream.
+     *
+     * @param limit   gives the longest window that the receiver's buffers allow
+     * @param mtu     the length of the sender's datagrams in bytes
+     * @param onClose runs when the stream has ended
+     */
+    AdaptiveReceiverWindow(final CongestionControl limit, final int mtu, final Runnable onClose) {
+        this.limit = limit;
+        this.mtu = mtu;
+        this.onClose = onClose;
+        longest = limit.maxWindowLength();
+        shortest = Math.min(longest, Math.max(SHORTEST, 2 * mtu));
+        window = Math.min(longest, Math.max(FIRST, 4 * mtu));
+        doublesUpTo = longest;
+    }
+
+    @Override
+    public long onTrackRebuild(final long nowNs, final long newConsumptionPosition,
+            final long lastSmPosition, final long hwmPosition, final long startingRebuildPosition,
+            final long endingRebuildPosition, final boolean lossOccurred) {
+        hasGap = endingRebuildPosition < hwmPosition;
+        if (hwmPosition > highest) {
+            onData(hwmPosition - highest, nowNs);
+            highest = hwmPosition;
+        }
+        consumed = newConsumptionPosition;
+        if (lossOccurred && endingRebuildPosition >= lossEnd) {
+            onLoss(lastSmPosition, nowNs);
+        } else if (isTimeToMeasure(nowNs)) {
+            isMeasurementDue = true;
+            mayGrow = consumed >= lossEnd;
+        }
+        final long allowed = limit.onTrackRebuild(nowNs, newConsumptionPosition, lastSmPosition,
+                hwmPosition, startingRebuildPosition, endingRebuildPosition, lossOccurred);
+        return CongestionControl.packOutcome(
+                Math.min(window, CongestionControl.receiverWindowLength(allowed)),
+                CongestionControl.shouldForceStatusMessage(allowed));
+    }
+
+    private void onData(final long bytes, final long nowNs) {
+        roundTrip.onData(bytes, nowNs);
+        bulkBytes += bytes >= LONG_DATAGRAM ? bytes : 0;
+    }
+
+    /** Cuts the window once for all losses within what the sender was granted. */
+    private void onLoss(final long grantedFrom, final long nowNs) {
+        lossEnd = Math.max(grantedFrom + window, highest);
+        resize(window * 7L / 10);
+        doublesUpTo = window;
+        isMeasurementDue = !roundTrip.isUnderWay(nowNs);
+        mayGrow = false;
+    }
+
+    private boolean isTimeToMeasure(final long nowNs) {
+        final boolean hasEnoughData = window < longest
+                ? consumed - consumedWhenAsked >= window
+                : bulkBytes >= FIRST && nowNs - roundTrip.askedNs() >= RECHECK_NS;
+        return hasEnoughData && !roundTrip.isUnderWay(nowNs);
+    }
+
+    @Override
+    public boolean shouldMeasureRtt(final long nowNs) {
+        return isMeasurementDue;
+    }
+
+    @Override
+    public void onRttMeasurementSent(final long nowNs) {
+        isMeasurementDue = false;
+        consumedWhenAsked = consumed;
+        bulkBytes = 0;
+        roundTrip.onRequest(nowNs);
+    }
+
+    /** After a queue, the window becomes what the link carries in the allowed time. */
+    @Override
+    public void onRttMeasurement(final long nowNs, final long rttNs,
+            final InetSocketAddress source) {
+        roundTrip.onReply(rttNs);
+        final double load = roundTrip.load();
+        if (load > 1) {
+            resize(Math.min(window, Math.max(window / 4, (long) (roundTrip.bytes() / load))));
+        } else if (mayGrow) {
+            final boolean isFarFromFull = load < 0.5 && window < doublesUpTo;
+            resize(isFarFromFull ? Math.min(2L * window, doublesUpTo)
+                    : window + Math.max(mtu, window / 8));
+        }
+        mayGrow = false;
+    }
+
+    private void resize(final long bytes) {
+        window = (int) Math.max(shortest, Math.min(longest, bytes));
+    }
+
+    /** The newest round trip in nanoseconds; 0 before the first. */
+    long rttNs() {
+        return roundTrip.newestNs();
+    }
+
+    /** Whether data waits behind a datagram that has not arrived. */
+    boolean hasGap() {
+        return hasGap;
+    }
+
+    @Override
+    public int initialWindowLength() {
+        return Math.min(window, limit.initialWindowLength());
+    }
+
+    @Override
+    public int maxWindowLength() {
+        return longest;
+    }
+
+    @Override
+    public void close() {
+        limit.close();
+        onClose.run();
+    }
+}

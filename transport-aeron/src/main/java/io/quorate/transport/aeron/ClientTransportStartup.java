@@ -1,0 +1,67 @@
+package io.quorate.transport.aeron;
+
+import io.aeron.logbuffer.FragmentHandler;
+import io.quorate.port.TransportFactory.Peer;
+import io.quorate.port.TransportFactory.Settings;
+
+/**
+ * Opens a client's connections. A member that cannot be resolved or reached is tried again while
+ * the client uses the others.
+ */
+final class ClientTransportStartup {
+    private final Settings settings;
+    private final AeronOptions options;
+    private final MemberAddresses endpoints;
+    private final DriverLease lease;
+    private DriverConnection connection;
+
+    ClientTransportStartup(final Settings settings, final AeronOptions options,
+            final MemberAddresses endpoints, final DriverLease lease) {
+        this.settings = settings;
+        this.options = options;
+        this.endpoints = endpoints;
+        this.lease = lease;
+    }
+
+    /** The client's name in logs and the driver's counters. */
+    static String name(final Settings settings) {
+        return "a client of cluster " + settings.clusterId();
+    }
+
+    ClientConnections open() {
+        try {
+            connection = new DriverConnection(lease, name(settings));
+        } catch (final RuntimeException failure) {
+            lease.giveBack().run();
+            throw failure;
+        }
+        try {
+            SharedMemorySpace.require(lease.driver().directory(), name(settings),
+                    settings.members().size(),
+                    2 * SharedMemorySpace.ofStream(StreamIds.CLIENT_TERM), 0);
+            final ClientConnections opened = new ClientConnections(connection, options.mtu());
+            final ReplyPorts ports = new ReplyPorts(connection, endpoints);
+            opened.members(settings.members(),
+                    new PeerAddressLookups(endpoints::lookUp, endpoints::isNumber,
+                            connection.errors()),
+                    (member, endpoint) -> link(member, endpoint, ports, opened::onFrame));
+            return opened;
+        } catch (final RuntimeException failure) {
+            connection.close();
+            throw failure;
+        }
+    }
+
+    private ClientConnection link(final Peer member, final String memberEndpoint,
+            final ReplyPorts ports, final FragmentHandler onFrame) {
+        endpoints.put(member, memberEndpoint);
+        return new ClientConnection(connection, target(member, memberEndpoint), ports,
+                settings.clusterId(), onFrame);
+    }
+
+    private ClientConnection.Target target(final Peer member, final String endpoint) {
+        return new ClientConnection.Target(member, endpoint,
+                endpoints.channel(member.id()).mtu(options.mtu()),
+                StreamIds.streamId(settings.clusterId(), 0, member.id(), StreamIds.CLIENTS));
+    }
+}

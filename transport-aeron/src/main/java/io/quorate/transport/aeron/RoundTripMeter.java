@@ -1,0 +1,96 @@
+package io.quorate.transport.aeron;
+
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Measures the round trip to the sender of a stream, and how much of it the link was busy with that
+ * stream's data. The reply travels behind the data, so it waits in the same queue.
+ *
+ * <p>A long round trip alone proves no queue: the sender or the receiver may have paused. But a
+ * queue delivers its datagrams one after the other, all through the round trip, and pauses leave a
+ * few long silences. So the {@value #PAUSES} longest silences do not count as busy.
+ */
+final class RoundTripMeter {
+    /** How long data may wait in the link's queue, beyond half of a round trip. */
+    static final long QUEUE_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long REPLY_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final int PAUSES = 3;
+
+    private final long[] longestSilencesNs = new long[PAUSES];
+    private long distanceNs;              // the round trip without a queue; 0 while unknown
+    private long idleRttNs;               // the newest in which the link was mostly idle
+    private long newestNs;
+    private boolean isUnderWay;
+    private long askedNs;
+    private long arrivedNs;               // of the newest datagram
+    private long busyNs;                  // since the request
+    private long bytes;                   // likewise
+
+    /** That many bytes of the stream have arrived. */
+    void onData(final long length, final long nowNs) {
+        if (isUnderWay) {
+            busyNs += keepIfLongest(Math.max(0, nowNs - arrivedNs));
+            arrivedNs = nowNs;
+            bytes += length;
+        }
+    }
+
+    /** Returns the silence, or the shorter one whose place it takes among the longest. */
+    private long keepIfLongest(final long silenceNs) {
+        long shorterNs = silenceNs;
+        for (int i = 0; i < PAUSES; i++) {
+            final long keptNs = longestSilencesNs[i];
+            longestSilencesNs[i] = Math.max(keptNs, shorterNs);
+            shorterNs = Math.min(keptNs, shorterNs);
+        }
+        return shorterNs;
+    }
+
+    void onRequest(final long nowNs) {
+        isUnderWay = true;
+        askedNs = nowNs;
+        arrivedNs = nowNs;
+        Arrays.fill(longestSilencesNs, 0);
+        busyNs = 0;
+        bytes = 0;
+    }
+
+    void onReply(final long rttNs) {
+        isUnderWay = false;
+        newestNs = Math.max(0, rttNs);
+        busyNs = Math.min(busyNs, newestNs);
+        if (busyNs < newestNs / 2) {
+            // The distance is the same each time, and a pause is not.
+            distanceNs = Math.abs(newestNs - idleRttNs) < newestNs / 8 ? newestNs : distanceNs;
+            idleRttNs = newestNs;
+        }
+        distanceNs = Math.min(distanceNs, newestNs);
+    }
+
+    /** Whether a reply is awaited, and does not count as lost yet. */
+    boolean isUnderWay(final long nowNs) {
+        return isUnderWay && nowNs - askedNs <= REPLY_TIMEOUT_NS + 2 * newestNs;
+    }
+
+    /** When the newest request was sent. */
+    long askedNs() {
+        return askedNs;
+    }
+
+    /** The newest round trip; 0 before the first. */
+    long newestNs() {
+        return newestNs;
+    }
+
+    /** The busy time as a share of what is allowed: above 1, the window was too long. */
+    double load() {
+        final long emptyNs = Math.max(distanceNs, newestNs - busyNs);
+        return (double) busyNs / (emptyNs + emptyNs / 2 + QUEUE_NS);
+    }
+
+    /** The bytes that arrived during the newest measurement. */
+    long bytes() {
+        return bytes;
+    }
+}

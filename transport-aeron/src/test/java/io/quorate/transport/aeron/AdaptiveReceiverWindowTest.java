@@ -1,0 +1,69 @@
+package io.quorate.transport.aeron;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The window and the repairs of one stream, on links in virtual time. */
+class AdaptiveReceiverWindowTest {
+    @ParameterizedTest(name = "{0} Mbit/s, a queue of {1} KB, {2} ms each way")
+    @CsvSource({"20, 100, 0", "20, 100, 10", "20, 10000, 1", "2, 10000, 5", "100, 100, 1",
+        "100, 2000, 40"})
+    void aLinkIsKeptBusyWithDataAndItsQueueShort(final int mbits, final int queueKb,
+            final int delayMs) {
+        final VirtualLink link = new VirtualLink(mbits, queueKb, delayMs).run(3_000);
+        link.resetFigures().run(3_000);
+
+        assertTrue(link.utilization() > 0.8, link::toString);
+        assertTrue(link.copies() < 0.05, link::toString);
+        assertTrue(link.longestWaitMs() < 75 + delayMs, link::toString);
+    }
+
+    @Test
+    void aFastLinkGetsTheLongestWindowWithinMilliseconds() {
+        assertEquals(VirtualLink.LONGEST, new VirtualLink(10_000, 10_000, 0).run(20).window());
+    }
+
+    @Test
+    void aLinkThatBecomesSlowGetsAShortWindow() {
+        final VirtualLink link = new VirtualLink(1_000, 10_000, 1).run(200);
+        link.rate(20).run(4_000).resetFigures().run(1_000);
+        assertTrue(link.longestWaitMs() < 40, link::toString);
+    }
+
+    @Test
+    void aReceiverThatPausesIsNotTakenForASlowLink() {
+        final VirtualLink link = new VirtualLink(1_000, 10_000, 0);
+        for (int i = 0; i < 50; i++) {
+            link.run(1).pauseReceiver(40);
+        }
+        assertEquals(VirtualLink.LONGEST, link.window());
+    }
+
+    @Test
+    void aSlowLinkIsRecognizedByAReceiverThatSeldomRuns() {
+        final VirtualLink link = new VirtualLink(2, 10_000, 1);
+        for (int i = 0; i < 400; i++) {
+            link.pauseReceiver(20);
+        }
+        assertTrue(link.window() <= AdaptiveReceiverWindow.FIRST && link.utilization() > 0.8,
+                link::toString);
+    }
+
+    @Test
+    void oneDatagramInAHundredIsLostAndSentAgainOnce() {
+        final VirtualLink link = new VirtualLink(20, 100, 2).losing(0.01, 7).run(5_000);
+        assertTrue(link.utilization() > 0.8, link::toString);
+        assertTrue(link.copies() < 0.02, link::toString);
+    }
+
+    @Test
+    void smallCommitsCauseNoMeasurementOnceTheWindowHasGrown() {
+        final VirtualLink link = new VirtualLink(1_000, 10_000, 0).datagram(800).run(200);
+        assertEquals(VirtualLink.LONGEST, link.window());
+        assertEquals(0, link.resetFigures().run(1_100).measurements());
+    }
+}
