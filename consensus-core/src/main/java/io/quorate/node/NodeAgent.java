@@ -223,6 +223,7 @@ public final class NodeAgent implements Agent {
         work += membershipRequests.poll();
         work += transferRequests.advance();
         work += isAskedByOthers() || raft.lastIndex() != seenIndex ? 1 : 0;
+        idleWait.onPublishing();
         return work + raft.onDurable();                                  // what the disk wrote
     }
 
@@ -362,8 +363,7 @@ public final class NodeAgent implements Agent {
 
     /** Sets what wakes the owner of an inline node. Call it before the first submitter is made. */
     void wakeBy(final Runnable waker) {
-        pipeline.submitters.wakeBy(waker);
-        liveness.wakeBy(waker);
+        idleWait.wakeBy(waker, liveness);
     }
 
     /** When the node has something to do even if no message comes, by its own clock. */

@@ -226,8 +226,9 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * Sets what ends such a wait. It runs on any thread, after a command was submitted or a peer's
-     * process has ended. Call it before the first submitter is created.
+     * Sets what ends such a wait. It runs on any thread, after a command was submitted, a sync of
+     * the log has finished or a peer's process has ended. Call it before the first submitter is
+     * created.
      */
     public void wakeBy(final Runnable waker) {
         agent.wakeBy(waker);

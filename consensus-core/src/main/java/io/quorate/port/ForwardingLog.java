@@ -2,7 +2,10 @@ package io.quorate.port;
 
 import org.agrona.DirectBuffer;
 
-/** Passes every call on to another log. Extend it to change some of the calls. */
+/**
+ * Passes calls on to another log. Extend it to change some of the calls. {@link #wakeBy} is not
+ * passed on, as a subclass may let {@link #durableIndex} rise at other moments.
+ */
 public abstract class ForwardingLog implements LogStorage {
     /** The log that gets the calls. */
     protected final LogStorage log;

@@ -31,6 +31,17 @@ public interface LogStorage extends AutoCloseable {
      */
     long durableIndex();
 
+    /**
+     * Sets what wakes the log's thread. Another thread runs it whenever {@link #durableIndex} has
+     * risen in the background, or has begun to throw. It must not block.
+     *
+     * @return false if this log never runs it; its owner must then poll while entries are not
+     *         durable
+     */
+    default boolean wakeBy(final Runnable waker) {
+        return false;
+    }
+
     /** The longest payload that {@link #append} takes, in bytes. */
     int maxPayloadLength();
 

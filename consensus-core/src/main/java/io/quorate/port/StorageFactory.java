@@ -26,6 +26,16 @@ public interface StorageFactory {
         return List.of();
     }
 
+    /**
+     * The name of the kind of storage that a directory holds, which may be another one than this.
+     * Changes nothing.
+     *
+     * @return null if this factory cannot tell
+     */
+    default String nameIn(final Path directory) {
+        return null;
+    }
+
     /** A segment length that is enough for payloads of that length, in every kind of storage. */
     static int segmentBytesFor(final int maxPayloadLength) {
         return Integer.highestOneBit(4 * (maxPayloadLength + 1024) - 1) << 1;

@@ -3,6 +3,7 @@ package io.quorate.storage;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.quorate.DurableFiles;
 import io.quorate.FileErrors;
 import io.quorate.SystemErrors;
 import io.quorate.linux.Mounts;
@@ -172,10 +173,6 @@ public final class Disk {
 
     /** Syncs a directory, which makes the creation, renaming and removal of its files durable. */
     public static void forceDirectory(final Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, READ)) {
-            channel.force(true);
-        } catch (final IOException e) {
-            throw FileErrors.naming(directory, e);
-        }
+        DurableFiles.forceDirectory(directory);
     }
 }

@@ -138,7 +138,7 @@ public abstract class GoldenContract {
             final CompletableFuture<Void> upgraded = member.node().upgrade();
             member.runUntil(upgraded::isDone);
             upgraded.join();
-            assertEquals(5, hardStateVersion());
+            assertEquals(6, hardStateVersion());
 
             final long upgradeIndex = member.node().counters().get(NodeCounter.COMMIT_INDEX);
             member.put(1, GoldenMember.KEYS);

@@ -26,6 +26,8 @@ final class KillTestWriter {
     static final int SEGMENT_BYTES = 256 << 10;
     static final int MAX_PAYLOAD = 4 << 10;
     private static final long LIFETIME_NS = TimeUnit.SECONDS.toNanos(180);
+    /** The earlier runs write the log as before the upgrade, the later ones with used files. */
+    private static final int FIRST_UPGRADED_SEED = 5;
     private static final int KEPT = 3_000;
 
     private final SplittableRandom random;
@@ -53,6 +55,9 @@ final class KillTestWriter {
         final Storage storage = factory(args[0])
                 .open(settings(Path.of(args[1]), Durability.ofLabel(args[3])));
         record.phase(AcknowledgedState.WRITING);
+        if (Long.parseLong(args[4]) >= FIRST_UPGRADED_SEED) {
+            storage.votes().markUpgraded();
+        }
         new KillTestWriter(storage, record, Long.parseLong(args[4])).run();
     }
 

@@ -1,13 +1,14 @@
 package io.quorate.node.config;
 
+import io.quorate.DurableFiles;
 import io.quorate.FileErrors;
+import io.quorate.Uninterrupted;
 import io.quorate.node.ConfigException;
 import io.quorate.node.config.DirectoryParser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 
 /**
  * How many shards a member's directory was founded with. The file {@code shards} says so in
@@ -43,10 +44,14 @@ public final class ShardCountFile {
         if (directory == null || of(directory) != 0) {
             return;
         }
+        Uninterrupted.run(() -> store(directory, shards));
+    }
+
+    private static void store(final Path directory, final int shards) {
         try {
-            Files.createDirectories(directory);
-            final Path whole = Files.writeString(directory.resolve(FILE + ".new"), shards + "\n");
-            Files.move(whole, directory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.createDirectories(directory);
+            DurableFiles.publish(Files.writeString(directory.resolve(FILE + ".new"), shards + "\n"),
+                    directory.resolve(FILE));
         } catch (final IOException e) {
             throw new ConfigException("cannot store the number of shards in "
                     + directory.resolve(FILE) + " (" + FileErrors.describe(e)

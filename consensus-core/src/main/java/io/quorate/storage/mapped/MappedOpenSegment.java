@@ -30,7 +30,7 @@ abstract class MappedOpenSegment extends MappedSegment implements OpenSegment {
         next += length;
     }
 
-    /** Keeps the file for a later segment, unless one is kept already. */
+    /** Keeps the file for a later segment, unless enough are kept already. */
     @Override
     public void delete() throws IOException {
         if (!segments.keepForReuse(this)) {

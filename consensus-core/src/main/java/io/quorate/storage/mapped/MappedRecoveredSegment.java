@@ -31,14 +31,20 @@ final class MappedRecoveredSegment extends MappedSegment implements SealedSegmen
 
     @Override
     public void setAside(final int from) throws IOException {
+        setAside(from, memory().capacity());
+    }
+
+    @Override
+    public void setAside(final int from, final int to) throws IOException {
         final Path aside = asideFile();
-        if (from == 0) {
+        if (from > 0) {
+            keepTail(from, to, aside);
+            trim(from);
+        } else {
             close();
+            trim(to);
             Files.move(file(), aside, ATOMIC_MOVE);
             Disk.forceDirectory(file().getParent());
-        } else {
-            keepTail(from, aside);
-            trim(from);
         }
     }
 
@@ -62,8 +68,8 @@ final class MappedRecoveredSegment extends MappedSegment implements SealedSegmen
         Disk.forceDirectory(file().getParent());
     }
 
-    private void keepTail(final int from, final Path aside) throws IOException {
-        int end = memory().capacity();
+    private void keepTail(final int from, final int to, final Path aside) throws IOException {
+        int end = to;
         while (end > from && memory().getByte(end - 1) == 0) {
             end--;
         }

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
@@ -33,10 +34,11 @@ import org.agrona.CloseHelper;
  *  log/00000007.log           a segment
  *  log/00000008.new           a segment whose blocks are still being written
  *  log/00000006.log.torn-1    the torn tail of one, kept for people
- *  log/spare.new              the file of one that was removed, kept for the next to be made
+ *  log/spare.new, spare-2.new {@link SpareFiles}: those of deleted ones, kept for later ones
  * </pre>
- * Filling a file again is far cheaper than freeing its blocks and allocating others, and its
- * mapping stays valid. Only one file is kept for that, as a log is purged to free space.
+ * A new file is filled with zeros, so that a full disk is met before the log needs the room. A
+ * spare file has its blocks, and is {@linkplain #reuse used as it is}: filling it would write each
+ * byte of the log twice. Only a log of format 1 needs the zeros.
  *
  * <p>With {@code fsync}, batches are written through the channel and the mapping is only read. The
  * same holds on a copy-on-write file system with any durability: each store may need a new block
@@ -50,13 +52,19 @@ final class MappedSegments implements Segments {
     private final Durability durability;
     private final StagingBuffer staging = new StagingBuffer();
     private final DiskReserve reserve;
-    private SpareFile spare;                 // owned by the thread that creates segments
+    private final SpareFiles spares;
 
     MappedSegments(final Path directory, final int segmentBytes, final Durability durability) {
+        this(directory, segmentBytes, durability, directory.toFile()::getUsableSpace);
+    }
+
+    MappedSegments(final Path directory, final int segmentBytes, final Durability durability,
+            final LongSupplier freeBytes) {
         this.directory = directory;
         this.segmentBytes = segmentBytes;
         this.durability = durability;
         reserve = new DiskReserve(directory);
+        spares = new SpareFiles(directory, segmentBytes, freeBytes);
     }
 
     @Override
@@ -108,33 +116,71 @@ final class MappedSegments implements Segments {
 
     @Override
     public OpenSegment create(final int number) throws IOException {
-        return spare == null ? install(number, make(number, segmentBytes))
-                : install(number, refill());
+        if (spares.newest() == null) {
+            return createNew(number, segmentBytes);
+        }
+        FileErrors.on(spares.newestPath(), () -> spares.newest().fillWithZeros(isWrittenTo()));
+        return open(number, spares.moveTo(fileOf(number)));
+    }
+
+    @Override
+    public boolean reusesFiles() {
+        return true;
+    }
+
+    @Override
+    public OpenSegment reuse(final int number) throws IOException {
+        spares.keepSeveral();
+        spares.deleteSurplus();
+        if (spares.newest() == null) {
+            return createNew(number, segmentBytes);
+        }
+        FileErrors.on(spares.newestPath(), () -> spares.newest().clearFirstLength(isSynced()));
+        return open(number, spares.moveTo(fileOf(number)));
     }
 
     @Override
     public OpenSegment createFor(final int number, final int batchLength) throws IOException {
-        return install(number, make(number, StorageFactory.segmentBytesFor(batchLength)));
+        return createNew(number, StorageFactory.segmentBytesFor(batchLength));
     }
 
-    /** Gives a file full of zeros the name of a segment. */
-    private OpenSegment install(final int number, final SpareFile content) throws IOException {
+    private OpenSegment createNew(final int number, final int bytes) throws IOException {
+        spares.deleteAll();                      // the new file may need their room
+        final FileChannel channel =
+                FileChannel.open(unfinished(number), CREATE, TRUNCATE_EXISTING, READ, WRITE);
+        final SpareFile content;
+        try {
+            Disk.fill(channel, bytes, durability);
+            content = new SpareFile(channel, channel.map(READ_WRITE, 0, bytes));
+            Files.move(unfinished(number), fileOf(number), ATOMIC_MOVE);
+        } catch (final IOException e) {
+            CloseHelper.quietClose(channel);
+            Files.deleteIfExists(unfinished(number));    // on a full disk the log needs the room
+            throw FileErrors.naming(unfinished(number), e);
+        }
+        return open(number, content);
+    }
+
+    /** Makes a segment of a file that has just got its name. */
+    private OpenSegment open(final int number, final SpareFile content) throws IOException {
         final Path file = fileOf(number);
-        final boolean isSpare = spare != null && spare.channel().equals(content.channel());
         try {
             reserve.renew();
-            Files.move(isSpare ? spareFile() : unfinished(number), file, ATOMIC_MOVE);
-            spare = isSpare ? null : spare;
             if (isSynced()) {
                 Disk.forceDirectory(directory);
             }
-            return isSynced() || reserve.isNeeded()
+            return isWrittenTo()
                     ? new ChannelWriteSegment(this, number, file, content, staging, reserve)
                     : new MappingWriteSegment(this, number, file, content);
         } catch (final IOException e) {
-            CloseHelper.quietClose(content.channel());
+            content.close();
             throw e;
         }
+    }
+
+    /** Whether files are written through their channel, not through their mapping. */
+    private boolean isWrittenTo() {
+        return isSynced() || reserve.isNeeded();
     }
 
     private boolean isSynced() {
@@ -145,55 +191,20 @@ final class MappedSegments implements Segments {
         return directory.resolve(String.format(Locale.ROOT, "%08d.new", number));
     }
 
-    private Path spareFile() {
-        return directory.resolve("spare.new");
-    }
-
-    private SpareFile make(final int number, final int bytes) throws IOException {
-        if (spare == null) {
-            Files.deleteIfExists(spareFile());   // left by an earlier run
-        }
-        final FileChannel channel =
-                FileChannel.open(unfinished(number), CREATE, TRUNCATE_EXISTING, READ, WRITE);
-        try {
-            Disk.fill(channel, bytes, durability);
-            return new SpareFile(channel, channel.map(READ_WRITE, 0, bytes));
-        } catch (final IOException e) {
-            CloseHelper.quietClose(channel);
-            Files.deleteIfExists(unfinished(number));    // on a full disk the log needs the room
-            throw FileErrors.naming(unfinished(number), e);
-        }
-    }
-
-    private SpareFile refill() throws IOException {
-        FileErrors.on(spareFile(), () -> spare.fillWithZeros(isSynced() || reserve.isNeeded()));
-        return spare;
-    }
-
     /**
-     * Keeps the file of a deleted segment for the next one.
+     * Keeps the file of a deleted segment for a later one.
      *
-     * @return false if one is kept already or this one is longer, and nothing was done
+     * @return false if enough are kept already or this one is longer, and nothing was done
      */
     boolean keepForReuse(final MappedOpenSegment removed) throws IOException {
-        if (spare != null || removed.memory().capacity() != segmentBytes) {
-            return false;
-        }
-        Files.move(removed.file(), spareFile(), ATOMIC_MOVE);
-        Disk.forceDirectory(directory);
-        spare = removed.detachFile();
-        return true;
+        return removed.memory().capacity() == segmentBytes && spares.keep(removed);
     }
 
     @Override
     public void close() throws IOException {
         staging.close();
         reserve.close();
-        if (spare != null) {
-            spare.close();
-            spare = null;
-            Files.deleteIfExists(spareFile());
-        }
+        spares.deleteAll();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.quorate.storage.mapped;
 import io.quorate.port.Storage;
 import io.quorate.port.StorageFactory;
 import io.quorate.storage.segment.SegmentedStorage;
+import java.nio.file.Path;
 
 /** Opens {@code storage = mapped}: a log in plain mapped files, and the hard state beside it. */
 public final class MappedStorageFactory implements StorageFactory {
@@ -12,6 +13,11 @@ public final class MappedStorageFactory implements StorageFactory {
     @Override
     public String name() {
         return NAME;
+    }
+
+    @Override
+    public String nameIn(final Path directory) {
+        return SegmentedStorage.nameOf(directory);
     }
 
     @Override

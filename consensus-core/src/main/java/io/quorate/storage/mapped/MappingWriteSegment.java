@@ -7,7 +7,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A segment that is written through its mapping. A batch is published by storing its length last:
- * if the process is killed, the page cache holds all stores before that one.
+ * if the process is killed, the page cache holds all stores before that one. Among them is a
+ * length of 0 for the next batch, as the file may hold old bytes.
  */
 final class MappingWriteSegment extends MappedOpenSegment {
     private final UnsafeBuffer batch = new UnsafeBuffer(0, 0);
@@ -32,6 +33,9 @@ final class MappingWriteSegment extends MappedOpenSegment {
     public void publish(final int length) {
         final int stored = ByteOrder.nativeOrder() == ByteOrder.LITTLE_ENDIAN ? length
                 : Integer.reverseBytes(length);
+        if (length < room()) {
+            batch.putInt(length + Batch.LENGTH, 0);
+        }
         batch.putIntRelease(Batch.LENGTH, stored);
         super.publish(length);
     }

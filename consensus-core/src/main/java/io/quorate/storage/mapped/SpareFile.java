@@ -1,7 +1,9 @@
 package io.quorate.storage.mapped;
 
 import io.quorate.storage.Disk;
+import io.quorate.storage.segment.Batch;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import org.agrona.BufferUtil;
@@ -20,6 +22,20 @@ record SpareFile(FileChannel channel, MappedByteBuffer mapping) {
             Disk.refill(channel, mapping.capacity());
         } else {
             new UnsafeBuffer(mapping).setMemory(0, mapping.capacity(), (byte) 0);
+        }
+    }
+
+    /**
+     * Sets the length of the first batch to 0 and leaves the rest as it is. Reads pages that have
+     * left the cache, as the log's thread would otherwise wait for them when it writes there.
+     */
+    void clearFirstLength(final boolean isForced) throws IOException {
+        Disk.write(channel.position(Batch.LENGTH), ByteBuffer.allocate(Integer.BYTES));
+        if (isForced) {
+            channel.force(false);
+        }
+        if (!mapping.isLoaded()) {
+            mapping.load();
         }
     }
 

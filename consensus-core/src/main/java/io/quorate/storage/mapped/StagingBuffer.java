@@ -18,15 +18,17 @@ final class StagingBuffer implements AutoCloseable {
 
     private final UnsafeBuffer batch = new UnsafeBuffer(0, 0);
     private ByteBuffer bytes = ByteBuffer.allocateDirect(0);
+    private int room;                        // in the file, from the batch on
 
     /** Starts a batch with room for at least {@code leastBytes} and at most {@code mostBytes}. */
     void begin(final int leastBytes, final int mostBytes) {
-        if (bytes.capacity() < leastBytes) {
+        if (bytes.capacity() < leastBytes + Integer.BYTES) {
             BufferUtil.free(bytes);
-            bytes = ByteBuffer.allocateDirect(
-                    Math.max(FIRST_BYTES, BitUtil.findNextPositivePowerOfTwo(leastBytes)));
+            bytes = ByteBuffer.allocateDirect(Integer.BYTES
+                    + Math.max(FIRST_BYTES, BitUtil.findNextPositivePowerOfTwo(leastBytes)));
         }
-        batch.wrap(bytes, 0, Math.min(bytes.capacity(), mostBytes));
+        room = mostBytes;
+        batch.wrap(bytes, 0, Math.min(bytes.capacity() - Integer.BYTES, mostBytes));
     }
 
     /** The memory of the batch last begun. */
@@ -36,13 +38,15 @@ final class StagingBuffer implements AutoCloseable {
 
     /**
      * Writes the batch to a position in a file, its length last. If the process is killed in
-     * between, the batch is not published.
+     * between, the batch is not published. The first write ends with a length of 0 for the next
+     * batch, as the file may hold old bytes.
      */
     void write(final int length, final UninterruptibleFile file, final int position)
             throws IOException {
         batch.putInt(Batch.LENGTH, length, ByteOrder.LITTLE_ENDIAN);
+        bytes.clear().putInt(length + Batch.LENGTH, 0);
         final int body = Batch.LENGTH + Integer.BYTES;
-        file.write(bytes.limit(length).position(body), position + body);
+        file.write(bytes.limit(Math.min(length + body, room)).position(body), position + body);
         file.write(bytes.limit(body).position(Batch.LENGTH), position);
         bytes.clear();
     }

@@ -3,6 +3,7 @@ package io.quorate.storage.segment;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.wire.Crc32c;
+import io.quorate.wire.EntryFrame;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -29,6 +30,11 @@ import org.agrona.MutableDirectBuffer;
  * <p>If {@code term before} is negative, the log begins anew with this batch and everything written
  * before it is void. The term is stored as its bitwise complement then.
  *
+ * <p>Format 2 is for files that still hold the bytes of an earlier segment, where a lost sector
+ * shows old frames instead of zeros. It adds 2 to {@code position}, and {@code crc32c} covers
+ * {@code length} too. In place of {@code last index} stand the number of entries and a digest of
+ * the frames' checksums, 4 bytes each. One segment may hold batches of both formats.
+ *
  * <p>Static and thread safe.
  */
 public final class Batch {
@@ -43,13 +49,16 @@ public final class Batch {
     private static final int IDENTITY = 16;
     private static final int FIRST_INDEX = 24;
     private static final int LAST_INDEX = 32;
+    private static final int ENTRIES = 32;
+    private static final int DIGEST = 36;
     private static final int TERM_BEFORE = 40;
     private static final int DURABLE_INDEX = 48;
+    private static final int FORMAT_2 = 2;
 
     private Batch() {
     }
 
-    /** Fills in the header of a batch for that position, all but the length. */
+    /** Fills in the header of a batch of format 1 for that position, all but the length. */
     static void seal(final MutableDirectBuffer batch, final int position, final int segment,
             final long identity, final long firstIndex, final long lastIndex,
             final long termBefore, final long durableIndex) {
@@ -63,15 +72,55 @@ public final class Batch {
         batch.putInt(CRC, checksum(batch, 0), LITTLE_ENDIAN);
     }
 
+    /** Turns a sealed header into format 2, for the length that is about to be published. */
+    static void vouch(final MutableDirectBuffer batch, final int length, final int digest) {
+        batch.putInt(ENTRIES, (int) (lastIndex(batch, 0) - firstIndex(batch, 0) + 1),
+                LITTLE_ENDIAN);
+        batch.putInt(DIGEST, digest, LITTLE_ENDIAN);
+        batch.putInt(POSITION, batch.getInt(POSITION, LITTLE_ENDIAN) | FORMAT_2, LITTLE_ENDIAN);
+        batch.putInt(CRC, checksum(batch, 0) ^ length, LITTLE_ENDIAN);
+    }
+
+    /** Adds the frame at that position to the digest of a batch, which begins as 0. */
+    static int digest(final int digest, final DirectBuffer memory, final int frame) {
+        return Integer.rotateLeft((digest ^ EntryFrame.crc(memory, frame)) * 0x9E37_79B1, 15);
+    }
+
     /**
-     * Whether a whole header lies at {@code at} that says it belongs there. The length may not have
-     * been stored yet. Never throws, whatever the bytes are.
+     * Whether a whole header lies at {@code at} that says it belongs there. In format 1 the length
+     * may not have been stored yet. Never throws, whatever the bytes are.
      */
     public static boolean claims(final DirectBuffer memory, final int at) {
         return at >= 0
                 && at <= memory.capacity() - HEADER_LENGTH
-                && memory.getInt(at + POSITION, LITTLE_ENDIAN) == at
-                && memory.getInt(at + CRC, LITTLE_ENDIAN) == checksum(memory, at);
+                && (memory.getInt(at + POSITION, LITTLE_ENDIAN) & ~FORMAT_2) == at
+                && memory.getInt(at + CRC, LITTLE_ENDIAN) == (checksum(memory, at)
+                        ^ (isFormat2(memory, at) ? memory.getInt(at + LENGTH, LITTLE_ENDIAN) : 0));
+    }
+
+    private static boolean isFormat2(final DirectBuffer memory, final int at) {
+        return (memory.getInt(at + POSITION, LITTLE_ENDIAN) & FORMAT_2) != 0;
+    }
+
+    /** Whether a batch with a whole header and a possible length has exactly its own frames. */
+    static boolean holdsWholeEntries(final DirectBuffer memory, final int at) {
+        final int end = end(memory, at);
+        long index = firstIndex(memory, at);
+        long term = termBefore(memory, at);
+        int digest = 0;
+        int position = at + HEADER_LENGTH;
+        while (position < end) {
+            final int length = EntryFrame.check(memory, position, end, index);
+            if (length < 0 || EntryFrame.term(memory, position) < term) {
+                return false;
+            }
+            term = EntryFrame.term(memory, position);
+            index += EntryFrame.count(memory, position);
+            digest = digest(digest, memory, position);
+            position += length;
+        }
+        return index == lastIndex(memory, at) + 1
+                && (!isFormat2(memory, at) || digest == memory.getInt(at + DIGEST, LITTLE_ENDIAN));
     }
 
     /** Whether a header that is {@linkplain #claims whole} belongs to that segment and storage. */
@@ -97,7 +146,9 @@ public final class Batch {
     }
 
     static long lastIndex(final DirectBuffer memory, final int at) {
-        return memory.getLong(at + LAST_INDEX, LITTLE_ENDIAN);
+        return isFormat2(memory, at)
+                ? firstIndex(memory, at) + memory.getInt(at + ENTRIES, LITTLE_ENDIAN) - 1
+                : memory.getLong(at + LAST_INDEX, LITTLE_ENDIAN);
     }
 
     static long termBefore(final DirectBuffer memory, final int at) {

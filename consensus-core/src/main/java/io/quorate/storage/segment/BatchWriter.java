@@ -25,6 +25,7 @@ final class BatchWriter {
     private int end;                         // of the last frame, within the batch
     private long batchFirst;
     private long batchTermBefore;
+    private int digest;                      // of the frames in the open batch
 
     /** Creates the writer of a log that ends with that entry. It has no segment yet. */
     BatchWriter(final long identity, final long lastIndex, final long lastTerm) {
@@ -77,6 +78,7 @@ final class BatchWriter {
         batch = open.batch();
         batchFirst = lastIndex + 1;
         batchTermBefore = lastTerm;
+        digest = 0;
         segment.beginRun();
     }
 
@@ -84,8 +86,10 @@ final class BatchWriter {
     void write(final long term, final int type, final int count, final DirectBuffer payload,
             final int offset, final int length) {
         segment.add(batchPosition + end, count);
+        final int frame = end;
         end += EntryFrame.write(batch, end, lastIndex + 1, EntryFrame.kind(term, type, count),
                 payload, offset, length);
+        addToDigest(batch, frame);
         lastIndex += count;
         lastTerm = term;
     }
@@ -108,6 +112,7 @@ final class BatchWriter {
             final int count = EntryFrame.count(frames, at);
             segment.add(batchPosition + at + shift, count);
             lastIndex += count;
+            addToDigest(frames, at);
             newest = at;
             at = next;
         }
@@ -119,11 +124,18 @@ final class BatchWriter {
         return at;
     }
 
+    private void addToDigest(final DirectBuffer memory, final int frame) {
+        digest = Batch.digest(digest, memory, frame);
+    }
+
     /** Publishes the open batch, if there is one. */
-    void publish(final long durableIndex) {
+    void publish(final long durableIndex, final boolean isFormat2) {
         if (batchPosition != NONE) {
             Batch.seal(batch, batchPosition, segment.number(), identity, batchFirst, lastIndex,
                     batchTermBefore, durableIndex);
+            if (isFormat2) {
+                Batch.vouch(batch, end, digest);
+            }
             open.publish(end);
             batchPosition = NONE;
         }

@@ -10,10 +10,12 @@ import org.agrona.DirectBuffer;
  * Examines a batch that is not whole or does not continue the log, and tells a torn tail from
  * damage.
  *
- * <p>If the power failed during a write, some sector of this batch, or of one before it, never
- * reached the disk and is still full of zeros, and no later header says that the lost entries were
- * durable. Anything else is damage that only other members can repair: cutting it off could lose
- * entries that this member has acknowledged.
+ * <p>A torn tail is what a power failure leaves of batches that were not durable yet. So no later
+ * header may say that the lost entries were durable. In a file that was full of zeros, a sector of
+ * the batch, or of one before it, must still be zero. In a used file a lost sector may hold
+ * anything; there the host must have restarted since, and the hard state must not call the entries
+ * durable either. Anything else is damage that only other members can repair: cutting it off could
+ * lose entries that this member has acknowledged.
  */
 final class DamageReport {
     private static final int SECTOR = 512;
@@ -40,22 +42,30 @@ final class DamageReport {
         this.at = at;
     }
 
-    /** Whether a whole batch header lies anywhere from a position on. */
-    static boolean hidesBatch(final DirectBuffer memory, final int from) {
-        int at = from;
-        while (at < memory.capacity() && !Batch.claims(memory, at)) {
-            at += EntryFrame.ALIGNMENT;
-        }
-        return at < memory.capacity();
-    }
-
-    /** Whether a later header says that an entry was durable which is missing now. */
-    boolean isKnownDurable(final int end, final List<SealedSegment> newer) {
+    /**
+     * Whether a power failure explains the batch and all that follows.
+     *
+     * @param end the end of the last good batch in the segment
+     * @param newer the segments after it
+     */
+    boolean isTornTail(final LastRun lastRun, final int end, final List<SealedSegment> newer) {
         long missing = missingBy(segment, end, recovery.lastIndex() + 1);
         for (final SealedSegment other : newer) {
             missing = missingBy(other, 0, missing);
         }
-        return missing == KNOWN_DURABLE;
+        if (missing == KNOWN_DURABLE) {
+            return false;
+        }
+        if (!lastRun.hasUsedFiles()) {
+            return looksTorn();
+        }
+        final boolean isKept = lastRun.keptIndex() > 0 && missing <= lastRun.keptIndex();
+        return lastRun.mayHaveLostPower() && !isKept && !hasForeignStart();
+    }
+
+    /** A used file begins with a length of 0, and its first header lies within one sector. */
+    private boolean hasForeignStart() {
+        return isPublished && at == 0 && !recovery.belongsHere(segment, at);
     }
 
     /**
@@ -78,7 +88,7 @@ final class DamageReport {
     }
 
     /** Whether some sector was never written, as after a power failure. */
-    boolean looksTorn() {
+    private boolean looksTorn() {
         if (!isPublished) {
             return true;                     // only zeros, or never published
         }
@@ -88,7 +98,7 @@ final class DamageReport {
         if (!recovery.belongsHere(segment, at) || Batch.end(memory, at) < 0) {
             return false;
         }
-        if (LogRecovery.holdsWholeEntries(memory, at)) {
+        if (Batch.holdsWholeEntries(memory, at)) {
             return true;                     // what came before it never arrived
         }
         final int bad = firstBadFrame();
@@ -167,7 +177,7 @@ final class DamageReport {
     /** Whether the segment itself is good but begins with a later entry than it should. */
     private boolean isAfterGap() {
         return isPublished && at == segment.published(0) && recovery.belongsHere(segment, at)
-                && Batch.end(memory, at) >= 0 && LogRecovery.holdsWholeEntries(memory, at)
+                && Batch.end(memory, at) >= 0 && Batch.holdsWholeEntries(memory, at)
                 && Batch.firstIndex(memory, at) > recovery.lastIndex() + 1;
     }
 }

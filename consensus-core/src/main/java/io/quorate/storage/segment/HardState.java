@@ -24,9 +24,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  *  +----------------+---------------------------------+----------------+
  *  |     (name)     | newest | synced |   kept index   |    end index   |
  *  +----------------+--------+--------+----------------+----------------+
- *  |  stop  |holder |
- *  +----------------+
- *  128              136
+ *  |  stop  |holder |highest|
+ *  +----------------+--------+
+ *  128              136      140
  * </pre>
  * {@code crc32c} covers everything after it. {@code sequence} rises with each change. {@code
  * pages?} is 1 if the last run used {@code durability = page-cache}, and {@code boot id} is the
@@ -39,21 +39,24 @@ import org.agrona.concurrent.UnsafeBuffer;
  * after a clean stop the log ends with {@code end index}. {@code holder} is the member whose log
  * this one has heard of while it had none; builds that do not know the field keep it as it is.
  *
- * <p>Version 3 ends before {@code newest}; the fields after it count as 0. Version 5 has the fields
- * of version 4. It marks a directory that may hold the formats of an upgraded cluster, so that old
- * builds refuse it. A flyweight with a buffer of its own; not thread safe.
+ * <p>{@code highest} is the highest number of a segment that was ever written to; it never falls.
+ *
+ * <p>Version 3 ends before {@code newest}, versions 4 and 5 before {@code highest}; the fields
+ * after the end count as 0. Versions 5 and 6 mark a directory that may hold the formats of an
+ * upgraded cluster, so that old builds refuse it. A flyweight with a buffer of its own; not thread
+ * safe.
  */
 final class HardState {
     /** Length of the whole record, in bytes. */
-    static final int LENGTH = 136;
+    static final int LENGTH = 140;
     /** Length of the longest storage name. */
     static final int MAX_NAME_LENGTH = 16;
     /** The version of this record that is written until the cluster is upgraded. */
     static final int VERSION = 4;
     /** The version that is written from then on, and the newest that is read. */
-    static final int UPGRADED_VERSION = 5;
-    /** The version of the segment format that is written; see {@link Batch}. */
-    static final int LOG_VERSION = 1;
+    static final int UPGRADED_VERSION = 6;
+    /** The newest version of the segment format; see {@link Batch}. */
+    static final int LOG_VERSION = 2;
 
     /** How a run ended. */
     enum Stop {
@@ -76,7 +79,6 @@ final class HardState {
     }
 
     private static final int OLDEST_VERSION = 3;
-    private static final int OLDEST_LENGTH = 104;
     private static final long MAGIC = 0x45_54_41_52_4F_55_51L;      // "QUORATE"
     private static final int VERSION_SHIFT = 56;
     private static final int CRC = 8;
@@ -98,6 +100,7 @@ final class HardState {
     private static final int END_INDEX = 120;
     private static final int STOP = 128;
     private static final int LOG_HOLDER = 132;
+    private static final int HIGHEST_SEGMENT = 136;
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[LENGTH]);
 
@@ -111,13 +114,19 @@ final class HardState {
         if (version < OLDEST_VERSION || version > UPGRADED_VERSION) {
             return false;
         }
-        final int length = version == OLDEST_VERSION ? OLDEST_LENGTH : LENGTH;
+        final int length = lengthOf(version);
         buffer.setMemory(0, LENGTH, (byte) 0);
         buffer.putBytes(0, file, at, length);
         return buffer.getInt(CRC, LITTLE_ENDIAN) == checksum(length);
     }
 
-    /** The version is outside the checksum's range, so version 5 inverts the checksum. */
+    /** The length of a record of that version, in bytes. */
+    static int lengthOf(final int version) {
+        return version == OLDEST_VERSION ? NEWEST_SEGMENT
+                : version < UPGRADED_VERSION ? HIGHEST_SEGMENT : LENGTH;
+    }
+
+    /** The version is outside the checksum's range, so the upgraded ones invert the checksum. */
     private int checksum(final int length) {
         final int crc = Crc32c.of(buffer, MEMBER, length - MEMBER);
         return isUpgraded() ? ~crc : crc;
@@ -146,8 +155,9 @@ final class HardState {
      * @return the first {@link #LENGTH} bytes are ready to be written
      */
     DirectBuffer seal() {
-        putVersion(isUpgraded() ? UPGRADED_VERSION : VERSION);
-        buffer.putInt(CRC, checksum(LENGTH), LITTLE_ENDIAN);
+        final int version = isUpgraded() ? UPGRADED_VERSION : VERSION;
+        putVersion(version);
+        buffer.putInt(CRC, checksum(lengthOf(version)), LITTLE_ENDIAN);
         return buffer;
     }
 
@@ -155,14 +165,15 @@ final class HardState {
         buffer.putLong(0, (long) version << VERSION_SHIFT | MAGIC, LITTLE_ENDIAN);
     }
 
-    /** Raises the version for good, so that old builds refuse the file. */
-    void setUpgraded() {
+    /** Raises the version for good, so that old builds refuse the file, and that of the log. */
+    void setUpgraded(final int logVersion) {
         putVersion(UPGRADED_VERSION);
+        buffer.putInt(LOG_FORMAT, Math.max(logVersion, logVersion()), LITTLE_ENDIAN);
         buffer.putLong(SEQUENCE, sequence() + 1, LITTLE_ENDIAN);
     }
 
     boolean isUpgraded() {
-        return version(buffer, 0) == UPGRADED_VERSION;
+        return version(buffer, 0) > VERSION;
     }
 
     /** Sets the owner of new storage. */
@@ -182,17 +193,23 @@ final class HardState {
         buffer.putInt(IS_PAGE_CACHE, durability == Durability.PAGE_CACHE ? 1 : 0, LITTLE_ENDIAN);
         buffer.putLong(BOOT_ID, bootId.getMostSignificantBits(), LITTLE_ENDIAN);
         buffer.putLong(BOOT_ID + 8, bootId.getLeastSignificantBits(), LITTLE_ENDIAN);
-        buffer.putInt(LOG_FORMAT, LOG_VERSION, LITTLE_ENDIAN);
+        buffer.putInt(LOG_FORMAT, logVersion(), LITTLE_ENDIAN);
         buffer.putInt(STOP, Stop.NONE.code, LITTLE_ENDIAN);
         buffer.putLong(SEQUENCE, sequence() + 1, LITTLE_ENDIAN);
     }
 
     /** Records how far the log goes. */
     void setLogEnd(final int newestSegment, final int syncedSegment, final long keptIndex) {
+        noteSegment(newestSegment);
         buffer.putInt(NEWEST_SEGMENT, newestSegment, LITTLE_ENDIAN);
         buffer.putInt(SYNCED_SEGMENT, syncedSegment, LITTLE_ENDIAN);
         buffer.putLong(KEPT_INDEX, keptIndex, LITTLE_ENDIAN);
         buffer.putLong(SEQUENCE, sequence() + 1, LITTLE_ENDIAN);
+    }
+
+    /** Notes that a segment has had that number; it is written with the next change. */
+    void noteSegment(final int number) {
+        buffer.putInt(HIGHEST_SEGMENT, Math.max(number, highestSegment()), LITTLE_ENDIAN);
     }
 
     /** Records how the run ended; {@code endIndex} matters only after a clean stop. */
@@ -274,6 +291,10 @@ final class HardState {
 
     int newestSegment() {
         return buffer.getInt(NEWEST_SEGMENT, LITTLE_ENDIAN);
+    }
+
+    int highestSegment() {
+        return Math.max(newestSegment(), buffer.getInt(HIGHEST_SEGMENT, LITTLE_ENDIAN));
     }
 
     int syncedSegment() {

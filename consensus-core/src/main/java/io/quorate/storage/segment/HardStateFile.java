@@ -1,63 +1,40 @@
 package io.quorate.storage.segment;
 
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
-import static java.nio.file.StandardOpenOption.WRITE;
-
 import io.quorate.port.Durability;
 import io.quorate.port.StorageException;
 import io.quorate.port.VoteStore;
-import io.quorate.storage.Disk;
 import io.quorate.storage.TermAndVote;
-import io.quorate.storage.UninterruptibleFile;
 import io.quorate.storage.segment.HardState.Stop;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Stores a member's term and vote and its storage's identity, in a file with two slots.
- * <pre>
- *  0                         4096                      8192
- *  +-------------------------+-------------------------+
- *  | {@link HardState} | 0 ...      | HardState | 0 ...         |
- *  +-------------------------+-------------------------+
- * </pre>
- * Each state is written to the first slot and then, when it is safe there, to the second. It counts
- * once both slots hold it. At most one slot can be torn, and the other is at least as new as
- * anything that the node has sent to others. With {@code durability = page-cache} the node's thread
- * writes the file itself; with {@code fsync} a background thread writes and syncs it.
+ * Stores a member's term and vote and its storage's identity, in {@link HardStateSlots}. With
+ * {@code durability = page-cache} the node's thread writes the file itself; with {@code fsync} a
+ * background thread writes and syncs it.
  *
  * <p>If log and snapshots were closed with everything on the disk, closing this file marks a clean
  * stop, whatever the durability. The next opening removes the mark before anything is appended.
  */
 final class HardStateFile implements VoteStore, LogEndRecorder {
-    private static final int SLOT_BYTES = 4 << 10;
-    private static final int SLOTS = 2;
-
     private final Path file;
     private final FailureLatch failure;
-    private final OperatorAdvice advice;
+    private final int upgradedLogVersion;
     private final AutoCloseable directoryLock;
-    private final UninterruptibleFile disk;
-    /** A slot to write; a part of one would first be read from the disk if it was not cached. */
-    private final ByteBuffer bytes = ByteBuffer.allocateDirect(SLOT_BYTES);
+    private final HardStateSlots slots;
     /** The newest state; guarded by itself. */
-    private final HardState state = new HardState();
+    private final HardState state;
     /** A copy for the thread that writes. */
     private final HardState written = new HardState();
     private final TermAndVote termAndVote = new TermAndVote();
-    private long identity;
+    private final long identity;
     private int incarnation;
     private long storedSequence;             // sequence of the newest term and vote
     private long upgradedSequence;           // sequence of the mark of the upgrade, if of this run
     private volatile long durableSequence;   // sequence of the newest state in both slots
+    private volatile boolean isFormat2;      // as both slots have it
     private StorageThread sync;              // null without fsync
     private boolean isStarted;
     private boolean isLogSynced;                        // these three decide how it is closed
@@ -65,88 +42,24 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     private long endIndex;
     private boolean isClosed;
 
-    /** Creates the file for new storage, atomically. */
-    static void create(final Path file, final HardState state) throws IOException {
-        final Path unfinished = file.resolveSibling(file.getFileName() + ".new");
-        try (FileChannel channel =
-                FileChannel.open(unfinished, CREATE, TRUNCATE_EXISTING, WRITE)) {
-            final byte[] slot = new byte[HardState.LENGTH];
-            state.seal().getBytes(0, slot);
-            Disk.fill(channel, (long) SLOTS * SLOT_BYTES, Durability.FSYNC);
-            for (int at = 0; at < SLOTS * SLOT_BYTES; at += SLOT_BYTES) {
-                Disk.write(channel.position(at), ByteBuffer.wrap(slot));
-            }
-            channel.force(true);
-        }
-        Files.move(unfinished, file, ATOMIC_MOVE);
-        Disk.forceDirectory(file.getParent());
-    }
-
     /**
      * Reads the file and changes nothing. {@link #startRun} must come before any use as a vote
      * store.
      *
+     * @param upgradedLogVersion the format of the log from the cluster's upgrade on
      * @param directoryLock closed together with this file
      * @throws StorageException if neither slot is whole
      */
-    HardStateFile(final Path file, final OperatorAdvice advice, final AutoCloseable directoryLock)
-            throws IOException {
+    HardStateFile(final Path file, final int upgradedLogVersion, final OperatorAdvice advice,
+            final AutoCloseable directoryLock) throws IOException {
         this.file = file;
-        this.advice = advice;
-        this.failure = new FailureLatch("the hard state in " + file);
+        this.upgradedLogVersion = upgradedLogVersion;
         this.directoryLock = directoryLock;
-        disk = UninterruptibleFile.toWrite(file);
-        try {
-            if (Files.size(file) != (long) SLOTS * SLOT_BYTES) {
-                throw damaged();
-            }
-            final ByteBuffer slots = ByteBuffer.allocate(SLOTS * SLOT_BYTES);
-            disk.read(slots, 0);
-            readNewest(new UnsafeBuffer(slots));
-        } catch (final IOException | StorageException e) {
-            release();
-            throw e;
-        }
-    }
-
-    private void readNewest(final UnsafeBuffer slots) {
-        boolean isAnyWhole = false;
-        int version = -1;
-        for (int at = 0; at < slots.capacity(); at += SLOT_BYTES) {
-            version = Math.max(version, HardState.version(slots, at));
-            if (written.read(slots, at)
-                    && (!isAnyWhole || written.sequence() > state.sequence())) {
-                state.set(written);
-                isAnyWhole = true;
-            }
-        }
-        if (!isAnyWhole) {
-            throw version > HardState.UPGRADED_VERSION
-                    ? newer("format " + version, HardState.UPGRADED_VERSION)
-                    : HardState.isOutdated(slots, 0) && HardState.isOutdated(slots, SLOT_BYTES)
-                            ? outdated() : damaged();
-        }
-        if (state.logVersion() > HardState.LOG_VERSION) {
-            throw newer("a log of format " + state.logVersion(), HardState.LOG_VERSION);
-        }
+        failure = new FailureLatch("the hard state in " + file);
+        state = HardStateSlots.read(file, advice);
+        slots = new HardStateSlots(file);
         identity = state.identity();
         termAndVote.replace(state.term(), state.votedFor(), state.promiseNs());
-    }
-
-    private StorageException damaged() {
-        return new StorageException(file + " is damaged in both of its copies, so nobody knows how"
-                + " this member has voted; " + advice.replace());
-    }
-
-    private StorageException newer(final String what, final int known) {
-        return new StorageException(file + " was written by a newer version of Quorate, with "
-                + what + "; this one reads up to " + known + ": start the member with the newer"
-                + " version");
-    }
-
-    private StorageException outdated() {
-        return new StorageException(file + " was written by a version of Quorate that stores"
-                + " differently; open it with that version, or " + advice.replace());
     }
 
     /** The state as it was read from the file. */
@@ -155,11 +68,18 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     }
 
     /**
-     * Durably records that no segment newer than that one is needed, before empty ones are deleted.
+     * Durably records which segments a repair keeps, before it deletes the others.
+     *
+     * @param newestKept no newer segment is needed
+     * @param newestFound no later segment may have this number or a lower one
      */
-    void setNewestSegment(final int newerThan) throws IOException {
-        state.setLogEnd(newerThan, state.syncedSegment(), state.keptIndex());
-        sync();
+    void beforeRepair(final int newestKept, final int newestFound) throws IOException {
+        if (newestKept < state.newestSegment() || newestFound > state.highestSegment()) {
+            state.noteSegment(newestFound);
+            state.setLogEnd(Math.min(newestKept, state.newestSegment()), state.syncedSegment(),
+                    state.keptIndex());
+            sync();
+        }
     }
 
     /**
@@ -179,6 +99,9 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     void startRun(final Durability durability, final UUID bootId, final int syncedSegment)
             throws IOException {
         state.countOpening(durability, bootId);
+        if (state.isUpgraded()) {
+            state.setUpgraded(upgradedLogVersion);       // an earlier build may have marked it
+        }
         state.setLogEnd(state.newestSegment(), syncedSegment, state.keptIndex());
         incarnation = state.incarnation();
         storedSequence = state.sequence();
@@ -202,13 +125,8 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     }
 
     private void write(final boolean isForced) throws IOException {
-        written.seal().getBytes(0, bytes, 0, HardState.LENGTH);
-        for (int at = 0; at < SLOTS * SLOT_BYTES; at += SLOT_BYTES) {
-            disk.write(bytes.clear(), at);
-            if (isForced) {
-                disk.force();
-            }
-        }
+        slots.write(written, isForced);
+        isFormat2 = written.logVersion() == 2;
         durableSequence = written.sequence();
     }
 
@@ -268,7 +186,7 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
         failure.check();
         if (!state.isUpgraded()) {
             synchronized (state) {
-                state.setUpgraded();
+                state.setUpgraded(upgradedLogVersion);
                 storedSequence = state.sequence();
             }
             upgradedSequence = storedSequence;
@@ -296,6 +214,16 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
         } catch (final IOException e) {
             throw failure.set(e);
         }
+    }
+
+    @Override
+    public boolean isFormat2() {
+        return isFormat2;
+    }
+
+    @Override
+    public int highestSegment() {
+        return state.highestSegment();
     }
 
     @Override
@@ -384,6 +312,6 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     }
 
     private void release() {
-        CloseHelper.quietCloseAll(disk, directoryLock);
+        CloseHelper.quietCloseAll(slots, directoryLock);
     }
 }

@@ -5,33 +5,19 @@ package io.quorate.storage.segment;
  * by the log's thread.
  */
 interface LogEndRecorder {
-    /** Records nothing. */
-    LogEndRecorder NONE = new LogEndRecorder() {
-        @Override
-        public int syncedSegment() {
-            return 0;
-        }
-
-        @Override
-        public void onSegment(final int number, final long keptIndex) {
-            // nothing is recorded
-        }
-
-        @Override
-        public void onSyncing() {
-            // nothing is recorded
-        }
-
-        @Override
-        public void onLogSynced(final int newestSegment, final long endIndex) {
-            // nothing is recorded
-        }
-    };
-
     /**
      * The number of the last segment that was synced, with all before it, when the log was opened.
      */
     int syncedSegment();
+
+    /** The highest number of a segment that an earlier run wrote to, even if it is gone. */
+    int highestSegment();
+
+    /**
+     * Whether it is durably recorded that the log may have format 2 and used files. Once true, it
+     * stays so. Any thread may call it.
+     */
+    boolean isFormat2();
 
     /**
      * Called when the log starts to write to a new segment.

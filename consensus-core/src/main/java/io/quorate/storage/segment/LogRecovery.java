@@ -28,17 +28,15 @@ final class LogRecovery {
     private final Segments segments;
     private final long identity;
     private final OperatorAdvice advice;
+    private final LastRun lastRun;
     private final List<SealedSegment> sealed;
     private final LogChunks<IndexedSegment> kept = new LogChunks<>();
     private final Deque<IndexedSegment> superseded = new ArrayDeque<>();  // newest first
     /** The end of the last good batch in each segment. */
     private final int[] ends;
-    /** Whether anything follows that end, for each segment before the one with the torn tail. */
-    private final boolean[] hasTraces;
+    private final SegmentTail[] tails;
     /** The place in {@link #sealed} of the segment that the log begins in. */
     private int begin;
-    /** The place in {@link #sealed} of the first segment with a torn tail; its size if none has. */
-    private int tornSegment;
     private long termBeforeFirst;
     private long lastIndex;
     private long lastTerm;
@@ -51,9 +49,9 @@ final class LogRecovery {
      * @throws StorageException naming file, position and remedy if they are damaged, unless the
      *         operator accepts the loss: then the log ends before the damage
      */
-    static LogRecovery of(final Segments segments, final long identity, final OperatorAdvice advice)
-            throws IOException {
-        final LogRecovery recovery = new LogRecovery(segments, identity, advice);
+    static LogRecovery of(final Segments segments, final long identity, final OperatorAdvice advice,
+            final LastRun lastRun) throws IOException {
+        final LogRecovery recovery = new LogRecovery(segments, identity, advice, lastRun);
         try {
             recovery.scan();
             return recovery;
@@ -63,15 +61,15 @@ final class LogRecovery {
         }
     }
 
-    private LogRecovery(final Segments segments, final long identity, final OperatorAdvice advice)
-            throws IOException {
+    private LogRecovery(final Segments segments, final long identity, final OperatorAdvice advice,
+            final LastRun lastRun) throws IOException {
+        this.lastRun = lastRun;
         this.segments = segments;
         this.identity = identity;
         this.advice = advice;
         this.sealed = segments.sealed();
         this.ends = new int[sealed.size()];
-        this.hasTraces = new boolean[sealed.size()];
-        this.tornSegment = sealed.size();
+        this.tails = new SegmentTail[sealed.size()];
     }
 
     /** Closes all segments. Call it if no log is opened from them. */
@@ -105,11 +103,6 @@ final class LogRecovery {
         return sealed.isEmpty() ? 0 : sealed.get(sealed.size() - 1).number();
     }
 
-    /** A number for the next segment that none has had before. */
-    int nextNumber() {
-        return newestFound() + 1;
-    }
-
     /** The highest number of a segment that {@link #repairs} will keep; 0 if it keeps none. */
     int newestKept() {
         return kept.size() == 0 ? 0 : kept.last().number();
@@ -133,12 +126,25 @@ final class LogRecovery {
 
     private void scan() {
         begin = newestBeginning();
+        boolean isEnded = false;
         for (int ordinal = begin; ordinal < sealed.size(); ordinal++) {
-            if (!scan(ordinal)) {
-                tornSegment = ordinal;
-                return;
+            if (isEnded) {
+                tails[ordinal] = tailAfterEnd(sealed.get(ordinal));
+            } else {
+                isEnded = !scan(ordinal);
             }
         }
+    }
+
+    /** The tail of a segment behind the end of the log. Damage may have taken all its headers. */
+    private SegmentTail tailAfterEnd(final SealedSegment segment) {
+        final SegmentTail tail = tailOf(segment, 0);
+        return advice.isLossAccepted() && tail.endsLog() ? SegmentTail.whole(segment) : tail;
+    }
+
+    private SegmentTail tailOf(final SealedSegment segment, final int from) {
+        return lastRun.hasUsedFiles() ? SegmentTail.inUsedFile(segment, from, identity)
+                : SegmentTail.inZeros(segment, from);
     }
 
     /** The newest segment whose first batch begins the log anew; segments before it are void. */
@@ -158,7 +164,7 @@ final class LogRecovery {
             requireReadable(segment, Batch.end(memory, at));
         }
         return at != SealedSegment.NONE && belongsHere(segment, at) && Batch.end(memory, at) >= 0
-                && Batch.beginsAnew(memory, at) && holdsWholeEntries(memory, at);
+                && Batch.beginsAnew(memory, at) && Batch.holdsWholeEntries(memory, at);
     }
 
     private void requireReadable(final SealedSegment segment, final int to) {
@@ -184,22 +190,19 @@ final class LogRecovery {
                 new IndexedSegment(segment, memory.capacity() / EXPECTED_FRAME_LENGTH, 0);
         int end = 0;
         int at = segment.published(end);
-        while (at != SealedSegment.NONE) {
-            if (!continuesLog(ordinal, chunk, at) || !holdsWholeEntries(memory, at)) {
-                requireTornTail(ordinal, at, true);
-                return false;
-            }
+        while (at != SealedSegment.NONE && continuesLog(ordinal, chunk, at)
+                && Batch.holdsWholeEntries(memory, at)) {
             acceptBatch(chunk, at);
             end = Batch.end(memory, at);
-            ends[ordinal] = end;
             at = segment.published(end);
         }
-        hasTraces[ordinal] = segment.hasTraces(end);
-        if (hasTraces[ordinal] && DamageReport.hidesBatch(memory, end)) {
-            requireTornTail(ordinal, end, false);
-            return false;
+        final SegmentTail tail = tailOf(segment, end);
+        ends[ordinal] = end;
+        tails[ordinal] = tail;
+        if (tail.endsLog()) {
+            requireTornTail(ordinal, at == SealedSegment.NONE ? end : at, at != SealedSegment.NONE);
         }
-        return true;
+        return !tail.endsLog();
     }
 
     private boolean continuesLog(final int ordinal, final IndexedSegment chunk, final int at) {
@@ -232,24 +235,6 @@ final class LogRecovery {
         return index < kept.first().base() ? termBeforeFirst : kept.holding(index).termAt(index);
     }
 
-    static boolean holdsWholeEntries(final DirectBuffer memory, final int at) {
-        final int end = Batch.end(memory, at);
-        final long last = Batch.lastIndex(memory, at);
-        long index = Batch.firstIndex(memory, at);
-        long term = Batch.termBefore(memory, at);
-        int position = at + Batch.HEADER_LENGTH;
-        while (position < end) {
-            final int length = EntryFrame.check(memory, position, end, index);
-            if (length < 0 || EntryFrame.term(memory, position) < term) {
-                return false;
-            }
-            term = EntryFrame.term(memory, position);
-            index += EntryFrame.count(memory, position);
-            position += length;
-        }
-        return index == last + 1;
-    }
-
     /**
      * Returns if the bytes there, and all that follow, are a torn tail that may be set aside.
      *
@@ -258,10 +243,13 @@ final class LogRecovery {
     private void requireTornTail(final int ordinal, final int at, final boolean isPublished) {
         final DamageReport damage = new DamageReport(this, sealed.get(ordinal), at, isPublished);
         final List<SealedSegment> later = sealed.subList(ordinal + 1, sealed.size());
-        if (!advice.isLossAccepted()
-                && (!damage.looksTorn() || damage.isKnownDurable(ends[ordinal], later))) {
+        if (damage.isTornTail(lastRun, ends[ordinal], later)) {
+            return;
+        }
+        if (!advice.isLossAccepted()) {
             throw damage.exception(ordinal == 0 ? 0 : sealed.get(ordinal - 1).number());
         }
+        tails[ordinal] = SegmentTail.whole(sealed.get(ordinal));
     }
 
     /** Whether there is a whole batch header that this storage wrote for that very segment. */
@@ -319,21 +307,8 @@ final class LogRecovery {
     /** What must be done to the files before the log can go on. */
     SegmentRepair repairs() {
         return new SegmentRepair(sealed.subList(begin, sealed.size()), sealed.subList(0, begin),
-                superseded, kept, Arrays.copyOfRange(ends, begin, ends.length), hasLeftovers());
-    }
-
-    /**
-     * For each segment from the log's beginning on, whether anything follows its last good batch.
-     */
-    private boolean[] hasLeftovers() {
-        final boolean[] hasLeftovers = new boolean[sealed.size() - begin];
-        for (int i = 0; i < hasLeftovers.length; i++) {
-            final SealedSegment segment = sealed.get(begin + i);
-            final int end = ends[begin + i];
-            hasLeftovers[i] = begin + i < tornSegment ? hasTraces[begin + i]
-                    : segment.published(end) >= 0 || segment.hasTraces(end);
-        }
-        return hasLeftovers;
+                superseded, kept, Arrays.copyOfRange(ends, begin, ends.length),
+                Arrays.copyOfRange(tails, begin, tails.length));
     }
 
     /** Names the gap between two segments whose entries do not follow each other, for a message. */

@@ -4,7 +4,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A segment that this run created and writes batches to. All its blocks are allocated from the
- * start, and it is full of zeros. Only the log's thread calls these methods.
+ * start, and it is full of zeros unless it is {@linkplain Segments#reuse reused}. Only the log's
+ * thread calls these methods.
  */
 public interface OpenSegment extends Segment {
     /**

@@ -53,7 +53,16 @@ public interface SealedSegment extends Segment {
     void setAside(int from) throws IOException;
 
     /**
-     * Frees the disk space from a position on, which holds nothing but zeros. Optional.
+     * Like {@link #setAside(int)}, for a file that may be {@linkplain Segments#reuse reused}: the
+     * bytes from {@code to} on are an earlier segment's, and are dropped.
+     */
+    default void setAside(final int from, final int to) throws IOException {
+        setAside(from);
+    }
+
+    /**
+     * Durably drops the bytes from a position on. Optional, unless files are {@linkplain
+     * Segments#reuse reused}: the bytes are zeros otherwise.
      *
      * @param from the end of the last batch
      */

@@ -23,6 +23,7 @@ final class SegmentPool implements StorageThread.Task {
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
     private final Segments segments;
+    private final LogEndRecorder recorder;
     private final FailureLatch failure;
     private final StorageThread thread;
     private final PagePrefault prefault = new PagePrefault();
@@ -41,8 +42,9 @@ final class SegmentPool implements StorageThread.Task {
 
     /** Starts a thread of that name, which creates the segment of that number. */
     SegmentPool(final String name, final FailureLatch failure, final Segments segments,
-            final int nextNumber) {
+            final LogEndRecorder recorder, final int nextNumber) {
         this.segments = segments;
+        this.recorder = recorder;
         this.failure = failure;
         this.nextNumber = nextNumber;
         this.thread = StorageThread.start(name, failure, this);
@@ -83,9 +85,7 @@ final class SegmentPool implements StorageThread.Task {
     private void make() throws IOException {
         isRetried = false;
         try {
-            final int batchLength = wantedBatchLength;
-            final OpenSegment made = batchLength <= segments.maxBatchLength()
-                    ? segments.create(nextNumber) : segments.createFor(nextNumber, batchLength);
+            final OpenSegment made = create(wantedBatchLength);
             prefault.begin(made);
             next = new IndexedSegment(made, expectedEntries, expectedRuns);
             nextNumber++;
@@ -100,6 +100,13 @@ final class SegmentPool implements StorageThread.Task {
                     + segments.fileOf(nextNumber) + " (" + e.getMessage() + "); the member goes on"
                     + " until its present file is full, and stops then: make room");
         }
+    }
+
+    private OpenSegment create(final int batchLength) throws IOException {
+        if (batchLength > segments.maxBatchLength()) {
+            return segments.createFor(nextNumber, batchLength);
+        }
+        return recorder.isFormat2() ? segments.reuse(nextNumber) : segments.create(nextNumber);
     }
 
     /**
@@ -138,7 +145,7 @@ final class SegmentPool implements StorageThread.Task {
     }
 
     /**
-     * Returns the next segment, which is full of zeros and takes a batch of that length. Waits
+     * Returns the next segment, which is empty and takes a batch of that length. Waits
      * until there is one. This is the only wait of the log's thread;
      * {@link io.quorate.port.LogStorage#hasRoom} tells how to avoid it.
      */

@@ -18,7 +18,7 @@ final class SegmentRepair {
     private final Collection<IndexedSegment> superseded;
     private final LogChunks<IndexedSegment> kept;
     private final int[] ends;
-    private final boolean[] hasLeftovers;
+    private final SegmentTail[] tails;
 
     /**
      * Plans the repair of a log.
@@ -28,17 +28,17 @@ final class SegmentRepair {
      * @param superseded segments of {@code sealed} that later ones replaced, newest first
      * @param kept the segments that hold the log
      * @param ends the end of the last good batch in each of {@code sealed}
-     * @param hasLeftovers whether anything follows that end
+     * @param tails what follows that end
      */
     SegmentRepair(final List<SealedSegment> sealed, final List<SealedSegment> voided,
             final Collection<IndexedSegment> superseded, final LogChunks<IndexedSegment> kept,
-            final int[] ends, final boolean[] hasLeftovers) {
+            final int[] ends, final SegmentTail[] tails) {
         this.sealed = sealed;
         this.voided = voided;
         this.superseded = superseded;
         this.kept = kept;
         this.ends = ends;
-        this.hasLeftovers = hasLeftovers;
+        this.tails = tails;
     }
 
     /**
@@ -50,8 +50,8 @@ final class SegmentRepair {
         for (int place = sealed.size() - 1; place >= 0; place--) {
             final SealedSegment segment = sealed.get(place);
             final int end = ends[place];
-            final boolean isTorn = hasLeftovers[place];
-            FileErrors.on(segment.file(), () -> clean(segment, end, isTorn));
+            final SegmentTail tail = tails[place];
+            FileErrors.on(segment.file(), () -> clean(segment, end, tail));
         }
         for (int place = voided.size() - 1; place >= 0; place--) {
             voided.get(place).delete();
@@ -61,13 +61,13 @@ final class SegmentRepair {
         }
     }
 
-    private static void clean(final SealedSegment segment, final int end,
-            final boolean hasLeftovers) throws IOException {
-        if (hasLeftovers) {
-            segment.setAside(end);
+    private static void clean(final SealedSegment segment, final int end, final SegmentTail tail)
+            throws IOException {
+        if (tail.end() > end) {
+            segment.setAside(end, tail.end());
         } else if (end == 0) {
             segment.delete();
-        } else if (segment.memory().capacity() - end > TRIM_BYTES) {
+        } else if (tail.endsLog() || segment.memory().capacity() - end > TRIM_BYTES) {
             segment.trim(end);
         }
     }
@@ -88,12 +88,16 @@ final class SegmentRepair {
         return segment.number();
     }
 
-    /** Writes the good bytes again, from a position in the segment of that number on. */
+    /**
+     * Writes the good bytes again, from a position in the segment of that number on, and the length
+     * of 0 behind them.
+     */
     void rewrite(final int fromNumber, final int fromPosition) throws IOException {
         for (int place = 0; place < sealed.size(); place++) {
             final SealedSegment segment = sealed.get(place);
             if (segment.number() >= fromNumber && ends[place] > 0) {
-                segment.rewrite(segment.number() == fromNumber ? fromPosition : 0, ends[place]);
+                segment.rewrite(segment.number() == fromNumber ? fromPosition : 0,
+                        ends[place] + Integer.BYTES);
             }
         }
     }

@@ -35,8 +35,7 @@ public final class SegmentedLog implements LogStorage {
     private final BatchWriter writer;
     private final SegmentPool pool;
     private final DurabilityWatermark watermark;
-    private final Syncer syncer;             // these two are null without fsync
-    private final StorageThread sync;
+    private final Syncer syncer;             // null without fsync
     private final LogEndRecorder recorder;
     private long committedIndex;             // as noteCommitted() reported
     private long termBeforeFirst;
@@ -54,10 +53,10 @@ public final class SegmentedLog implements LogStorage {
         termBeforeFirst = recovered.termBeforeFirst();
         writer = new BatchWriter(settings.identity(), recovered.lastIndex(), recovered.lastTerm());
         watermark = new DurabilityWatermark(recovered.lastIndex());
-        pool = new SegmentPool("quorate-segments " + name, failure, made, recovered.nextNumber());
-        final boolean isSynced = settings.durability() == Durability.FSYNC;
-        syncer = isSynced ? new Syncer(watermark, pool) : null;
-        sync = isSynced ? StorageThread.start("quorate-sync " + name, failure, syncer) : null;
+        pool = new SegmentPool("quorate-segments " + name, failure, made, recorder,
+                Math.max(recovered.newestFound(), recorder.highestSegment()) + 1);
+        syncer = settings.durability() == Durability.FSYNC
+                ? new Syncer("quorate-sync " + name, failure, watermark, pool) : null;
     }
 
     /**
@@ -97,6 +96,14 @@ public final class SegmentedLog implements LogStorage {
     public long durableIndex() {
         failure.check();
         return watermark.durable();
+    }
+
+    @Override
+    public boolean wakeBy(final Runnable waker) {
+        if (syncer != null) {
+            syncer.wakeBy(waker);
+        }
+        return syncer != null;
     }
 
     @Override
@@ -146,7 +153,7 @@ public final class SegmentedLog implements LogStorage {
 
     private void publish() {
         try {
-            writer.publish(knownDurable());
+            writer.publish(knownDurable(), recorder.isFormat2());
         } catch (final InternalError e) {
             throw onMappingFault(e);
         } catch (final UncheckedIOException e) {
@@ -194,7 +201,7 @@ public final class SegmentedLog implements LogStorage {
     private void switchToNextSegment(final int frameLength) {
         writer.switchTo(pool.take(Batch.HEADER_LENGTH + frameLength));
         segments.add(writer.segment());
-        if (sync != null) {
+        if (syncer != null) {
             syncer.add(writer.segment());
         }
         recorder.onSegment(writer.segment().number(),
@@ -217,11 +224,11 @@ public final class SegmentedLog implements LogStorage {
 
     private void advanceWatermark() {
         isChanged = true;
-        if (sync == null) {
+        if (syncer == null) {
             watermark.publishDurable(writer.lastIndex());
         } else {
             watermark.publish(writer.lastIndex());
-            sync.wake();
+            syncer.wake();
         }
     }
 
@@ -245,8 +252,8 @@ public final class SegmentedLog implements LogStorage {
         segments.last().truncateFrom(index);
         writer.truncateTo(index - 1, termAt(index - 1), segments.last() == writer.segment());
         watermark.truncate(index);
-        if (sync != null) {
-            sync.wake();
+        if (syncer != null) {
+            syncer.wake();
         }
         isChanged = true;
     }
@@ -358,10 +365,10 @@ public final class SegmentedLog implements LogStorage {
 
     /** Syncs everything, whatever the durability: a log that was closed survives power loss. */
     private void syncAll() {
-        if (sync == null) {
+        if (syncer == null) {
             ClosingSync.run(segments, recorder, name, failure);
         } else {
-            sync.close();
+            syncer.close();
         }
         if (!failure.isSet()) {
             // the segment with the last batch
@@ -372,8 +379,8 @@ public final class SegmentedLog implements LogStorage {
     }
 
     private void release() {
-        if (sync != null) {
-            sync.close();
+        if (syncer != null) {
+            syncer.close();
         }
         pool.close();
         while (segments.size() > 0) {

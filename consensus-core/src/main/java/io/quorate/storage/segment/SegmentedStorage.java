@@ -12,6 +12,7 @@ import io.quorate.storage.Identity;
 import io.quorate.storage.segment.HardState.Stop;
 import io.quorate.wire.EntryFrame;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.UUID;
 import org.agrona.CloseHelper;
 
@@ -59,6 +60,20 @@ public final class SegmentedStorage {
     public static Storage openDespiteLoss(final Settings settings, final String name,
             final Segments.Opener opener) {
         return new SegmentedStorage(settings, name, opener, HostBootId.id(), true).open();
+    }
+
+    /**
+     * The name of the kind of storage that a directory has.
+     *
+     * @return null if it holds no storage, or none that can be read; opening it tells why
+     */
+    public static String nameOf(final Path directory) {
+        try {
+            return HardStateSlots.read(new StorageDirectory(directory, OperatorAdvice.REJOIN)
+                    .hardState(), OperatorAdvice.REJOIN).storageName();
+        } catch (final IOException | StorageException e) {
+            return null;
+        }
     }
 
     /** Opens on a thread of its own: an interrupt of the caller would close the files. */
@@ -132,9 +147,10 @@ public final class SegmentedStorage {
         if (isNew) {
             directory.prepare();
             FileErrors.on(directory.hardState(),
-                    () -> HardStateFile.create(directory.hardState(), newState()));
+                    () -> HardStateSlots.create(directory.hardState(), newState()));
         }
-        final HardStateFile votes = new HardStateFile(directory.hardState(), advice, directory);
+        final HardStateFile votes = new HardStateFile(directory.hardState(),
+                segments.reusesFiles() ? 2 : 1, advice, directory);
         final SnapshotDirectory snapshots =
                 new SnapshotDirectory(directory.snapshots(), settings.clusterId(), advice);
         LogStorage log = null;
@@ -161,7 +177,8 @@ public final class SegmentedStorage {
     /** Reads the log and checks that it is complete. Changes nothing. */
     private LogRecovery recover(final HardState state, final SnapshotDirectory snapshots)
             throws IOException {
-        final LogRecovery recovery = LogRecovery.of(segments, state.identity(), advice);
+        final LogRecovery recovery = LogRecovery.of(segments, state.identity(), advice,
+                lastRun(state, snapshots.lastIndex()));
         try {
             snapshots.requireNoGap(recovery.firstIndex());
             if (!advice.isLossAccepted()) {
@@ -172,6 +189,13 @@ public final class SegmentedStorage {
             recovery.close();
             throw e;
         }
+    }
+
+    private LastRun lastRun(final HardState state, final long snapshotIndex) {
+        final boolean mayHaveLostPower = state.stop() != Stop.CLEAN
+                && !HostBootId.isBootOfLastRun(bootId, directory.hardState(), state);
+        return new LastRun(state.logVersion() == 2, mayHaveLostPower,
+                state.keptIndex() > snapshotIndex ? state.keptIndex() : 0);
     }
 
     /** Checks that the log goes as far as the hard state says. */
@@ -205,9 +229,8 @@ public final class SegmentedStorage {
             final int unsynced = rewrite(repair, recovery, before);
             if (advice.isLossAccepted()) {
                 votes.acceptLoss(recovery.newestKept(), recovery.lastIndex());
-            } else if (recovery.newestKept() < before.newestSegment()) {
-                votes.setNewestSegment(recovery.newestKept());
             }
+            votes.beforeRepair(recovery.newestKept(), recovery.newestFound());
             repair.clean();
             if (isSynced() && before.usedPageCache() && before.stop() != Stop.CLEAN) {
                 votes.markSyncing();

@@ -51,6 +51,21 @@ public interface Segments extends AutoCloseable {
                 + " takes " + maxBatchLength() + "; start this member with a longer segment");
     }
 
+    /** Whether {@link #reuse} may return used files. The log is then written in format 2. */
+    default boolean reusesFiles() {
+        return false;
+    }
+
+    /**
+     * Creates a segment like {@link #create}, but may take the file of a segment that this run has
+     * deleted, without filling it with zeros. Two lengths must be 0 in such a file: that of its
+     * first batch, durably, before the file becomes a segment; and that of the next batch, before
+     * {@link OpenSegment#publish} stores the length of the one in front of it.
+     */
+    default OpenSegment reuse(final int number) throws IOException {
+        return create(number);
+    }
+
     /** The longest batch that fits into a segment of {@link #create}, in bytes. */
     int maxBatchLength();
 

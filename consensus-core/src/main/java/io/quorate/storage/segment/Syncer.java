@@ -15,12 +15,34 @@ final class Syncer implements StorageThread.Task {
     private final SegmentPool pool;
     private final Queue<IndexedSegment> added = new ConcurrentLinkedQueue<>();
     private final List<IndexedSegment> dirty = new ArrayList<>();   // oldest first
+    private final FailureLatch failure;
+    private final StorageThread thread;
     private long handledRequests;
+    private volatile Runnable waker = () -> {};
 
-    Syncer(final DurabilityWatermark watermark, final SegmentPool pool) {
+    /** Starts a thread of that name. */
+    Syncer(final String name, final FailureLatch failure, final DurabilityWatermark watermark,
+            final SegmentPool pool) {
+        this.failure = failure;
         this.watermark = watermark;
         this.pool = pool;
-        this.handledRequests = watermark.requests();
+        handledRequests = watermark.requests();
+        thread = StorageThread.start(name, failure, this);
+    }
+
+    /** Sets what runs after each sync, once its result or its failure can be read. */
+    void wakeBy(final Runnable next) {
+        waker = next;
+    }
+
+    /** Makes the thread look for something to sync. */
+    void wake() {
+        thread.wake();
+    }
+
+    /** Ends the thread after it has synced what was published. */
+    void close() {
+        thread.close();
     }
 
     /** Adds the segment that batches are published in from now on. Called by the log's thread. */
@@ -34,17 +56,30 @@ final class Syncer implements StorageThread.Task {
         if (requests == handledRequests) {
             return false;
         }
-        final long generation = watermark.generation();
-        final long index = watermark.published();    // the sync covers this much at least
-        addNewSegments();
-        for (final IndexedSegment segment : dirty) {
-            segment.force();
+        try {
+            sync();
+        } catch (final IOException | RuntimeException | Error e) {
+            failure.set(e);
+            throw e;
+        } finally {
+            waker.run();
         }
-        dirty.subList(0, dirty.size() - 1).clear();     // only the newest gets more batches
-        watermark.markDurable(index, generation);
         handledRequests = requests;
         pool.wake();
         return true;
+    }
+
+    private void sync() throws IOException {
+        final long generation = watermark.generation();
+        final long index = watermark.published();    // the sync covers this much at least
+        addNewSegments();
+        for (int i = 0; i < dirty.size(); i++) {
+            dirty.get(i).force();
+        }
+        while (dirty.size() > 1) {
+            dirty.remove(0);                         // only the newest gets more batches
+        }
+        watermark.markDurable(index, generation);
     }
 
     private void addNewSegments() {

@@ -16,6 +16,19 @@
  * maps as one huge page (ext4 since Linux 6.16). It also touches the new mapping's pages
  * ({@code PagePrefault}).
  *
+ * <p><b>Used files are taken as they are.</b> Filling them with zeros would write each byte of the
+ * log twice. So from the cluster's upgrade on, a mapped log keeps old bytes apart by these rules:
+ * <ul>
+ * <li>A batch's header names its segment, and covers its length and its frames ({@code Batch}).
+ * <li>No segment's number is used twice; the hard state keeps the highest. A file is used again
+ * only within the run that made it.
+ * <li>The length of the next batch is 0 before the batch in front of it counts, and in a used file
+ * before it gets its name.
+ * <li>A bad batch is a torn tail only if the host has restarted since, and neither a later header
+ * nor the hard state calls it durable ({@code DamageReport}). Old bytes are not set aside.
+ * </ul>
+ * The price: damage to the last durable batch passes for a torn tail if the power has failed too.
+ *
  * <p><b>Synced batches are written, others are stored through the mapping.</b> A sync revokes the
  * write permission of each page that was stored to through a mapping, which interrupts every core
  * of the process. So with {@code fsync} batches are collected in memory and written to the file

@@ -55,4 +55,21 @@ class BatchTest {
         }
         assertFalse(Batch.claims(memory, Integer.MAX_VALUE));
     }
+
+    @Test
+    void theLayoutOfFormat2IsFixedAndItsChecksumCoversTheLength() {
+        Batch.seal(batch, AT, 3, 0x1122_3344_5566_7788L, 10, 12, 4, 7);
+        Batch.vouch(batch, 64, 0x0a0b_0c0d);
+        memory.putInt(AT + Batch.LENGTH, 64, LITTLE_ENDIAN);
+        final byte[] header = new byte[Batch.HEADER_LENGTH];
+        memory.getBytes(AT, header);
+        assertEquals("40000000" + "5c6b5df7" + "03000000" + "0a000000" + "8877665544332211"
+                + "0a00000000000000" + "03000000" + "0d0c0b0a" + "0400000000000000"
+                + "0700000000000000", HexFormat.of().formatHex(header));
+        assertTrue(Batch.claims(memory, AT));
+        assertEquals(12, Batch.lastIndex(memory, AT));
+
+        memory.putInt(AT + Batch.LENGTH, 72, LITTLE_ENDIAN);
+        assertFalse(Batch.claims(memory, AT));
+    }
 }

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Loses or changes bytes in the file with term and vote. */
 class HardStateFileTest {
     private static final int SLOT = 4 << 10;
+    private static final int LENGTH = HardState.lengthOf(HardState.VERSION);
     private static final UUID BOOT = new UUID(1, 2);
 
     @TempDir
@@ -38,11 +39,11 @@ class HardStateFileTest {
         file = directory.resolve("hard-state");
         final HardState state = new HardState();
         state.setOwner(77, 2, 4711, "test");
-        HardStateFile.create(file, state);
+        HardStateSlots.create(file, state);
     }
 
     private HardStateFile open() throws IOException {
-        return new HardStateFile(file, OperatorAdvice.REJOIN, () -> {});
+        return new HardStateFile(file, 2, OperatorAdvice.REJOIN, () -> {});
     }
 
     private byte[] store(final Durability durability, final long term) throws IOException {
@@ -72,7 +73,7 @@ class HardStateFileTest {
             throws IOException {
         final byte[] whole = store(durability, 9);
         for (int slot = 0; slot < 2; slot++) {
-            for (int at = 0; at < HardState.LENGTH; at++) {
+            for (int at = 0; at < LENGTH; at++) {
                 final byte[] damaged = whole.clone();
                 flip(damaged, slot * SLOT + at);
                 Files.write(file, damaged);
@@ -84,10 +85,10 @@ class HardStateFileTest {
     @Test
     void aFlippedBitInBothSlotsIsRefused() throws IOException {
         final byte[] whole = store(Durability.FSYNC, 9);
-        for (int at = 0; at < HardState.LENGTH; at++) {
+        for (int at = 0; at < LENGTH; at++) {
             final byte[] damaged = whole.clone();
             flip(damaged, at);
-            flip(damaged, SLOT + (at + 31) % HardState.LENGTH);
+            flip(damaged, SLOT + (at + 31) % LENGTH);
             Files.write(file, damaged);
             final StorageException refusal = assertThrows(StorageException.class, this::open);
             assertTrue(refusal.getMessage().contains(file.toString()), refusal.getMessage());
@@ -102,7 +103,7 @@ class HardStateFileTest {
         whole[SLOT + 7] = HardState.UPGRADED_VERSION + 1;
         Files.write(file, whole);
         final StorageException refusal = assertThrows(StorageException.class, this::open);
-        assertTrue(refusal.getMessage().contains("newer version of Quorate, with format 6"),
+        assertTrue(refusal.getMessage().contains("newer version of Quorate, with format 7"),
                 refusal.getMessage());
         assertEquals(0, Arrays.compare(whole, Files.readAllBytes(file)));
     }
@@ -115,11 +116,29 @@ class HardStateFileTest {
         try (HardStateFile votes = open()) {
             votes.startRun(durability, BOOT, 0);
             Await.until("the mark is durable", votes::markUpgraded);
-            assertEquals(List.of(5, 5), versions(Files.readAllBytes(file)));
+            assertEquals(List.of(6, 6), versions(Files.readAllBytes(file)));
         }
         assertTerm(9);
-        assertEquals(List.of(5, 5), versions(store(durability, 10)));
+        assertEquals(List.of(6, 6), versions(store(durability, 10)));
         assertTerm(10);
+    }
+
+    @Test
+    void aFileOfVersion5IsReadAndGetsTheNewLogFormatAtTheNextStart() throws IOException {
+        final byte[] whole = store(Durability.FSYNC, 9);
+        for (int at = 0; at < whole.length; at += SLOT) {
+            final UnsafeBuffer state = new UnsafeBuffer(whole, at, LENGTH);
+            state.putByte(7, (byte) 5);
+            state.putInt(8, ~state.getInt(8));
+        }
+        Files.write(file, whole);
+        assertTerm(9);
+        try (HardStateFile votes = open()) {
+            assertEquals(1, votes.state().logVersion());
+            votes.startRun(Durability.FSYNC, BOOT, 0);
+            assertTrue(votes.isFormat2());
+        }
+        assertEquals(List.of(6, 6), versions(Files.readAllBytes(file)));
     }
 
     private static List<Integer> versions(final byte[] whole) {
@@ -130,9 +149,9 @@ class HardStateFileTest {
     void aLogOfANewerFormatIsRefusedAsNewer() throws IOException {
         final byte[] whole = store(Durability.FSYNC, 9);
         for (int slot = 0; slot < 2; slot++) {
-            whole[slot * SLOT + 68]++;
-            final UnsafeBuffer state = new UnsafeBuffer(whole, slot * SLOT, HardState.LENGTH);
-            state.putInt(8, Crc32c.of(state, 12, HardState.LENGTH - 12), LITTLE_ENDIAN);
+            whole[slot * SLOT + 68] = HardState.LOG_VERSION + 1;
+            final UnsafeBuffer state = new UnsafeBuffer(whole, slot * SLOT, LENGTH);
+            state.putInt(8, Crc32c.of(state, 12, LENGTH - 12), LITTLE_ENDIAN);
         }
         Files.write(file, whole);
         final StorageException refusal = assertThrows(StorageException.class, this::open);
@@ -163,12 +182,12 @@ class HardStateFileTest {
         final byte[] before = store(Durability.FSYNC, 9);
         final byte[] after = store(Durability.FSYNC, 10);
         for (int slot = 0; slot < 2; slot++) {
-            for (int at = 0; at <= HardState.LENGTH; at++) {
+            for (int at = 0; at <= LENGTH; at++) {
                 final byte[] torn = slot == 0 ? before.clone() : after.clone();
                 System.arraycopy(after, slot * SLOT, torn, slot * SLOT, at);
                 System.arraycopy(before, slot * SLOT + at, torn, slot * SLOT + at, SLOT - at);
                 Files.write(file, torn);
-                assertTerm(slot == 0 && at < HardState.LENGTH && isTorn(torn, before) ? 9 : 10);
+                assertTerm(slot == 0 && at < LENGTH && isTorn(torn, before) ? 9 : 10);
             }
         }
     }
@@ -192,7 +211,7 @@ class HardStateFileTest {
 
     @Test
     void theLayoutIsFixed() throws IOException {
-        final byte[] bytes = Arrays.copyOf(store(Durability.PAGE_CACHE, 5), HardState.LENGTH);
+        final byte[] bytes = Arrays.copyOf(store(Durability.PAGE_CACHE, 5), LENGTH);
         assertEquals("51554f5241544504" + "04735cfd" + "02000000" + "0300000000000000"
                 + "4d00000000000000" + "6712000000000000" + "01000000" + "03000000"
                 + "0500000000000000" + "3200000000000000" + "0100000001000000"

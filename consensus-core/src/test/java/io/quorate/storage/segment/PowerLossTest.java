@@ -11,10 +11,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Cuts the power again and again while a log is appended to, truncated, purged and reset. Each time
@@ -36,20 +37,43 @@ class PowerLossTest {
     private long purged;
     private long resetIndex;                                    // of the newest snapshot
     private long resetTerm;
+    private boolean areEntriesAlike;
     private boolean isJoined = true;                            // the log continues the snapshot
 
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Long.getLong("seeds", 20));
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
+    @MethodSource("seeds")
     void durableEntriesSurviveEveryPowerLoss(final long seed) throws Exception {
+        liveAndCrash(seed, 60, false);
+    }
+
+    /** With entries of one length, old frames lie exactly where the new ones belong. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void durableEntriesSurviveEveryPowerLossAndKillInUsedFiles(final long seed) throws Exception {
+        disk.usingFilesAgain();
+        areEntriesAlike = seed % 2 == 0;
+        assertTrue(liveAndCrash(seed, 200, true) >= LIVES, "too few files were used again");
+    }
+
+    /** Returns how many used files were handed out. */
+    private int liveAndCrash(final long seed, final int steps, final boolean hasKills)
+            throws IOException {
         random = new Random(seed);
+        int reused = 0;
         for (int life = 0; life < LIVES; life++) {
             log = disk.open(IDENTITY, Durability.FSYNC, MAX_PAYLOAD);
             term++;
             beginAnewIfTheSnapshotIsAhead();
             takeOverWhatWasRecovered();
-            live(random.nextInt(60));
-            losePower();
+            live(random.nextInt(steps));
+            reused += disk.reused();
+            crash(hasKills && random.nextInt(4) == 0);
         }
+        return reused;
     }
 
     private void live(final int steps) {
@@ -92,7 +116,7 @@ class PowerLossTest {
     }
 
     private void append() {
-        final byte[] payload = new byte[random.nextInt(MAX_PAYLOAD + 1)];
+        final byte[] payload = new byte[areEntriesAlike ? 440 : random.nextInt(MAX_PAYLOAD + 1)];
         random.nextBytes(payload);
         final byte[] frame = new byte[EntryFrame.frameLength(payload.length)];
         EntryFrame.write(new UnsafeBuffer(frame), 0, frames.size() + 1L, term, EntryType.COMMAND,
@@ -121,10 +145,10 @@ class PowerLossTest {
         }
     }
 
-    /** Cuts the power. Entries that were durable just before may have been acknowledged. */
-    private void losePower() throws IOException {
+    /** Cuts the power, or kills. What was durable just before may have been acknowledged. */
+    private void crash(final boolean isKill) throws IOException {
         final long durable = log.durableIndex();
-        final TestDisk found = disk.afterPowerLoss(random);
+        final TestDisk found = isKill ? disk.afterKill() : disk.afterPowerLoss(random);
         disk.release();
         log.close();
         disk = found;

@@ -26,11 +26,11 @@ public final class SimulatedHostRestart {
         final Path file = directory.resolve("hard-state");
         final byte[] bytes = Files.readAllBytes(file);
         for (int at = 0; at < bytes.length; at += SLOT_BYTES) {
-            final int length = bytes[at + VERSION] == 3 ? 104 : HardState.LENGTH;
+            final int length = HardState.lengthOf(bytes[at + VERSION]);
             final UnsafeBuffer state = new UnsafeBuffer(bytes, at, length);
             state.putLong(BOOT_ID, ~state.getLong(BOOT_ID));
             final int crc = Crc32c.of(state, CRC + 4, length - CRC - 4);
-            state.putInt(CRC, bytes[at + VERSION] == HardState.UPGRADED_VERSION ? ~crc : crc,
+            state.putInt(CRC, bytes[at + VERSION] > HardState.VERSION ? ~crc : crc,
                     LITTLE_ENDIAN);
         }
         Files.write(file, bytes);

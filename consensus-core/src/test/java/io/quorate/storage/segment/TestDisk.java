@@ -11,7 +11,8 @@ import java.util.TreeMap;
 
 /**
  * A disk in memory. Tests can hold back its syncs, make them fail, and cut the power: then each
- * sector is, at random, as it was last synced or as it was last stored.
+ * sector is, at random, as it was last synced or as it was last stored. With {@link
+ * #usingFilesAgain} it hands out the files of deleted segments as they are.
  */
 final class TestDisk implements Segments {
     private final int segmentBytes;
@@ -19,6 +20,10 @@ final class TestDisk implements Segments {
     /** The number of syncs that may still return. */
     private int leaves = Integer.MAX_VALUE;
     private volatile int longestBatch = Integer.MAX_VALUE;
+    private final List<TestSegment> deleted = new ArrayList<>();           // guarded by this
+    private boolean reusesFiles;
+    private boolean hasLostPower;
+    private int reused;
     private boolean isFull;
     private int waiting;
     private int syncs;
@@ -35,6 +40,8 @@ final class TestDisk implements Segments {
      */
     private TestDisk(final TestDisk crashed, final Random chance) {
         this(crashed.segmentBytes);
+        reusesFiles = crashed.reusesFiles;
+        hasLostPower = chance != null || crashed.hasLostPower;
         crashed.files.forEach((number, segment) -> files.put(number, segment.after(this, chance)));
     }
 
@@ -52,18 +59,76 @@ final class TestDisk implements Segments {
         return files.get(number);
     }
 
+    /** Makes this a disk for logs of format 2. */
+    TestDisk usingFilesAgain() {
+        reusesFiles = true;
+        return this;
+    }
+
+    @Override
+    public boolean reusesFiles() {
+        return reusesFiles;
+    }
+
+    @Override
+    public synchronized OpenSegment reuse(final int number) throws IOException {
+        if (deleted.isEmpty()) {
+            return create(number);
+        }
+        reused++;
+        files.put(number, deleted.remove(deleted.size() - 1).reusedAs(number));
+        return files.get(number);
+    }
+
+    /** How many used files were handed out. */
+    synchronized int reused() {
+        return reused;
+    }
+
     @Override
     public synchronized OpenSegment createFor(final int number, final int batchLength) {
         files.put(number, new TestSegment(this, number, new byte[batchLength]));
         return files.get(number);
     }
 
-    /** Opens a recovered and repaired log without a {@link LogEndRecorder}. */
+    /** Opens a recovered and repaired log without a hard state. */
     SegmentedLog open(final long identity, final Durability durability,
             final int maxPayloadLength) throws IOException {
-        return SegmentedLog.open(recover(identity), this,
+        final LogRecovery recovery = recover(identity);
+        hasLostPower = false;
+        synchronized (this) {
+            deleted.clear();                     // files of an earlier run are not used
+        }
+        return SegmentedLog.open(recovery, this,
                 new LogSettings(identity, durability, maxPayloadLength, "test"),
-                LogEndRecorder.NONE);
+                new NoHardState(reusesFiles));
+    }
+
+    private record NoHardState(boolean isFormat2) implements LogEndRecorder {
+        @Override
+        public int syncedSegment() {
+            return 0;
+        }
+
+        @Override
+        public int highestSegment() {
+            return 0;
+        }
+
+        @Override
+        public void onSegment(final int number, final long keptIndex) {
+            // nothing is recorded
+        }
+
+        @Override
+        public void onSyncing() {
+            // nothing is recorded
+        }
+
+        @Override
+        public void onLogSynced(final int newestSegment, final long endIndex) {
+            // nothing is recorded
+        }
     }
 
     /** Recovers and repairs a log. */
@@ -76,7 +141,8 @@ final class TestDisk implements Segments {
 
     /** Recovers a log and changes nothing. */
     LogRecovery recoverReadOnly(final long identity) throws IOException {
-        return LogRecovery.of(this, identity, OperatorAdvice.REJOIN);
+        return LogRecovery.of(this, identity, OperatorAdvice.REJOIN,
+                new LastRun(reusesFiles, hasLostPower, 0));
     }
 
     @Override
@@ -107,7 +173,10 @@ final class TestDisk implements Segments {
     }
 
     synchronized void remove(final int number) {
-        files.remove(number);
+        final TestSegment removed = files.remove(number);
+        if (removed != null) {
+            deleted.add(removed);
+        }
     }
 
     /** From now on no sync returns before {@link #release}. */

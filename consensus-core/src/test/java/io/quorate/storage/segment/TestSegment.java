@@ -44,8 +44,18 @@ final class TestSegment implements OpenSegment, SealedSegment {
         return end;
     }
 
+    /** The file as a sync leaves it: the published batches, and the length behind them. */
     byte[] image() {
-        return Arrays.copyOf(Arrays.copyOf(bytes, end), bytes.length);
+        final byte[] image = synced.clone();
+        System.arraycopy(bytes, 0, image, 0, Math.min(end + Integer.BYTES, bytes.length));
+        return image;
+    }
+
+    /** This file as another segment: its first length is 0, and all of it is on the disk. */
+    TestSegment reusedAs(final int newNumber) {
+        final byte[] old = bytes.clone();
+        Arrays.fill(old, 0, Integer.BYTES, (byte) 0);
+        return new TestSegment(disk, newNumber, old);
     }
 
     /**
@@ -128,6 +138,9 @@ final class TestSegment implements OpenSegment, SealedSegment {
 
     @Override
     public void publish(final int length) {
+        if (length < room()) {
+            memory.putInt(end + length, 0);
+        }
         memory.putInt(end, length, ByteOrder.LITTLE_ENDIAN);
         end = end() + length;
     }
@@ -140,10 +153,17 @@ final class TestSegment implements OpenSegment, SealedSegment {
     @Override
     public void setAside(final int from) {
         keptAside = from;
-        Arrays.fill(bytes, from, bytes.length, (byte) 0);
+        trim(from);
         if (from == 0) {
             disk.remove(number);
         }
+    }
+
+    @Override
+    public void trim(final int from) {
+        Arrays.fill(bytes, from, bytes.length, (byte) 0);
+        synced = synced.clone();
+        Arrays.fill(synced, from, synced.length, (byte) 0);
     }
 
     @Override

@@ -1,0 +1,132 @@
+package io.quorate.storage.segment;
+
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.quorate.port.Durability;
+import io.quorate.port.StorageException;
+import io.quorate.storage.Disk;
+import io.quorate.storage.UninterruptibleFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Reads and writes the two slots of the hard state's file.
+ * <pre>
+ *  0                         4096                      8192
+ *  +-------------------------+-------------------------+
+ *  | HardState | 0 ...       | HardState | 0 ...       |
+ *  +-------------------------+-------------------------+
+ * </pre>
+ * Each state is written to the first slot and then, when it is safe there, to the second. It counts
+ * once both slots hold it. At most one slot can be torn, and the other is at least as new as
+ * anything that the node has sent to others. For one thread at a time.
+ */
+final class HardStateSlots implements AutoCloseable {
+
+    private static final int SLOT_BYTES = 4 << 10;
+    private static final int FILE_BYTES = 2 * SLOT_BYTES;
+
+    private final UninterruptibleFile disk;
+    /** A slot to write; a part of one would first be read from the disk if it was not cached. */
+    private final ByteBuffer bytes = ByteBuffer.allocateDirect(SLOT_BYTES);
+
+    /** Opens an existing file for writing. */
+    HardStateSlots(final Path file) throws IOException {
+        disk = UninterruptibleFile.toWrite(file);
+    }
+
+    /** Creates the file for new storage, atomically. */
+    static void create(final Path file, final HardState state) throws IOException {
+        final Path unfinished = file.resolveSibling(file.getFileName() + ".new");
+        try (FileChannel channel =
+                FileChannel.open(unfinished, CREATE, TRUNCATE_EXISTING, WRITE)) {
+            final byte[] slot = new byte[HardState.LENGTH];
+            state.seal().getBytes(0, slot);
+            Disk.fill(channel, FILE_BYTES, Durability.FSYNC);
+            for (int at = 0; at < FILE_BYTES; at += SLOT_BYTES) {
+                Disk.write(channel.position(at), ByteBuffer.wrap(slot));
+            }
+            channel.force(true);
+        }
+        Files.move(unfinished, file, ATOMIC_MOVE);
+        Disk.forceDirectory(file.getParent());
+    }
+
+    /**
+     * Reads the newer of the whole slots.
+     *
+     * @throws StorageException if neither is whole, or if this build cannot read them or the log
+     */
+    static HardState read(final Path file, final OperatorAdvice advice) throws IOException {
+        if (Files.size(file) != FILE_BYTES) {
+            throw damaged(file, advice);
+        }
+        final UnsafeBuffer slots = new UnsafeBuffer(ByteBuffer.allocate(FILE_BYTES));
+        try (UninterruptibleFile disk = UninterruptibleFile.toRead(file)) {
+            disk.read(slots.byteBuffer(), 0);
+        }
+        HardState newest = null;
+        for (int at = 0; at < FILE_BYTES; at += SLOT_BYTES) {
+            final HardState slot = new HardState();
+            if (slot.read(slots, at) && (newest == null || slot.sequence() > newest.sequence())) {
+                newest = slot;
+            }
+        }
+        if (newest == null) {
+            throw unreadable(file, slots, advice);
+        }
+        if (newest.logVersion() > HardState.LOG_VERSION) {
+            throw newer(file, "a log of format " + newest.logVersion(), HardState.LOG_VERSION);
+        }
+        return newest;
+    }
+
+    private static StorageException unreadable(final Path file, final DirectBuffer slots,
+            final OperatorAdvice advice) {
+        final int version =
+                Math.max(HardState.version(slots, 0), HardState.version(slots, SLOT_BYTES));
+        if (version > HardState.UPGRADED_VERSION) {
+            return newer(file, "format " + version, HardState.UPGRADED_VERSION);
+        }
+        if (HardState.isOutdated(slots, 0) && HardState.isOutdated(slots, SLOT_BYTES)) {
+            return new StorageException(file + " was written by a version of Quorate that stores"
+                    + " differently; open it with that version, or " + advice.replace());
+        }
+        return damaged(file, advice);
+    }
+
+    private static StorageException damaged(final Path file, final OperatorAdvice advice) {
+        return new StorageException(file + " is damaged in both of its copies, so nobody knows how"
+                + " this member has voted; " + advice.replace());
+    }
+
+    private static StorageException newer(final Path file, final String what, final int known) {
+        return new StorageException(file + " was written by a newer version of Quorate, with "
+                + what + "; this one reads up to " + known + ": start the member with the newer"
+                + " version");
+    }
+
+    /** Writes both slots; if forced, it syncs the first before it touches the second. */
+    void write(final HardState state, final boolean isForced) throws IOException {
+        state.seal().getBytes(0, bytes, 0, HardState.LENGTH);
+        for (int at = 0; at < FILE_BYTES; at += SLOT_BYTES) {
+            disk.write(bytes.clear(), at);
+            if (isForced) {
+                disk.force();
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        disk.close();
+    }
+}
