@@ -10,8 +10,8 @@ import org.agrona.MutableDirectBuffer;
  * <p>Implement all methods of {@link SnapshotPart} to let the log be shortened, or none to keep the
  * whole log. For more, implement any of {@link LeadershipListener}, {@link MembershipListener},
  * {@link TimedStateMachine}, {@link TimerStateMachine}, {@link BatchListener},
- * {@link PersistentStateMachine}, {@link GrowingStateMachine}, {@link UpgradeListener} and
- * {@link CloseableStateMachine}; docs/EMBEDDING.md describes each.
+ * {@link PersistentStateMachine}, {@link GrowingStateMachine}, {@link UpgradeListener},
+ * {@link SenderListener} and {@link CloseableStateMachine}; docs/EMBEDDING.md describes each.
  *
  * <p>The calls come one at a time, and each sees what the one before has written:
  * <pre>

@@ -9,8 +9,9 @@ import org.agrona.BitUtil;
  *   oldest --> session --> session --> ... --> newest      found by id: a hash table, linear
  * probing
  * </pre>
- * A session takes at most 56 bytes: 40 for its slot in the arrays, 16 in the hash table. Memory is
- * allocated only for more sessions than the registry was made for.
+ * A session takes at most 56 bytes: 40 for its slot in the arrays, 16 in the hash table. Once a
+ * session has an owner, each takes a reference more. Otherwise memory is allocated only for more
+ * sessions than the registry was made for.
  */
 final class SessionRegistry {
     static final int NONE = -1;
@@ -20,6 +21,7 @@ final class SessionRegistry {
     private long[] heardMs;
     private long[] firstOutstanding;    // the lowest number whose reply may be asked for again
     private long[] lastExecuted;        // the highest number that was executed
+    private String[] owners;            // null until a session has one; null for none
     private int[] older;
     private int[] newer;                // for a free slot: the next free one
     private int[] table;                // slot + 1; 0 is empty
@@ -45,6 +47,7 @@ final class SessionRegistry {
         for (int slot = 0; slot < slots; slot++) {
             newer[slot] = slot + 1;
         }
+        owners = null;
         free = 0;
         size = 0;
         oldest = NONE;
@@ -71,6 +74,9 @@ final class SessionRegistry {
     void remove(final int slot) {
         unlink(slot);
         delete(slot);
+        if (owners != null) {
+            owners[slot] = null;
+        }
         newer[slot] = free;
         free = slot;
         size--;
@@ -118,6 +124,7 @@ final class SessionRegistry {
         heardMs = Arrays.copyOf(heardMs, more);
         firstOutstanding = Arrays.copyOf(firstOutstanding, more);
         lastExecuted = Arrays.copyOf(lastExecuted, more);
+        owners = owners == null ? null : Arrays.copyOf(owners, more);
         older = Arrays.copyOf(older, more);
         newer = Arrays.copyOf(newer, more);
         for (int slot = slots; slot < more; slot++) {
@@ -227,8 +234,24 @@ final class SessionRegistry {
         lastExecuted[slot] = seq;
     }
 
+    /** The name of the session's owner; empty if it has none. */
+    String owner(final int slot) {
+        return owners == null || owners[slot] == null ? "" : owners[slot];
+    }
+
+    /** Sets the owner of a new session. All sessions of one owner share the name. */
+    void owner(final int slot, final String name) {
+        if (name.isEmpty()) {
+            return;
+        }
+        if (owners == null) {
+            owners = new String[ids.length];
+        }
+        owners[slot] = name.intern();
+    }
+
     /** The memory used, in bytes. */
     long bytes() {
-        return 40L * ids.length + 4L * table.length;
+        return (owners == null ? 40L : 44L) * ids.length + 4L * table.length;
     }
 }

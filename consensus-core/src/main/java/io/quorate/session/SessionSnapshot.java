@@ -17,14 +17,16 @@ import org.agrona.MutableDirectBuffer;
  *  | KEPT   | bytes  |
  *  | SKIPPED|   0    |     index      |
  *  | SESSION|   0    |       id       |    heardMs     |     first      |     newest     |
+ *  | OWNER  | length |  name ...
  *  | ANSWER | length |      seq       |     index      |  bytes ...
  *  +--------+--------+----------------+----------------+---------------------------------
  * </pre>
  * {@code maxReply} is stored plus 1, and 0 for none. {@code first} is the session's first
  * outstanding number, {@code newest} the last executed. The {@code length} of a reply that was too
  * long to keep is -1, that of a skipped command -2, that of one without room -3. {@code KEPT} is
- * there once the log has limited the bytes of replies. A record contains whole items. The copy of
- * 10,000 sessions with ten replies each has about 6 MB and takes about as many milliseconds.
+ * there once the log has limited the bytes of replies. {@code OWNER} follows a session that has
+ * one. A record contains whole items. The copy of 10,000 sessions with ten replies each has about 6
+ * MB and takes about as many milliseconds.
  */
 final class SessionSnapshot implements SnapshotView {
     static final int HEAD = 1;
@@ -32,12 +34,14 @@ final class SessionSnapshot implements SnapshotView {
     static final int ANSWER = 3;
     static final int SKIPPED = 4;
     static final int KEPT_BYTES = 18;
+    static final int OWNER = 19;
     static final int LENGTH = 4;
     static final int ANSWER_LENGTH = 24;
     private static final int HEAD_LENGTH = 32;
     private static final int SESSION_LENGTH = 40;
     private static final int SKIPPED_LENGTH = 16;
     private static final int KEPT_BYTES_LENGTH = 8;
+    private static final int OWNER_LENGTH = 8;
     private static final int RECORD_BYTES = 64 << 10;
 
     private final ExpandableDirectByteBuffer copy = new ExpandableDirectByteBuffer(4096);
@@ -76,6 +80,7 @@ final class SessionSnapshot implements SnapshotView {
             case SESSION -> SESSION_LENGTH;
             case SKIPPED -> SKIPPED_LENGTH;
             case KEPT_BYTES -> KEPT_BYTES_LENGTH;
+            case OWNER -> OWNER_LENGTH + image.getInt(item + LENGTH, LITTLE_ENDIAN);
             default -> ANSWER_LENGTH + Math.max(0, image.getInt(item + LENGTH, LITTLE_ENDIAN));
         };
     }
@@ -127,10 +132,20 @@ final class SessionSnapshot implements SnapshotView {
             target.putLong(at + 24, roster.firstOutstanding(slot), LITTLE_ENDIAN);
             target.putLong(at + 32, roster.lastExecuted(slot), LITTLE_ENDIAN);
             at = writeAnswers(answers, answers.firstFrom(slot, roster.firstOutstanding(slot)),
-                    target,
-                    at + SESSION_LENGTH);
+                    target, writeOwner(roster.owner(slot), target, at + SESSION_LENGTH));
         }
         return at;
+    }
+
+    /** Writes nothing for a session without an owner: old builds do not know the item. */
+    private static int writeOwner(final String owner, final MutableDirectBuffer target,
+            final int at) {
+        if (owner.isEmpty()) {
+            return at;
+        }
+        target.putInt(at, OWNER, LITTLE_ENDIAN);
+        target.putInt(at + LENGTH, owner.length(), LITTLE_ENDIAN);
+        return at + OWNER_LENGTH + target.putStringWithoutLengthAscii(at + OWNER_LENGTH, owner);
     }
 
     private static int writeAnswers(final CachedReplies answers, final int first,
@@ -178,6 +193,11 @@ final class SessionSnapshot implements SnapshotView {
         roster.firstOutstanding(slot, image.getLong(item + 24, LITTLE_ENDIAN));
         roster.lastExecuted(slot, image.getLong(item + 32, LITTLE_ENDIAN));
         return slot;
+    }
+
+    static String owner(final DirectBuffer image, final int item) {
+        return image.getStringWithoutLengthAscii(item + OWNER_LENGTH,
+                image.getInt(item + LENGTH, LITTLE_ENDIAN));
     }
 
     static void readAnswer(final CachedReplies answers, final int slot, final DirectBuffer image,

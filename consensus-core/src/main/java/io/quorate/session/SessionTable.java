@@ -24,14 +24,7 @@ import org.agrona.MutableDirectBuffer;
  * refused, and its client sends it again. Time is the highest stamp in the log so far: a session
  * expires {@code timeoutMs} after the last entry of its client. A freed reply makes room for the
  * session's next one. Unused room is returned to all sessions with a keep-alive, or every
- * {@value #COMMANDS_PER_CLEARANCE} commands.
- *
- * <p>Replies of more than 32 bytes are kept up to a limit for all sessions together. One that finds
- * no room is still sent to the client that waits for it; only a repetition goes without it.
- *
- * <p>Only one thread may use it. It needs 64 bytes for each session of its initial limit, and 64
- * bytes for each kept reply of up to 32 bytes. It allocates only for more sessions or replies than
- * ever before.
+ * {@value #COMMANDS_PER_CLEARANCE} commands. Only one thread may use it.
  */
 @Internal
 public final class SessionTable implements SnapshotPart {
@@ -174,6 +167,22 @@ public final class SessionTable implements SnapshotPart {
         return SessionAction.OPENED;
     }
 
+    /** Sets the owner of the session that was just opened; empty for none. */
+    public void own(final String owner) {
+        sessions.owner(slot, owner);
+    }
+
+    /** The owner of the session whose command is being executed; empty for none. */
+    public String owner() {
+        return sessions.owner(slot);
+    }
+
+    /** The owner of a session; empty if it has none, or is not open. */
+    public String ownerOf(final long session) {
+        final int found = sessions.find(session);
+        return found == SessionRegistry.NONE ? "" : sessions.owner(found);
+    }
+
     /** Numbers that the client no longer waits for are passed over and never executed. */
     private SessionAction classify(final long number) {
         seq = number;
@@ -298,6 +307,7 @@ public final class SessionTable implements SnapshotPart {
                     slot = SessionSnapshot.readSession(sessions, record, at);
                     replies.ensureCapacity(sessions.capacity());
                 }
+                case SessionSnapshot.OWNER -> own(SessionSnapshot.owner(record, at));
                 case SessionSnapshot.ANSWER ->
                     SessionSnapshot.readAnswer(replies, slot, record, at);
                 case SessionSnapshot.KEPT_BYTES ->

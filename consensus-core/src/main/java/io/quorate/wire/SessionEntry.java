@@ -19,18 +19,21 @@ import org.agrona.MutableDirectBuffer;
  *                                                     +--------+--------+---------------+
  *                                    the limits from  |  max   | window |   timeoutMs   |
  *                                    this entry on    +--------+--------+---------------+ 56
- *                                                     |maxReply|  kept  |
- *                                                     +--------+--------+
+ *                                                     |maxReply|  kept  | owner ...
+ *                                                     +--------+--------+-----------
  * </pre>
- * The limits are in the log so that members with different settings decide alike. All methods are
- * static and thread safe.
+ * The limits are in the log so that members with different settings decide alike. The owner's name
+ * is ASCII; only a leader with keys writes it, from the upgrade on. All methods are static and
+ * thread safe.
  */
 @Internal
 public final class SessionEntry {
     /** The length of the header before the command, in bytes. */
     public static final int HEAD_LENGTH = 32;
-    /** The length of the whole payload that opens a session, in bytes. */
+    /** The length of the payload that opens a session without an owner, in bytes. */
     public static final int OPEN_LENGTH = 56;
+    /** The same with the longest name of an owner. */
+    public static final int OPEN_LENGTH_MAX = OPEN_LENGTH + 64;
     /** {@link #maxReply}: the entry has none. */
     public static final int NO_MAX_REPLY = -1;
 
@@ -88,6 +91,18 @@ public final class SessionEntry {
     /** How many bytes of replies all sessions keep; 0 for any number. */
     public static int keptBytes(final DirectBuffer payload, final int at, final int length) {
         return length < OPEN_LENGTH ? 0 : payload.getInt(at + KEPT_BYTES, LITTLE_ENDIAN);
+    }
+
+    /** Writes the name of a session's owner, and returns the length of the whole payload. */
+    public static int writeOwner(final MutableDirectBuffer target, final int at,
+            final String owner) {
+        return OPEN_LENGTH + target.putStringWithoutLengthAscii(at + OPEN_LENGTH, owner);
+    }
+
+    /** The name of the owner of the session that the entry opens; empty if it has none. */
+    public static String owner(final DirectBuffer payload, final int at, final int length) {
+        return length <= OPEN_LENGTH ? ""
+                : payload.getStringWithoutLengthAscii(at + OPEN_LENGTH, length - OPEN_LENGTH);
     }
 
     /** Writes the stamp, just before the entry is appended. */

@@ -11,24 +11,25 @@ import picocli.CommandLine;
 
 /** Runs one member of a cluster, or asks a running cluster: the command line of the server. */
 @Command(name = "quorate",
-        subcommands = {NodeCommand.class, ClientCommand.class, RecoverCommand.class},
+        subcommands = {NodeCommand.class, ClientCommand.class, RecoverCommand.class,
+    KeygenCommand.class},
         header = "A replicated store of keys and values, built on the Raft core Quorate.",
         synopsisHeading = "%nUsage: ",
         customSynopsis = "quorate VERB ...",
         commandListHeading = "%nVerbs:%n",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:all went well", "1:something failed", "2:bad input; nothing ran",
-    "3:a node cannot listen at its address"},
+        "3:a node cannot listen at its address"},
         footer = """
 
-            Examples:
-              quorate node FILE                 runs one member of a cluster
-              quorate client FILE put KEY VALUE
-              quorate status FILE               short for: quorate client FILE status
-              quorate members FILE              short for: quorate client FILE members
-              quorate --version
+                Examples:
+                  quorate node FILE                 runs one member of a cluster
+                  quorate client FILE put KEY VALUE
+                  quorate status FILE               short for: quorate client FILE status
+                  quorate members FILE              short for: quorate client FILE members
+                  quorate --version
 
-            "quorate VERB --help" tells more of each.""")
+                "quorate VERB --help" tells more of each.""")
 public final class Main {
     private static final Set<String> HELP = Set.of("help", "--help", "-h");
     private static final Set<String> SHORT_FORMS = Set.of("status", "members");

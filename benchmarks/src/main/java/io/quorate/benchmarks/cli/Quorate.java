@@ -5,6 +5,7 @@ import io.quorate.server.BadInputException;
 import io.quorate.server.ClientCommand;
 import io.quorate.server.CommandRunner;
 import io.quorate.server.ExitCode;
+import io.quorate.server.KeygenCommand;
 import io.quorate.server.NodeCommand;
 import io.quorate.server.RecoverCommand;
 import io.quorate.server.Verb;
@@ -55,6 +56,7 @@ import picocli.CommandLine;
               publish                 puts recorded runs into the docs
               paper, detectors        published experiments repeated; failure detectors compared
               selftest                checks the instruments of the suite
+              keygen                  a private key, and its line for the list of trusted keys
               recover                 goes on after a majority is lost
               status, members         the same as client FILE status, client FILE members""")
 public final class Quorate {
@@ -65,7 +67,7 @@ public final class Quorate {
     private static final List<Class<? extends Verb>> MORE_VERBS = List.of(SweepCommand.class,
             GateCommand.class, PublishCommand.class, RecoverCommand.class, ListCommand.class,
             SimCommand.class, DoctorCommand.class, HistoryCommand.class, EndureCommand.class,
-            ScenarioCommand.class);
+            ScenarioCommand.class, KeygenCommand.class);
     private static final List<Class<? extends Verb>> VERBS =
             Stream.concat(FIRST_VERBS.stream(), MORE_VERBS.stream()).toList();
     /** Verbs that the launcher hands to other jars. */

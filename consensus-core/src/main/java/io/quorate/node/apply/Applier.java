@@ -74,7 +74,7 @@ public final class Applier {
         isTimed = time.isNeeded();
         members = new MembershipNotifier(stateMachine);
         batches = stateMachine.ability(BatchListener.class);
-        this.stateMachine = stateMachine;
+        this.stateMachine = SenderAnnouncer.before(stateMachine);
         this.pending = pending;
         clock = budget.clock();
         budgetNs = budget.ns();
@@ -82,7 +82,8 @@ public final class Applier {
         reply = new ReplyBuffer(maxReplyLength, limits.replyCapacity());
         this.table = table;
         held = new EntriesOnHold(log, table, limits.held());
-        sessions = new SessionApplier(table, this::feed, reply);
+        sessions = new SessionApplier(table,
+                SenderAnnouncer.withOwners(this.stateMachine, table, this::feed), reply);
         appliedIndex = log.firstIndex() - 1;
         limitReplies();
     }

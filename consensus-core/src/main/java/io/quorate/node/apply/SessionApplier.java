@@ -53,8 +53,12 @@ public final class SessionApplier {
             table.limitReplies(SessionEntry.maxReply(payload, at, length));
             table.limitKeptBytes(SessionEntry.keptBytes(payload, at, length));
         }
-        return conclude(table.onEntry(index, type, payload, at), index, payload,
-                at + SessionEntry.HEAD_LENGTH, length - SessionEntry.HEAD_LENGTH);
+        final SessionAction verdict = table.onEntry(index, type, payload, at);
+        if (verdict == SessionAction.OPENED) {
+            table.own(SessionEntry.owner(payload, at, length));
+        }
+        return conclude(verdict, index, payload, at + SessionEntry.HEAD_LENGTH,
+                length - SessionEntry.HEAD_LENGTH);
     }
 
     /**
