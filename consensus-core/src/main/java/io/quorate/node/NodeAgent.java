@@ -6,18 +6,12 @@ import io.quorate.node.cycle.ApplyPipeline;
 import io.quorate.node.cycle.CounterPublisher;
 import io.quorate.node.cycle.IdleShortcut;
 import io.quorate.node.cycle.IdleWait;
-import io.quorate.node.cycle.RandomPollOrder;
-import io.quorate.node.cycle.RequestPipeline;
-import io.quorate.node.health.ExplainRequests;
 import io.quorate.node.health.ExplanationBuilder;
 import io.quorate.node.health.HealthPolicy;
 import io.quorate.node.membership.AddressWarnings;
-import io.quorate.node.membership.MembershipRequests;
 import io.quorate.node.membership.PeerAddresses;
-import io.quorate.node.membership.TransferRequests;
 import io.quorate.node.metrics.MetricsSampler;
-import io.quorate.node.requests.MessageReceiver;
-import io.quorate.port.ClientHandler;
+import io.quorate.node.requests.RequestPipeline;
 import io.quorate.port.DiskProbe;
 import io.quorate.port.Liveness;
 import io.quorate.port.StateMachine;
@@ -32,7 +26,6 @@ import io.quorate.session.SessionTable;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import java.util.function.Supplier;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.IdleStrategy;
@@ -46,8 +39,7 @@ import org.agrona.concurrent.IdleStrategy;
  */
 @Internal
 public final class NodeAgent implements Agent {
-    private static final int PEER_LIMIT = 256;           // frames in one cycle
-    private static final int CLIENT_LIMIT = 1024;        // commands in one cycle
+    private static final int READ_LIMIT = 1024;          // waiting reads that one cycle answers
 
     private final String name;
     private final Storage storage;
@@ -55,20 +47,14 @@ public final class NodeAgent implements Agent {
     private final NodeCounters counters;
     private final Raft raft;
     private final RequestPipeline pipeline;
-    private final MessageReceiver receiver;
-    private final ClientHandler onClient;
     private final PeerAddresses peerAddresses;
     private final AddressWarnings addressWarnings;
-    private final MembershipRequests membershipRequests;
+    private final AdminRequests admin;
     private final ApplyPipeline apply;
-    private final TransferRequests transferRequests;
     private final CounterPublisher counterPublisher;
     private final RaftConfig config;
     private final Clocks clocks;
     private final IdleShortcut idleShortcut = new IdleShortcut();
-    private final RandomPollOrder pollOrder = new RandomPollOrder();
-    private final ExplainRequests explainRequests = new ExplainRequests();
-    private final Supplier<Explanation> onExplain = this::explain;
     private final Liveness.LostHandler onLost;
     private final IdleWait idleWait;
     private Liveness liveness = Liveness.NONE;
@@ -111,22 +97,16 @@ public final class NodeAgent implements Agent {
         nowNs = clocks.monotonic().nanoTime();
         raft = new Raft(config, storage, nowNs);
         pipeline = new RequestPipeline(raft, config, limits, storage, transport, stateMachine,
-                clocks, counters);
-        receiver = new MessageReceiver(config, raft, pipeline.requests, pipeline.forwarded,
-                counters.values());
-        onClient = receiver::onClient;
+                clocks, counters.values());
         peerAddresses = new PeerAddresses(config, raft, storage.votes().identity(), transport,
-                receiver, nowNs);
+                pipeline.receiver, nowNs);
         addressWarnings = new AddressWarnings(raft, peerAddresses);
-        membershipRequests = new MembershipRequests(raft);
-        membershipRequests.followAddresses(peerAddresses);
         apply = new ApplyPipeline(config, limits, policy, storage, stateMachine, clocks, pipeline,
                 raft);
         onLost = raft.condition()::onConnectionLost;
-        transferRequests = new TransferRequests(raft);
-        pipeline.requests.adminHandler(new AdminRequests(config.self(), raft, pipeline,
-                membershipRequests, transferRequests, apply.snapshots, counters, limits)
-                .explainingBy(onExplain)::take);
+        admin = new AdminRequests(config.self(), new AdminRequests.Parts(raft, storage.log(),
+                pipeline, peerAddresses, apply.snapshots, counters, this::explain), limits);
+        pipeline.requests.adminHandler(admin::take);
         health = new HealthPolicy(HealthLimits.off(), raft, config, nowNs);
         counterPublisher = new CounterPublisher(counters, raft, storage, transport, pipeline,
                 apply.applier, apply.snapshots);
@@ -212,44 +192,35 @@ public final class NodeAgent implements Agent {
 
     /** Reads all input, and sends nothing. */
     private int poll() {
-        pipeline.proposer.nextCycle();
-        final boolean isLocalFirst = pollOrder.nextIsLocalFirst();
-        int work = isLocalFirst ? pipeline.ingress.poll(CLIENT_LIMIT) : 0;
-        work += transport.poll(receiver, PEER_LIMIT);                    // messages of members
-        work += transport.pollClients(onClient, CLIENT_LIMIT);           // requests of clients
-        pipeline.requests.flush();                                       // commands join the log
-        work += isLocalFirst ? 0 : pipeline.ingress.poll(CLIENT_LIMIT);
+        int work = pipeline.poll();                                      // messages, requests
         work += liveness.poll(onLost);                                   // processes that are gone
-        work += membershipRequests.poll();
-        work += transferRequests.advance();
         work += isAskedByOthers() || raft.lastIndex() != seenIndex ? 1 : 0;
         idleWait.onPublishing();
         return work + raft.onDurable();                                  // what the disk wrote
     }
 
     private boolean isAskedByOthers() {
-        return apply.snapshots.isAsked() || explainRequests.isOpen() || pipeline.founding.isAsked();
+        return apply.snapshots.isAsked() || admin.mailbox().hasNews();
     }
 
     /** Handles what is due at this time, and sends everything, once. */
     private int act() {
         pipeline.reads.watch().checkForSuspend(nowNs);                 // was the machine suspended?
         int work = raft.onTime(nowNs);                           // elections, heartbeats
-        work += pipeline.founding.advance();
+        work += admin.runTasks();                                // what operators ask for
         work += health.checkHealth(nowNs,
                 apply.applier.appliedIndex());    // is this member fit to lead?
-        peerAddresses.refresh(nowNs);                             // where are the members?
+        peerAddresses.refresh(nowNs);                            // where are the members?
         addressWarnings.logNew(apply.notices);
         work += raft.emit(transport);                            // messages to members
         transport.flush();                                       // peers need not wait for the rest
         work += apply.doWork(nowNs);                             // snapshots, state machine
-        work += pipeline.expireRequests(nowNs);                       // requests of unknown outcome
+        work += pipeline.expireRequests(nowNs);                  // requests of unknown outcome
         work += pipeline.reads.answerReads(apply.applier.appliedIndex(),
-                !apply.snapshots.isRestoring(), CLIENT_LIMIT);
+                !apply.snapshots.isRestoring(), READ_LIMIT);
         pipeline.router.flush();                                 // replies to clients
         transport.flush();
-        pipeline.limit(nowNs, apply.applier);                    // bytes in use
-        explainRequests.answer(onExplain);
+        pipeline.updateBreakers(nowNs, apply.applier);           // bytes in use
         counterPublisher.publish(health, liveness, nowNs);
         return work;
     }
@@ -264,7 +235,7 @@ public final class NodeAgent implements Agent {
 
     /** Any other thread: asks the node's thread; null if the node has stopped. */
     Explanation askForExplanation() {
-        return explainRequests.ask(this::isStopped);
+        return admin.explain().join();
     }
 
     /** Stops for good with that reason, unless there is an earlier one. */
@@ -278,10 +249,7 @@ public final class NodeAgent implements Agent {
     public void stop() {
         pipeline.submitters.stop();
         pipeline.admission.stop();
-        membershipRequests.stop();
-        transferRequests.stop();
-        pipeline.founding.stop();
-        pipeline.upgrades.stop();
+        admin.mailbox().stop();
         counters.values().set(NodeCounter.STOPPED, 1);
         counters.publish();
     }
@@ -307,7 +275,7 @@ public final class NodeAgent implements Agent {
 
     /** Any thread: see {@link RaftNode#submitter}. */
     public Submitter submitter(final int window) {
-        return pipeline.ingress.open(window);
+        return new Submitter(pipeline.submitters, window);
     }
 
     /** Any thread: requests a snapshot of the applied state as soon as possible. */
@@ -317,7 +285,7 @@ public final class NodeAgent implements Agent {
 
     /** Any thread: see {@link RaftNode#change}. */
     public CompletableFuture<ChangeAnswer> change(final MembershipChange change) {
-        return membershipRequests.ask(change);
+        return admin.change(change);
     }
 
     /** Adds members to connect to, whatever the log says. Call it before the first cycle. */
@@ -332,21 +300,17 @@ public final class NodeAgent implements Agent {
 
     /** Any thread: see {@link RaftNode#found}. */
     public CompletableFuture<Void> found() {
-        return pipeline.founding.ask();
+        return admin.found();
     }
 
     /** Any thread: see {@link RaftNode#upgrade}. */
     public CompletableFuture<Void> upgrade() {
-        return pipeline.upgrades.ask();
+        return admin.upgrade();
     }
 
     /** Any thread: see {@link RaftNode#transfer}. */
     public CompletableFuture<TransferOutcome> transfer(final int toId) {
-        final CompletableFuture<TransferOutcome> outcome = transferRequests.ask(toId);
-        if (isStopped()) {
-            transferRequests.stop();
-        }
-        return outcome;
+        return admin.transfer(toId);
     }
 
     /**

@@ -1,23 +1,17 @@
 package io.quorate.node;
 
-import io.quorate.Internal;
 import io.quorate.node.local.LocalSubmitters;
-import io.quorate.node.local.LongReplies;
+import io.quorate.node.local.ReplyRing;
 import io.quorate.node.requests.RequestRecord;
 import io.quorate.wire.ClientRequest;
-import org.agrona.BitUtil;
-import org.agrona.BufferUtil;
+import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.LangUtil;
 import org.agrona.MutableDirectBuffer;
-import org.agrona.concurrent.AtomicBuffer;
 import org.agrona.concurrent.ControlledMessageHandler.Action;
 import org.agrona.concurrent.ControlledMessageHandler;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
 import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
-import org.agrona.concurrent.ringbuffer.RecordDescriptor;
-import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 
 /**
  * Submits commands and reads to a node without waiting. Each one that was accepted gets exactly one
@@ -33,13 +27,6 @@ import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
  * the reason in words. A steady load allocates nothing. One thread at a time may use it.
  */
 public final class Submitter implements AutoCloseable {
-    private static final int MAX_RING_BYTES = 1 << 30;
-    /** The ring takes replies of up to 1 KiB; fewer bytes if it would grow beyond this size. */
-    private static final int USUAL_RING_BYTES = 32 << 20;
-    private static final int RING_REPLY_MAX = 1024;
-    private static final int RING_REPLY_MIN = 128;
-    private static final int ANSWERS = 1;
-
     private final int number;
     private final LocalSubmitters submitters;
     private final ManyToOneRingBuffer commands;
@@ -47,13 +34,11 @@ public final class Submitter implements AutoCloseable {
     private final Runnable waker;               // wakes the node's thread; null if not needed
     private final int maxCommandLength;
     private final ControlledMessageHandler onAnswers = this::onAnswers;
-    private final int ringReplyLength;          // longer replies are in longReplies
-    private final LongReplies longReplies;
     private final Answer answer;
     private final long[] correlationIds;        // of unanswered commands, by slot
     private final boolean[] isTaken;
-    private final int[] freeSlots;
-    private final int[] charges;                // used by the node's thread: bytes, by slot
+    private final int[] freeSlots;              // a queue, so that slots mostly rise by one
+    private int firstFree;
     private int free;
     private AnswerHandler handler;
     private int room;                           // how many more answers this poll may hand over
@@ -61,48 +46,19 @@ public final class Submitter implements AutoCloseable {
     private Throwable thrown;                   // by the handler
     private volatile boolean isClosed;
 
-    @Internal
-    public Submitter(final int number, final LocalSubmitters submitters,
-            final ManyToOneRingBuffer commands,
-            final IngressConfig config, final int window, final LongReplies longReplies) {
-        this.number = number;
-        this.longReplies = longReplies;
-        answer = new Answer(longReplies);
+    Submitter(final LocalSubmitters submitters, final int window) {
         this.submitters = submitters;
-        this.commands = commands;
+        final ReplyRing ring = submitters.add(window, this::isAbandoned);
+        number = ring.number;
+        answers = ring.records;
+        answer = new Answer(ring);
+        commands = submitters.requests();
         waker = submitters.waker();
-        maxCommandLength = config.maxCommandLength();
-        ringReplyLength = Math.min(config.replyCapacity(), ringReplyLengthOf(window));
-        answers = new OneToOneRingBuffer(ring(window, ringReplyLength));
+        maxCommandLength = submitters.maxCommandLength();
         correlationIds = new long[window];
         isTaken = new boolean[window];
-        freeSlots = new int[window];
-        charges = new int[window];
-        for (int slot = window - 1; slot >= 0; slot--) {
-            freeSlots[free++] = slot;
-        }
-    }
-
-    private static int ringReplyLengthOf(final int window) {
-        final int record = USUAL_RING_BYTES / 3 / Math.max(1, window) & -Long.BYTES;
-        final int reply = record - RecordDescriptor.HEADER_LENGTH - Answer.lengthOf(0);
-        return Math.max(RING_REPLY_MIN, Math.min(RING_REPLY_MAX, reply));
-    }
-
-    /**
-     * Allocates room for a window of answers, for another window while the first is handed over,
-     * and for the unused end of the ring.
-     */
-    private static AtomicBuffer ring(final int window, final int maxReplyLength) {
-        final int record = RecordDescriptor.HEADER_LENGTH + Answer.lengthOf(maxReplyLength);
-        final long bytes = Math.max(8L, 3L * window) * record;
-        if (window < 1 || bytes > MAX_RING_BYTES) {
-            throw new IllegalArgumentException("a window must be 1 or more, and its answers must"
-                    + " fit into 1 GiB: " + window + " of up to " + maxReplyLength + " bytes");
-        }
-        final int capacity = (int) BitUtil.findNextPositivePowerOfTwo(bytes);
-        return new UnsafeBuffer(BufferUtil.allocateDirectAligned(
-                capacity + RingBufferDescriptor.TRAILER_LENGTH, BitUtil.CACHE_LINE_LENGTH));
+        freeSlots = IntStream.range(0, window).toArray();
+        free = window;
     }
 
     /**
@@ -116,14 +72,8 @@ public final class Submitter implements AutoCloseable {
      */
     public Outcome submit(final long correlationId, final DirectBuffer command, final int offset,
             final int length) {
-        command.boundsCheck(offset, length);             // a later exception would block the ring
-        final int at = claim(RequestRecord.HEAD_LENGTH, length);
-        if (at < 0) {
-            return refusal(length);
-        }
-        RequestRecord.writePlain(commands.buffer(), at, take(correlationId));
-        commands.buffer().putBytes(at + RequestRecord.HEAD_LENGTH, command, offset, length);
-        return commit(at);
+        return commit(write(ClientRequest.COMMAND, 0, correlationId, command, offset, length),
+                length);
     }
 
     /**
@@ -138,14 +88,8 @@ public final class Submitter implements AutoCloseable {
      */
     public Outcome read(final ReadLevel level, final long correlationId, final DirectBuffer query,
             final int offset, final int length) {
-        query.boundsCheck(offset, length);
-        final int at = claim(RequestRecord.READ_HEAD_LENGTH, length);
-        if (at < 0) {
-            return refusal(length);
-        }
-        RequestRecord.writeRead(commands.buffer(), at, take(correlationId), level);
-        commands.buffer().putBytes(at + RequestRecord.READ_HEAD_LENGTH, query, offset, length);
-        return commit(at);
+        return commit(write(ClientRequest.READ, level.code(), correlationId, query, offset, length),
+                length);
     }
 
     /**
@@ -154,20 +98,35 @@ public final class Submitter implements AutoCloseable {
      */
     public Outcome submit(final ClientRequest request, final DirectBuffer body, final int offset,
             final int length) {
-        body.boundsCheck(offset, length);
-        final int head = RequestRecord.headLength(request.kind());
-        final int at = claim(head, RequestRecord.bodyLength(request.kind(), length));
-        if (at < 0) {
-            return refusal(length);
+        final int at =
+                write(request.kind(), request.level(), request.correlation(), body, offset, length);
+        if (at >= 0) {
+            RequestRecord.writeSession(commands.buffer(), at, request.session(), request.seq(),
+                    request.firstOutstanding());
         }
-        RequestRecord.write(commands.buffer(), at, take(request.correlation()), request);
-        if (request.kind() != ClientRequest.OPEN_SESSION) {
-            commands.buffer().putBytes(at + head, body, offset, length);
-        }
-        return commit(at);
+        return commit(at, length);
     }
 
-    private Outcome commit(final int at) {
+    /** Writes a request into the ring. Returns its offset; less than 0 if it is refused. */
+    private int write(final int kind, final int level, final long correlationId,
+            final DirectBuffer body, final int offset, final int length) {
+        body.boundsCheck(offset, length);                // a later exception would block the ring
+        final int at = length > maxCommandLength || isOver() || free == 0 ? -1
+                : commands.tryClaim(RequestRecord.typeOf(number),
+                        RequestRecord.HEAD_LENGTH + length);
+        if (at >= 0) {
+            RequestRecord.write(commands.buffer(), at, take(correlationId), kind, level);
+            commands.buffer().putBytes(at + RequestRecord.HEAD_LENGTH, body, offset, length);
+        }
+        return at;
+    }
+
+    /** Hands what {@link #write} has written to the node, or tells why it was refused. */
+    private Outcome commit(final int at, final int length) {
+        if (at < 0) {
+            return length > maxCommandLength ? Outcome.TOO_LARGE
+                    : isOver() ? Outcome.STOPPED : Outcome.BACK_PRESSURED;
+        }
         commands.commit(at);
         if (waker != null) {
             waker.run();
@@ -175,29 +134,21 @@ public final class Submitter implements AutoCloseable {
         return Outcome.ACCEPTED;
     }
 
-    /**
-     * Claims room in the ring. Returns its offset, or less than 0 if there is none;
-     * {@link #refusal} tells why.
-     */
-    private int claim(final int head, final int length) {
-        return length > maxCommandLength || isOver() || free == 0 ? -1
-                : commands.tryClaim(LocalSubmitters.typeOf(number), head + length);
-    }
-
     private boolean isOver() {
         return isClosed || submitters.isStopped();
     }
 
-    private Outcome refusal(final int length) {
-        return length > maxCommandLength ? Outcome.TOO_LARGE
-                : isOver() ? Outcome.STOPPED : Outcome.BACK_PRESSURED;
-    }
-
     private int take(final long correlationId) {
-        final int slot = freeSlots[--free];
+        final int slot = freeSlots[firstFree];
+        firstFree = wrapped(firstFree + 1);
+        free--;
         correlationIds[slot] = correlationId;
         isTaken[slot] = true;
         return slot;
+    }
+
+    private int wrapped(final int place) {
+        return place < freeSlots.length ? place : place - freeSlots.length;
     }
 
     /**
@@ -262,7 +213,7 @@ public final class Submitter implements AutoCloseable {
     private void handOver(final int slot) {
         answer.correlationId(correlationIds[slot]);
         isTaken[slot] = false;
-        freeSlots[free++] = slot;
+        freeSlots[wrapped(firstFree + free++)] = slot;
         handler.onAnswer(answer);
     }
 
@@ -286,48 +237,15 @@ public final class Submitter implements AutoCloseable {
         return number;
     }
 
-    @Internal
-    public boolean isClosed() {
-        return isClosed;
-    }
-
-    /** Node's thread: notes the bytes of the command in that slot. */
-    @Internal
-    public void charge(final int slot, final int bytes) {
-        charges[slot] = bytes;
-    }
-
-    /** Node's thread: returns the bytes of the command in that slot, which is answered. */
-    @Internal
-    public int discharge(final int slot) {
-        final int bytes = charges[slot];
-        charges[slot] = 0;
-        return bytes;
-    }
-
-    /** Bytes of the longest reply that travels in the ring. */
-    @Internal
-    public int ringReplyLength() {
-        return ringReplyLength;
-    }
-
-    /** Node's thread: copies a longer reply, before its answer; false if there is no room. */
-    @Internal
-    public boolean keepLong(final DirectBuffer reply, final int length) {
-        return longReplies.write(reply, length);
-    }
-
-    /** Node's thread: bytes of the longest batch of answers. */
-    @Internal
-    public int maxBatchLength() {
-        return answers.maxMsgLength();
-    }
-
-    /** Node's thread: adds a batch of answers. There is always room, as the window reserves it. */
-    @Internal
-    public void answer(final DirectBuffer batch, final int length) {
-        if (!answers.write(ANSWERS, batch, 0, length)) {
-            throw new IllegalStateException("no room for an answer that was promised it");
+    /** Whether it is closed and has received all its answers, which this drops. */
+    private boolean isAbandoned() {
+        if (!isClosed) {
+            return false;
         }
+        int polled;
+        do {
+            polled = poll(dropped -> {}, Integer.MAX_VALUE);
+        } while (polled > 0);
+        return unanswered() == 0;
     }
 }

@@ -83,6 +83,13 @@ public final class Raft {
         return state.log().append(state.term(), type, count, payload, offset, length);
     }
 
+    /** The same for a client's entries, whose payload is a head, then a body. */
+    public long append(final int type, final int count, final DirectBuffer head,
+            final DirectBuffer body, final int offset, final int length) {
+        return state.log().append(state.term(), type, count, head, body, offset,
+                length);
+    }
+
     /**
      * Starts to change the members, if this member leads; {@link #changeState} tells the progress.
      *

@@ -1,5 +1,6 @@
 package io.quorate.raft;
 
+import io.quorate.port.GatheringLog;
 import io.quorate.port.LogStorage;
 import io.quorate.port.Snapshot;
 import io.quorate.port.Storage;
@@ -7,6 +8,7 @@ import io.quorate.wire.EntryFrame;
 import io.quorate.wire.EntryType;
 import io.quorate.wire.UpgradeEntry;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** The log of a member: its storage, with the terms and configurations of its entries in memory. */
@@ -14,6 +16,8 @@ final class RaftLog {
     private static final long NOT_UPGRADED = Long.MAX_VALUE;
 
     private final LogStorage storage;
+    private final GatheringLog gathering;        // the same; null if it takes no pieces
+    private final ExpandableArrayBuffer joined = new ExpandableArrayBuffer();
     private final EntryTerms terms;
     private final Membership membership;
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
@@ -23,6 +27,7 @@ final class RaftLog {
     /** Reads all entries once, for their terms and configurations. */
     RaftLog(final LogStorage storage, final Membership membership) {
         this.storage = storage;
+        gathering = storage instanceof GatheringLog log ? log : null;
         this.membership = membership;
         terms = new EntryTerms(storage.firstIndex() - 1, storage.termBeforeFirst());
         long index = storage.firstIndex();
@@ -128,6 +133,20 @@ final class RaftLog {
             membership.append(first, payload, offset, length);
         }
         noteUpgrade(first, type, payload, offset, length);
+        return last;
+    }
+
+    /** Appends entries of a client, whose payload is a head and a body; returns the last index. */
+    long append(final long term, final int type, final int count, final DirectBuffer head,
+            final DirectBuffer body, final int offset, final int length) {
+        if (gathering == null) {
+            joined.putBytes(0, head, 0, head.capacity());
+            joined.putBytes(head.capacity(), body, offset, length);
+            return append(term, type, count, joined, 0, head.capacity() + length);
+        }
+        final long last = gathering.append(term, type, count, head, body, offset,
+                length);
+        terms.append(last - count + 1, term);
         return last;
     }
 

@@ -5,6 +5,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * One or more log entries, with the same bytes on the wire and on disk, so that frames are sent
@@ -30,6 +31,8 @@ public final class EntryFrame {
     public static final int HEADER_LENGTH = 16;
     /** Frames start at multiples of this. */
     public static final int ALIGNMENT = 8;
+    /** The head of a payload that is all in one piece. */
+    public static final DirectBuffer NO_HEAD = new UnsafeBuffer(new byte[0]);
 
     private static final int LENGTH = 0;
     private static final int CRC = 4;
@@ -63,10 +66,21 @@ public final class EntryFrame {
     /** Writes a frame of several entries, of which the first has that index; see {@link #kind}. */
     public static int write(final MutableDirectBuffer target, final int at, final long index,
             final long kind, final DirectBuffer payload, final int offset, final int length) {
+        return write(target, at, index, kind, NO_HEAD, payload, offset, length);
+    }
+
+    /** Writes a frame whose payload is {@code head}, then the body. */
+    public static int write(final MutableDirectBuffer target, final int at, final long index,
+            final long kind, final DirectBuffer head,
+            final DirectBuffer body, final int offset, final int bodyLength) {
+        final int length = head.capacity() + bodyLength;
         final int frameLength = frameLength(length);
         target.putLong(at + frameLength - ALIGNMENT, 0L);   // padding; the payload may overwrite it
         target.putLong(at + TERM, kind, LITTLE_ENDIAN);
-        target.putBytes(at + HEADER_LENGTH, payload, offset, length);
+        if (head.capacity() > 0) {
+            target.putBytes(at + HEADER_LENGTH, head, 0, head.capacity());
+        }
+        target.putBytes(at + HEADER_LENGTH + head.capacity(), body, offset, bodyLength);
         final long crc = checksum(target, at, index, length);
         target.putLong(at + LENGTH, crc << Integer.SIZE | length, LITTLE_ENDIAN);
         return frameLength;

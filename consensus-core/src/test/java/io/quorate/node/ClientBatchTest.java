@@ -5,12 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.counters.CounterValues;
-import io.quorate.node.replies.RemoteClients;
 import io.quorate.node.replies.RemoteReplyBatch;
 import io.quorate.node.replies.UnsentReplies;
 import io.quorate.transport.loopback.LoopbackNetwork;
 import io.quorate.wire.ClientReplies;
-import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.CommandRun;
 import java.util.ArrayList;
@@ -105,9 +103,9 @@ class ClientBatchTest {
         final CuttableTransport transport =
                 new CuttableTransport(new LoopbackNetwork().open(1, List.of(1)));
         transport.refuseReplies(true);
-        final UnsentReplies held = new UnsentReplies(2L * ClientReplies.lengthOf(100));
+        final UnsentReplies unsent = new UnsentReplies(2L * ClientReplies.lengthOf(100));
         final RemoteReplyBatch batch = new RemoteReplyBatch(transport, counters.values(),
-                ClientReplies.allocated(), held, 100);
+                ClientReplies.allocated(), unsent, 100);
         final List<String> told = new ArrayList<>();
         transport.onReply((client, reply) -> told.add(client + ": " + reply.correlation()));
         for (int i = 1; i <= 5; i++) {
@@ -116,14 +114,12 @@ class ClientBatchTest {
         batch.flush();
         counters.publish();
         assertEquals(3, counters.get(NodeCounter.REPLIES_LOST));
-        final RemoteClients clients = new RemoteClients(transport, counters.values(), id -> "",
-                ClientReply.allocated(), batch, held);
-        clients.flush();
+        unsent.sendAgain();
         assertEquals(List.of(), told);
 
         transport.refuseReplies(false);
-        clients.flush();
-        clients.flush();
+        unsent.sendAgain();
+        unsent.sendAgain();
         batch.add(1, Outcome.COMMITTED, 1, 6, 6, run, 100);
         batch.flush();
         assertEquals(List.of("0: 2", "1: 1", "1: 6"), told);

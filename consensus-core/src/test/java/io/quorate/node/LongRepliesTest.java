@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.management.ThreadMXBean;
 import io.quorate.Await;
 import io.quorate.node.local.LocalSubmitters;
+import io.quorate.node.requests.Request;
 import io.quorate.node.requests.RequestRecord;
 import java.lang.management.ManagementFactory;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,7 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.MessageHandler;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
-import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 import org.junit.jupiter.api.Test;
 
 /** Replies that are too long for a submitter's ring. The test plays the node's thread. */
@@ -29,16 +28,17 @@ class LongRepliesTest {
 
     private final LocalSubmitters submitters =
             new LocalSubmitters(IngressConfig.of(64, LONGEST), UNREAD_MAX);
-    private final ManyToOneRingBuffer commands = new ManyToOneRingBuffer(new UnsafeBuffer(
-            ByteBuffer.allocateDirect(4096 + RingBufferDescriptor.TRAILER_LENGTH)));
-    private final Submitter submitter = submitters.open(commands, WINDOW);
+    private final Submitter submitter = new Submitter(submitters, WINDOW);
+    private final ManyToOneRingBuffer commands = submitters.requests();
+    private final Request request = new Request();
     private final UnsafeBuffer text = new UnsafeBuffer(new byte[LONGEST]);
     private final List<Reply> replies = new ArrayList<>();
     private Outcome outcome = Outcome.COMMITTED;
     private int length;
-    private final MessageHandler node = (type, buffer, at, bytes) -> submitters.answer(
-            LocalSubmitters.token(type, RequestRecord.slot(buffer, at)), outcome, 1, 7, text,
-            length);
+    private final MessageHandler node = (type, buffer, at, bytes) -> {
+        RequestRecord.read(type, buffer, at, bytes, request);
+        submitters.answer(0, (int) request.correlation(), outcome, 1, 7, text, length);
+    };
 
     LongRepliesTest() {
         new Random(1).nextBytes(text.byteArray());

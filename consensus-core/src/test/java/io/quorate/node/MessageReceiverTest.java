@@ -3,8 +3,8 @@ package io.quorate.node;
 import static io.quorate.node.InlineCluster.ECHO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.quorate.node.cycle.RequestPipeline;
 import io.quorate.node.requests.MessageReceiver;
+import io.quorate.node.requests.RequestPipeline;
 import io.quorate.port.Storage;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
@@ -52,10 +52,8 @@ class MessageReceiverTest {
     private final RequestPipeline clients = new RequestPipeline(raft, config,
             IngressConfig.of(256, 256),
             storage, new LoopbackNetwork().open(1, List.of(1, 2, 3)), ECHO, Clocks.system(),
-            counters);
-    private final MessageReceiver receiver =
-            new MessageReceiver(config, raft, clients.requests, clients.forwarded,
-                    counters.values());
+            counters.values());
+    private final MessageReceiver receiver = clients.receiver;
     private long heard;
 
     @BeforeEach
@@ -167,7 +165,7 @@ class MessageReceiverTest {
                 .body(new UnsafeBuffer(new byte[0]), 0, 0);
         request.cluster(4711, true);
         final byte[] frame = frame(request, 0);
-        receiver.onClient(1, new UnsafeBuffer(frame), 0, frame.length);
+        clients.requests.onFrame(1, new UnsafeBuffer(frame), 0, frame.length);
         counters.publish();
         assertEquals(1, counters.get(NodeCounter.WRONG_CLUSTER));
         assertEquals(0, counters.get(NodeCounter.FORWARDED));

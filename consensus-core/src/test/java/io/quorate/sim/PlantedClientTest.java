@@ -43,25 +43,26 @@ class PlantedClientTest {
         }
     }
 
-    /** The command behind the long one is given the same index. */
+    /** The command behind the long one is taken to have the same index. */
     @Test
     void aBatchThatOutlivesACommandTooLongForItIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("(answers|I11).*", seed -> Simulation.of(seed).minutes(1)
                 .with(Fault.MIXED_TRAFFIC).plant(new PlantedBug() {
                     @Override
                     public Storage storage(final SimulatedNode node, final Storage storage) {
-                        return new Storage(new Detour(node, storage.log()), storage.votes(),
+                        return new Storage(new Miscounting(node, storage.log()), storage.votes(),
                                 storage.snapshots());
                     }
                 }));
     }
 
-    /** Once a leader has appended a long command, the batch that was to have it is there yet. */
-    private static final class Detour extends ForwardingLog {
+    /** A leader counts the frame after a long command as if that command were not there. */
+    private static final class Miscounting extends ForwardingLog {
         private static final int BATCH_MAX = 2_000;
         private final SimulatedNode node;
+        private long longIndex;
 
-        Detour(final SimulatedNode node, final LogStorage log) {
+        Miscounting(final SimulatedNode node, final LogStorage log) {
             super(log);
             this.node = node;
         }
@@ -70,12 +71,10 @@ class PlantedClientTest {
         public long append(final long term, final int type, final int count,
                 final DirectBuffer payload, final int offset, final int length) {
             final long index = super.append(term, type, count, payload, offset, length);
-            if (type == EntryType.COMMAND && length > BATCH_MAX && node.role() == Role.LEADER) {
-                final Object batch = PlantedFields.get(node.agent(), "pipeline.proposer.batch");
-                PlantedFields.set(batch, "before", index);
-                PlantedFields.set(batch, "count", -1);
-            }
-            return index;
+            final boolean isBehindLong = longIndex != 0 && index - count == longIndex;
+            final boolean isCommand = type == EntryType.COMMAND && node.role() == Role.LEADER;
+            longIndex = isCommand && length > BATCH_MAX ? index : 0;
+            return isBehindLong && isCommand ? index - 1 : index;
         }
     }
 

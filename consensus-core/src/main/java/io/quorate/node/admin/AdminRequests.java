@@ -12,14 +12,15 @@ import io.quorate.node.NodeConfigBuilder;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.Outcome;
-import io.quorate.node.cycle.RequestPipeline;
 import io.quorate.node.health.ExplanationCodec;
 import io.quorate.node.health.ProcessNotes;
 import io.quorate.node.health.ReportCodec;
-import io.quorate.node.membership.MembershipRequests;
-import io.quorate.node.membership.TransferRequests;
-import io.quorate.node.requests.RequestRecord;
+import io.quorate.node.membership.PeerAddresses;
+import io.quorate.node.replies.Requester;
+import io.quorate.node.requests.Request;
+import io.quorate.node.requests.RequestPipeline;
 import io.quorate.node.snapshots.SnapshotManager;
+import io.quorate.port.LogStorage;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
@@ -27,136 +28,189 @@ import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
 import io.quorate.raft.TransferOutcome;
 import io.quorate.wire.ClientRequest;
-import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Carries out administrative requests: status, members, change of members, transfer of leadership,
- * snapshot, skip of an entry, founding, upgrade. Each is answered once it is done, and none is
- * forwarded. It allocates.
+ * Carries out administrative requests, of clients and of other threads: status, members, change of
+ * members, transfer of leadership, snapshot, skip of an entry, founding, upgrade. Each is answered
+ * once it is done, and none is forwarded. It allocates.
  */
 public final class AdminRequests {
+    private static final int TASKS_MAX = 1024;           // clients' requests beyond it are refused
     private static final String VERSION = Quorate.version();
 
     private final int self;
     private final Raft raft;
+    private final LogStorage log;
     private final RequestPipeline pipeline;
-    private final MembershipRequests membershipRequests;
-    private final TransferRequests transferRequests;
     private final SnapshotManager snapshots;
     private final NodeCounters counters;
+    private final Supplier<Explanation> explanation;
     private final int replyCapacity;
-    private Supplier<Explanation> explanation;
+    private final AdminMailbox mailbox = new AdminMailbox();
+    private final MemberChanges changes;
 
-    public AdminRequests(final int self, final Raft raft, final RequestPipeline pipeline,
-            final MembershipRequests membershipRequests,
-            final TransferRequests transferRequests, final SnapshotManager snapshots,
-            final NodeCounters counters, final IngressConfig limits) {
+    /** What the node has for its administration. */
+    public record Parts(Raft raft, LogStorage log, RequestPipeline pipeline,
+            PeerAddresses addresses, SnapshotManager snapshots, NodeCounters counters,
+            Supplier<Explanation> explanation) {
+    }
+
+    public AdminRequests(final int self, final Parts parts, final IngressConfig limits) {
         this.self = self;
-        this.raft = raft;
-        this.pipeline = pipeline;
-        this.membershipRequests = membershipRequests;
-        this.transferRequests = transferRequests;
-        this.snapshots = snapshots;
-        this.counters = counters;
+        raft = parts.raft;
+        log = parts.log;
+        pipeline = parts.pipeline;
+        snapshots = parts.snapshots;
+        counters = parts.counters;
+        explanation = parts.explanation;
         replyCapacity = limits.replyCapacity();
+        changes = new MemberChanges(raft, parts.addresses, mailbox);
     }
 
-    /** Sets what explains the node's state. Call it before the first request. */
-    public AdminRequests explainingBy(final Supplier<Explanation> source) {
-        explanation = source;
-        return this;
+    /** Takes the tasks of other threads. */
+    public AdminMailbox mailbox() {
+        return mailbox;
     }
 
-    /** Handles a {@link RequestRecord} that is neither a read nor becomes an entry. */
-    public void take(final long token, final DirectBuffer record, final int at, final int length) {
-        final int body = at + RequestRecord.HEAD_LENGTH;
-        final int bodyLength = length - RequestRecord.HEAD_LENGTH;
-        switch (RequestRecord.kind(record, at)) {
-            case ClientRequest.STATUS -> describe(token, RequestRecord.level(record, at));
-            case ClientRequest.MEMBERS -> tellMembers(token);
-            case ClientRequest.CHANGE -> change(token, record, body, bodyLength);
-            case ClientRequest.TRANSFER -> transfer(token, record, body, bodyLength);
-            case ClientRequest.SNAPSHOT -> snapshot(token);
-            case ClientRequest.SKIP -> skip(token, record, body, bodyLength);
-            case ClientRequest.FOUND -> pipeline.founding.ask(refusal -> answer(token,
-                    refusal == null ? Outcome.ANSWERED : Outcome.REFUSED,
-                    refusal == null ? "" : refusal));
-            case ClientRequest.UPGRADE -> pipeline.upgrades.ask((outcome, reason) ->
-                    answer(token, outcome, outcome == Outcome.REFUSED ? reason : ""));
-            default -> answer(token, Outcome.UNSUPPORTED, "");
-        }
+    /** Runs the tasks; returns how much was done. Call it after {@link Raft#onTime}. */
+    public int runTasks() {
+        final long lastIndex = raft.lastIndex();
+        changes.recordMoves();
+        return mailbox.poll() + (raft.lastIndex() == lastIndex ? 0 : 1);
+    }
+
+    /** Any thread: changes the members. */
+    public CompletableFuture<ChangeAnswer> change(final MembershipChange change) {
+        return changes.ask(change);
+    }
+
+    /** Any thread: transfers leadership. */
+    public CompletableFuture<TransferOutcome> transfer(final int toId) {
+        return mailbox.post(new TransferTask(raft, toId));
+    }
+
+    /** Any thread: founds the cluster without its silent members. */
+    public CompletableFuture<Void> found() {
+        return mailbox.post(new FoundingTask(self, raft));
+    }
+
+    /** Any thread: upgrades the cluster. */
+    public CompletableFuture<Void> upgrade() {
+        return mailbox.post(new UpgradeTask(raft));
+    }
+
+    /** Any thread: explains the node's state; the result is null if the node has stopped. */
+    public CompletableFuture<Explanation> explain() {
+        return mailbox.post(new AdminTask<>() {
+            @Override
+            protected void poll() {
+                complete(explanation.get());
+            }
+
+            @Override
+            protected void onStopped() {
+                complete(null);
+            }
+        });
+    }
+
+    /** Handles a client's request that is neither a read nor becomes an entry. */
+    @SuppressWarnings("FutureReturnValueIgnored")        // the handler takes failures, too
+    public void take(final Request request) {
+        final long requester = request.requester();
+        final long correlation = request.correlation();
+        carryOut(request).whenComplete((reply, failure) -> answer(requester, correlation,
+                failure == null ? reply : AdminReply.refused(reasonOf(failure))));
+    }
+
+    /** Returns the reply. If the future fails, the request is refused with the failure's words. */
+    private CompletableFuture<AdminReply> carryOut(final Request request) {
+        return switch (request.kind()) {
+            case ClientRequest.STATUS -> now(describe(request));
+            case ClientRequest.MEMBERS -> now(members(request));
+            case ClientRequest.SNAPSHOT -> now(snapshot());
+            default -> mailbox.size() < TASKS_MAX ? begin(request) : now(Outcome.BACK_PRESSURED);
+        };
+    }
+
+    /** Begins a request that needs a task. */
+    private CompletableFuture<AdminReply> begin(final Request request) {
+        return switch (request.kind()) {
+            case ClientRequest.CHANGE -> onChange(request);
+            case ClientRequest.TRANSFER -> onTransfer(request);
+            case ClientRequest.SKIP -> onSkip(request);
+            case ClientRequest.FOUND -> found().thenApply(done -> AdminReply.of(Outcome.ANSWERED));
+            case ClientRequest.UPGRADE -> onUpgrade();
+            default -> now(Outcome.UNSUPPORTED);
+        };
     }
 
     /** The level of a request for the status chooses what is told. */
-    private void describe(final long token, final int level) {
-        switch (level) {
+    private AdminReply describe(final Request request) {
+        return switch (request.level()) {
             case ExplanationCodec.LEVEL ->
-                tell(token, 0, new UnsafeBuffer(ExplanationCodec.encode(explanation.get())));
+                whole(request, 0, new UnsafeBuffer(ExplanationCodec.encode(explanation.get())));
             case ReportCodec.COUNTERS_LEVEL ->
-                tell(token, 0, new UnsafeBuffer(ReportCodec.encodeCounters(counters::get)));
+                whole(request, 0, new UnsafeBuffer(ReportCodec.encodeCounters(counters::get)));
             case ReportCodec.REPORT_LEVEL ->
-                tell(token, 0, new UnsafeBuffer(ReportCodec.encode(ProcessNotes.report())));
-            default -> tellStatus(token);
-        }
+                whole(request, 0, new UnsafeBuffer(ReportCodec.encode(ProcessNotes.report())));
+            default -> status();
+        };
     }
 
-    private void tellStatus(final long token) {
+    private AdminReply status() {
         final UnsafeBuffer status = new UnsafeBuffer(new byte[MemberStatus.LENGTH]);
         final Configuration.Member member = raft.configuration().member(self);
         MemberStatus.write(status, self, member == null ? MemberRole.NONE : member.before(),
                 counters, VERSION);
-        answer(token, Outcome.ANSWERED, counters.get(NodeCounter.APPLIED_INDEX), status);
+        return new AdminReply(Outcome.ANSWERED, counters.get(NodeCounter.APPLIED_INDEX), status);
     }
 
     /** Only a leader vouches for members that are in its file and not yet in its log. */
-    private void tellMembers(final long token) {
-        if (raft.configurationIndex() == 0 && raft.role() != Role.LEADER) {
-            answer(token, Outcome.NOT_LEADER, "");
-        } else {
-            tell(token, raft.configurationIndex(), raft.configuration().encode());
-        }
+    private AdminReply members(final Request request) {
+        return raft.configurationIndex() == 0 && raft.role() != Role.LEADER
+                ? AdminReply.of(Outcome.NOT_LEADER)
+                : whole(request, raft.configurationIndex(), raft.configuration().encode());
     }
 
     /**
-     * Sends a body that must not be cut. A submitter of this process may have too little room for
+     * A reply whose body must not be cut. A submitter of this process may have too little room for
      * it, and can ask the node directly.
      */
-    private void tell(final long token, final long index, final DirectBuffer body) {
-        if (token > 0 && body.capacity() > replyCapacity) {
-            answer(token, Outcome.UNSUPPORTED, "");
-        } else {
-            answer(token, Outcome.ANSWERED, index, body);
-        }
+    private AdminReply whole(final Request request, final long index, final DirectBuffer body) {
+        return Requester.isSubmitter(request.requester()) && body.capacity() > replyCapacity
+                ? AdminReply.of(Outcome.UNSUPPORTED)
+                : new AdminReply(Outcome.ANSWERED, index, body);
     }
 
-    private void snapshot(final long token) {
+    private AdminReply snapshot() {
         snapshots.ask();
-        answer(token, Outcome.ANSWERED, counters.get(NodeCounter.APPLIED_INDEX), text(""));
+        return AdminReply.answered(counters.get(NodeCounter.APPLIED_INDEX), "");
     }
 
-    private void skip(final long token, final DirectBuffer record, final int at,
-            final int length) {
-        if (length == Long.BYTES || length == Long.BYTES + 1) {
-            pipeline.skips.take(token, record.getLong(at, LITTLE_ENDIAN), length > Long.BYTES);
-        } else {
-            answer(token, Outcome.UNSUPPORTED, "");
+    private CompletableFuture<AdminReply> onSkip(final Request request) {
+        if (request.length() != Long.BYTES && request.length() != Long.BYTES + 1) {
+            return now(Outcome.UNSUPPORTED);
         }
+        return mailbox.post(new SkipTask(raft, log, pipeline.pending,
+                request.buffer().getLong(request.offset(), LITTLE_ENDIAN),
+                request.length() > Long.BYTES));
     }
 
-    private void change(final long token, final DirectBuffer record, final int at,
-            final int length) {
+    private CompletableFuture<AdminReply> onChange(final Request request) {
         final MembershipChange change;
         try {
-            change = MembershipChange.decode(record, at, length);
+            change = MembershipChange.decode(request.buffer(), request.offset(), request.length());
             requireAddresses(change);
         } catch (final IllegalArgumentException | IllegalStateException | ConfigException e) {
-            answer(token, Outcome.REFUSED, e.getMessage());
-            return;
+            return now(AdminReply.refused(e.getMessage()));
         }
-        membershipRequests.ask(change, told -> onChanged(token, told));
+        return change(change).thenApply(AdminRequests::changed);
     }
 
     /** Refuses wrong addresses, which would stop all members that try to connect to them. */
@@ -170,61 +224,59 @@ public final class AdminRequests {
         }
     }
 
-    private void onChanged(final long token, final ChangeAnswer told) {
+    private static AdminReply changed(final ChangeAnswer told) {
         if (told.code() == Raft.NOT_LEADER) {
-            answer(token, Outcome.NOT_LEADER, "");
+            return AdminReply.of(Outcome.NOT_LEADER);
         } else if (told.code() == Raft.BACK_PRESSURED) {
-            answer(token, Outcome.BACK_PRESSURED, "");
-        } else if (told.isDone()) {
-            answer(token, Outcome.ANSWERED, told.code(), text(told.toString()));
-        } else {
-            answer(token, Outcome.REFUSED, told.toString());
+            return AdminReply.of(Outcome.BACK_PRESSURED);
         }
+        return told.isDone() ? AdminReply.answered(told.code(), told.toString())
+                : AdminReply.refused(told.toString());
     }
 
-    private void transfer(final long token, final DirectBuffer record, final int at,
-            final int length) {
-        if (length != Integer.BYTES) {
-            answer(token, Outcome.UNSUPPORTED, "");
-        } else if (raft.role() != Role.LEADER) {
-            answer(token, Outcome.NOT_LEADER, "");
-        } else {
-            transferRequests.ask(record.getInt(at, LITTLE_ENDIAN),
-                    (outcome, refusal) -> onTransferred(token, outcome, refusal));
+    private CompletableFuture<AdminReply> onTransfer(final Request request) {
+        if (request.length() != Integer.BYTES) {
+            return now(Outcome.UNSUPPORTED);
         }
+        return raft.role() != Role.LEADER ? now(Outcome.NOT_LEADER)
+                : transfer(request.buffer().getInt(request.offset(), LITTLE_ENDIAN))
+                        .thenApply(this::transferred);
     }
 
-    private void onTransferred(final long token, final TransferOutcome outcome,
-            final Throwable refusal) {
-        if (refusal != null) {
-            answer(token, Outcome.REFUSED, refusal.getMessage());
-        } else {
-            answer(token, outcome == TransferOutcome.DONE ? Outcome.ANSWERED : Outcome.REFUSED,
-                    transferred(outcome));
-        }
+    private AdminReply transferred(final TransferOutcome outcome) {
+        return switch (outcome) {
+            case DONE -> AdminReply.answered(0, outcome.name());
+            case LOST -> AdminReply.refused(outcome + ": member " + raft.leaderId()
+                    + " leads in term " + raft.term() + " (0 is none)");
+            default -> AdminReply.refused(outcome.name());
+        };
     }
 
-    private String transferred(final TransferOutcome outcome) {
-        return outcome != TransferOutcome.LOST ? outcome.name() : outcome + ": member "
-                + raft.leaderId() + " leads in term " + raft.term() + " (0 is none)";
+    private CompletableFuture<AdminReply> onUpgrade() {
+        final UpgradeTask task = new UpgradeTask(raft);
+        return mailbox.post(task).handle((done, failure) -> failure == null
+                ? AdminReply.of(Outcome.ANSWERED)
+                : task.isLeader() ? AdminReply.refused(reasonOf(failure))
+                : AdminReply.of(Outcome.NOT_LEADER));
     }
 
-    private static DirectBuffer text(final String words) {
-        return new UnsafeBuffer(words.getBytes(StandardCharsets.UTF_8));
+    private static String reasonOf(final Throwable failure) {
+        return (failure instanceof CompletionException ? failure.getCause() : failure).getMessage();
     }
 
-    private void answer(final long token, final Outcome outcome, final String words) {
-        answer(token, outcome, 0, text(words));
+    private static CompletableFuture<AdminReply> now(final Outcome outcome) {
+        return now(AdminReply.of(outcome));
+    }
+
+    private static CompletableFuture<AdminReply> now(final AdminReply reply) {
+        return CompletableFuture.completedFuture(reply);
     }
 
     /** Answers a request. A node that has stopped answers nothing. */
-    private void answer(final long token, final Outcome outcome, final long index,
-            final DirectBuffer body) {
-        if (pipeline.submitters.isStopped()) {
-            return;
+    private void answer(final long requester, final long correlation, final AdminReply reply) {
+        if (!pipeline.submitters.isStopped()) {
+            pipeline.router.send(requester, correlation, reply.outcome(), raft.leaderId(),
+                    reply.index(), reply.body(), reply.body().capacity());
         }
-        final int length = token < 0 ? body.capacity() : Math.min(body.capacity(), replyCapacity);
-        counters.values().countAnswer(outcome);
-        pipeline.router.answer(token, outcome, raft.leaderId(), index, body, length);
     }
 }

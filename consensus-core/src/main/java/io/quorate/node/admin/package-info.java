@@ -1,4 +1,10 @@
-/** Operators' requests, which come by the client protocol and are never forwarded. */
+/**
+ * Internal: administration. {@link io.quorate.node.admin.AdminRequests} takes what clients and
+ * other threads ask for. What takes more than one duty cycle is an
+ * {@link io.quorate.node.admin.AdminTask} in the node's {@link io.quorate.node.admin.AdminMailbox}.
+ *
+ * <p>Not for users; any release may change it.
+ */
 @Internal
 package io.quorate.node.admin;
 

@@ -7,17 +7,15 @@ import io.quorate.node.NodeCounter;
 import io.quorate.node.Overload;
 import io.quorate.node.counters.CounterValues;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Refuses requests that would use too much memory, with one circuit breaker for each resource, as
  * Elasticsearch does. The refusal names the breaker and its numbers.
- * <pre>
- *   request ─► admits ─┬─► taken ─► admitsCommand ─► committing ─► answered
- *                      └─► refusal             └───► refusal
- * </pre>
- * It reads no clock and allocates nothing. Entries of the leader itself, and requests that open,
+ *
+ * <p>It reads no clock and allocates nothing. Entries of the leader itself, and requests that open,
  * keep or close a session, are counted but never refused.
  */
 public final class AdmissionControl {
@@ -25,7 +23,8 @@ public final class AdmissionControl {
     public static final long RECENT_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final CounterValues counters;
-    private final UncommittedBytes uncommitted;
+    private final LongSupplier inFlight;
+    private final LongSupplier uncommitted;
     private final UnappliedBytes unapplied;
     private final UnsafeBuffer refusal = new UnsafeBuffer(new byte[Overload.LENGTH]);
     private final long inFlightMax;
@@ -33,16 +32,22 @@ public final class AdmissionControl {
     private final long backlogMax;
     private final long totalMax;
     private HeapGauge heap = HeapGauge.none();
-    private long inFlightBytes;
-    private long uncommittedBytes;
     private long backlogBytes;
     private long trips;
     private long seenTrips;
     private long trippedNs;                              // when the newest of them was seen
 
-    public AdmissionControl(final AdmissionLimits limits, final UncommittedBytes uncommitted,
-            final UnappliedBytes unapplied, final CounterValues counters) {
+    /**
+     * Creates the breakers.
+     *
+     * @param inFlight    bytes of the requests that were accepted and are not yet answered
+     * @param uncommitted bytes of the commands that this leader has appended and not yet committed
+     */
+    public AdmissionControl(final AdmissionLimits limits, final LongSupplier inFlight,
+            final LongSupplier uncommitted, final UnappliedBytes unapplied,
+            final CounterValues counters) {
         this.counters = counters;
+        this.inFlight = inFlight;
         this.uncommitted = uncommitted;
         this.unapplied = unapplied;
         inFlightMax = limits.of(Breaker.IN_FLIGHT);
@@ -58,8 +63,10 @@ public final class AdmissionControl {
 
     /** Whether this node can accept a request of that many bytes. If not, see {@link #refusal}. */
     public boolean admits(final int bytes) {
+        final long inFlightBytes = inFlight.getAsLong();
         return has(Breaker.IN_FLIGHT, inFlightBytes, bytes, inFlightMax)
-                && has(Breaker.TOTAL, totalBytes(), bytes, totalMax)
+                && has(Breaker.TOTAL, inFlightBytes + uncommitted.getAsLong() + backlogBytes, bytes,
+                        totalMax)
                 && has(Breaker.HEAP, heap.usedBytes(), bytes, heap.limitBytes());
     }
 
@@ -67,8 +74,21 @@ public final class AdmissionControl {
      * Whether this leader can append a command of that many bytes. If not, see {@link #refusal}.
      */
     public boolean admitsCommand(final int bytes) {
-        return has(Breaker.UNCOMMITTED, uncommittedBytes, bytes, uncommittedMax)
+        return has(Breaker.UNCOMMITTED, uncommitted.getAsLong(), bytes, uncommittedMax)
                 && has(Breaker.BACKLOG, backlogBytes, bytes, backlogMax);
+    }
+
+    /**
+     * Bytes of commands that this leader can append without tripping any breaker. They count twice
+     * for the total: as in flight, and as uncommitted.
+     */
+    public long roomForCommands() {
+        final long inFlightBytes = inFlight.getAsLong();
+        final long uncommittedBytes = uncommitted.getAsLong();
+        final long total = (totalMax - inFlightBytes - uncommittedBytes - backlogBytes) / 2;
+        return Math.min(Math.min(inFlightMax - inFlightBytes, uncommittedMax - uncommittedBytes),
+                Math.min(Math.min(total, backlogMax - backlogBytes),
+                        heap.limitBytes() - heap.usedBytes()));
     }
 
     private boolean has(final Breaker breaker, final long used, final long asked,
@@ -95,56 +115,32 @@ public final class AdmissionControl {
                 : Overload.read(refusal, Overload.LENGTH);
     }
 
-    /** Counts a request that was accepted. */
-    public void taken(final int bytes) {
-        inFlightBytes += bytes;
-    }
-
-    /** Releases the bytes of a request that was answered. */
-    public void answered(final int bytes) {
-        inFlightBytes -= bytes;
-    }
-
-    /** Counts a command that the leader has appended. */
-    public void committing(final long term, final long index, final int bytes) {
-        uncommitted.taken(term, index, bytes);
-        uncommittedBytes += bytes;
-    }
-
     /**
      * Updates the bytes in use, once in a cycle.
      *
-     * @param leadsIn       the term in which this node leads; 0 if it does not lead
      * @param appliedBytes  bytes of all entries that were applied since the start
      * @param restoredIndex the last entry of the newest snapshot that was restored
      */
-    public void updateUsage(final long nowNs, final long leadsIn, final long commitIndex,
+    public void updateUsage(final long nowNs, final long commitIndex,
             final long appliedIndex, final long appliedBytes, final long restoredIndex) {
         heap.measureIfDue(nowNs);
         trippedNs = trips == seenTrips ? trippedNs : nowNs;
         seenTrips = trips;
-        uncommittedBytes = uncommitted.left(leadsIn, commitIndex);
         backlogBytes = unapplied.recount(appliedIndex, appliedBytes, restoredIndex, commitIndex);
-        publish();
+        publish(inFlight.getAsLong(), uncommitted.getAsLong());
     }
 
     /** Releases everything, as the node has stopped. */
     public void stop() {
-        inFlightBytes = 0;
-        uncommittedBytes = 0;
         backlogBytes = 0;
-        publish();
+        publish(0, 0);
     }
 
-    private void publish() {
+    private void publish(final long inFlightBytes, final long uncommittedBytes) {
         counters.set(NodeCounter.IN_FLIGHT_BYTES, inFlightBytes);
         counters.set(NodeCounter.UNCOMMITTED_BYTES, uncommittedBytes);
         counters.set(NodeCounter.BACKLOG_BYTES, backlogBytes);
-        counters.set(NodeCounter.TOTAL_BYTES, totalBytes());
+        counters.set(NodeCounter.TOTAL_BYTES, inFlightBytes + uncommittedBytes + backlogBytes);
         counters.set(NodeCounter.HEAP_BYTES, heap.usedBytes());
-    }
-
-    private long totalBytes() {
-        return inFlightBytes + uncommittedBytes + backlogBytes;
     }
 }

@@ -38,7 +38,6 @@ public final class StateSizeLimiter {
     private long olderBytes;
     private long olderIndex;                             // the last entry of the older sum
     private long newerBytes;
-    private long askedBytes;                             // by the command that was checked last
 
     public StateSizeLimiter(final StateMachine stateMachine, final Raft raft,
             final LogStorage log) {
@@ -60,7 +59,7 @@ public final class StateSizeLimiter {
         return machine;
     }
 
-    /** Tells how far the state machine is. Call it in each cycle, while no command is batched. */
+    /** Tells how far the state machine is. Call it in each cycle. */
     public void onApplied(final long applied, final boolean restoring) {
         appliedIndex = applied;
         isRestoring = restoring;
@@ -71,35 +70,44 @@ public final class StateSizeLimiter {
         }
     }
 
+    /** How many bytes a command adds to the state at most. */
+    public long addedBytes(final DirectBuffer command, final int offset, final int length) {
+        return machine == null ? 0 : machine.addedBytes(command, offset, length);
+    }
+
+    /** How many bytes this leader's next commands may add; 0 while that is unknown. */
+    public long freeBytes() {
+        if (machine == null || isRestoring) {
+            return 0;
+        }
+        if (term != raft.term()) {
+            countUnapplied();
+        }
+        return !raft.upgrade().isInLog() ? Long.MAX_VALUE
+                : Math.max(0, limits.lowest() - machine.usedBytes() - olderBytes - newerBytes);
+    }
+
     /**
-     * Whether this leader may append a command.
+     * Whether this leader may append a command with those {@link #addedBytes}.
      *
      * @return {@link Outcome#ACCEPTED}; {@link Outcome#TOO_LARGE}, see {@link #refusal}; or
      *         {@link Outcome#BACK_PRESSURED} while the size of the state is unknown
      */
-    public Outcome check(final DirectBuffer command, final int offset, final int length) {
-        askedBytes = machine == null ? 0 : machine.addedBytes(command, offset, length);
-        if (askedBytes == 0) {
+    public Outcome check(final long added, final DirectBuffer command, final int offset,
+            final int length) {
+        if (added == 0 || added <= freeBytes()) {
             return Outcome.ACCEPTED;
         }
         if (isRestoring) {
             return Outcome.BACK_PRESSURED;
         }
-        if (term != raft.term()) {
-            countUnapplied();
-        }
-        final long free = limits.lowest() - machine.usedBytes() - olderBytes - newerBytes;
-        if (askedBytes <= free || !raft.upgrade().isInLog()) {
-            return Outcome.ACCEPTED;
-        }
-        final long growth = askedBytes - machine.replacedBytes(command, offset, length);
-        return growth <= Math.max(0, free) ? Outcome.ACCEPTED : refuse(growth);
+        final long growth = added - machine.replacedBytes(command, offset, length);
+        return growth <= freeBytes() ? Outcome.ACCEPTED : refuse(growth);
     }
 
-    /** Counts the command that was checked last, as it is appended. */
-    public void onAppended() {
-        newerBytes += askedBytes;
-        askedBytes = 0;
+    /** Counts the {@link #addedBytes} of commands that were appended. */
+    public void onAppended(final long added) {
+        newerBytes += added;
     }
 
     /** Why the newest command was refused, in UTF-8. */

@@ -6,9 +6,8 @@
  * commands, unapplied entries and heap use. A request that would exceed a limit is answered at once
  * with {@code OVERLOADED}, the breaker's name, its use and its limit. Raft's own entries and
  * session entries are never refused, so an overloaded cluster still elects leaders and keeps its
- * clients. All answers leave through one class ({@code ResponseRouter}), which gives back what a
- * request had reserved. A command of the leader counts twice for the total limit: in flight and in
- * the log.
+ * clients. Nothing is reserved and given back: the queues in which requests wait know their bytes.
+ * A command of the leader counts twice for the total limit: in flight and in the log.
  */
 @Internal
 package io.quorate.node.admission;

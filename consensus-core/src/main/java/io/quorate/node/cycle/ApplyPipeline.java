@@ -8,6 +8,7 @@ import io.quorate.node.apply.StateMachineCloser;
 import io.quorate.node.events.DutyCycleLogger;
 import io.quorate.node.membership.LeadershipNotifier;
 import io.quorate.node.metrics.MetricsSampler;
+import io.quorate.node.requests.RequestPipeline;
 import io.quorate.node.snapshots.SnapshotContents;
 import io.quorate.node.snapshots.SnapshotManager;
 import io.quorate.node.snapshots.StoredNodeState;

@@ -8,6 +8,7 @@ import io.quorate.node.counters.CounterValues;
 import io.quorate.node.counters.ElectionStepTimes;
 import io.quorate.node.health.HealthMonitor;
 import io.quorate.node.health.HealthPolicy;
+import io.quorate.node.requests.RequestPipeline;
 import io.quorate.node.snapshots.SnapshotManager;
 import io.quorate.port.GrowingStateMachine;
 import io.quorate.port.Liveness;

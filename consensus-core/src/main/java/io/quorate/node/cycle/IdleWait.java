@@ -1,6 +1,7 @@
 package io.quorate.node.cycle;
 
 import io.quorate.WaitingIdleStrategy;
+import io.quorate.node.requests.RequestPipeline;
 import io.quorate.port.Liveness;
 import io.quorate.port.Storage;
 import io.quorate.port.Transport;

@@ -2,24 +2,39 @@ package io.quorate.node.local;
 
 import io.quorate.node.IngressConfig;
 import io.quorate.node.Outcome;
-import io.quorate.node.Submitter;
-import io.quorate.node.replies.ReplyChannel;
+import io.quorate.node.requests.RequestRecord;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.function.BooleanSupplier;
+import org.agrona.BitUtil;
+import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
+import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 
 /**
- * The submitters of this process, and the way to their replies. Each has a number; the
- * token of a command contains the number and the slot of the command.
+ * The submitters of this process: their common ring of requests, and a {@link ReplyRing} for each.
+ * Consecutive replies to one submitter are joined into one record. The common ring is allocated for
+ * the first submitter, since a member that serves clients over the network has none.
  */
-public final class LocalSubmitters implements ReplyChannel {
-    private static final int MAX_SUBMITTERS = 1 << 16;
+public final class LocalSubmitters {
+    private static final int SUBMITTERS_MAX = 1 << 16;
     private static final int PART_OF_HEAP = 4;
+    private static final int BATCH_BYTES = 4 << 10;      // small enough for a cache
+    private static final DirectBuffer NO_ROOM = new UnsafeBuffer(("there was no room for the reply,"
+            + " as too many long ones are unread: poll sooner, submit fewer at a time, or raise"
+            + " -Xmx").getBytes(StandardCharsets.UTF_8));
 
     private final IngressConfig config;
     private final long unreadBytes;
-    private final LocalReplyBatch batch = new LocalReplyBatch();
-    private volatile Submitter[] submitters = {};
+    private final UnsafeBuffer batch = new UnsafeBuffer(
+            BufferUtil.allocateDirectAligned(BATCH_BYTES, BitUtil.CACHE_LINE_LENGTH));
+    private ReplyRing batchRing;
+    private int batchLimit;
+    private int batchLength;
+    private volatile ManyToOneRingBuffer requests;
+    private volatile ReplyRing[] rings = {};
     private volatile boolean isStopped;
     private Runnable waker;
 
@@ -27,16 +42,13 @@ public final class LocalSubmitters implements ReplyChannel {
         this(config, Runtime.getRuntime().maxMemory() / PART_OF_HEAP);
     }
 
-    /** @param unreadBytes how many bytes of long replies one submitter may leave unread */
+    /** Creates them with a limit for the bytes of long replies that each may leave unread. */
     public LocalSubmitters(final IngressConfig config, final long unreadBytes) {
         this.unreadBytes = unreadBytes;
         this.config = config;
     }
 
-    /**
-     * Sets what each submitter runs after it has submitted. Call it before the first one is
-     * created.
-     */
+    /** Sets what each submitter runs after it has submitted. Call it before the first is made. */
     public synchronized void wakeBy(final Runnable next) {
         waker = next;
     }
@@ -46,72 +58,82 @@ public final class LocalSubmitters implements ReplyChannel {
         return waker;
     }
 
-    /** The type of a submitter's records in the ring. Types begin at 1. */
-    public static int typeOf(final int number) {
-        return number + 1;
+    /** Bytes of the longest body of a request. */
+    public int maxCommandLength() {
+        return config.maxCommandLength();
     }
 
-    /** The token of a command; never 0. */
-    public static long token(final int type, final long slot) {
-        return (long) type << 32 | slot;
+    /** The ring of {@link RequestRecord}s; null until the first submitter is added. */
+    public ManyToOneRingBuffer requests() {
+        return requests;
     }
 
-    /** Any thread: creates a submitter, with the number of a closed one if possible. */
-    public synchronized Submitter open(final ManyToOneRingBuffer commands, final int window) {
+    /**
+     * Any thread: adds a submitter that may have that many unanswered requests.
+     *
+     * @param isAbandoned whether it is closed and waits for no reply, so that its number is free
+     */
+    public synchronized ReplyRing add(final int window, final BooleanSupplier isAbandoned) {
+        if (requests == null) {
+            requests = new ManyToOneRingBuffer(new UnsafeBuffer(BufferUtil.allocateDirectAligned(
+                    config.ringBytes() + RingBufferDescriptor.TRAILER_LENGTH,
+                    BitUtil.CACHE_LINE_LENGTH)));
+        }
         final int number = freeNumber();
-        final Submitter submitter = new Submitter(number, this, commands, config, window,
-                new LongReplies(unreadBytes));
-        final Submitter[] next = Arrays.copyOf(submitters, Math.max(submitters.length, number + 1));
-        next[number] = submitter;
-        submitters = next;
-        return submitter;
+        final ReplyRing[] next = Arrays.copyOf(rings, Math.max(rings.length, number + 1));
+        next[number] = new ReplyRing(number, window, config.replyCapacity(),
+                new LongReplies(unreadBytes), isAbandoned);
+        rings = next;
+        return next[number];
     }
 
     private int freeNumber() {
-        for (int number = 0; number < submitters.length; number++) {
-            if (isFree(submitters[number])) {
-                return number;
+        for (final ReplyRing ring : rings) {
+            if (ring.isAbandoned.getAsBoolean()) {
+                return ring.number;
             }
         }
-        if (submitters.length == MAX_SUBMITTERS) {
-            throw new IllegalStateException("a node serves " + MAX_SUBMITTERS
+        if (rings.length == SUBMITTERS_MAX) {
+            throw new IllegalStateException("a node serves " + SUBMITTERS_MAX
                     + " submitters at a time; close those that are no longer used");
         }
-        return submitters.length;
+        return rings.length;
     }
 
-    /** Whether a submitter is closed and has received all its replies. */
-    private static boolean isFree(final Submitter submitter) {
-        if (!submitter.isClosed()) {
-            return false;
+    /** Adds a reply. If its submitter has no room for a long one, it is told so in words. */
+    public void answer(final int submitter, final int slot, final Outcome outcome,
+            final int leaderId, final long index, final DirectBuffer reply, final int length) {
+        final ReplyRing to = rings[submitter];
+        if (length <= to.ringReplyLength) {
+            put(to, slot, outcome, leaderId, index, reply, length);
+        } else if (to.longReplies.write(reply, length)) {
+            put(to, slot, outcome, leaderId, index, reply, -length);
+        } else if (outcome == Outcome.COMMITTED) {
+            put(to, slot, Outcome.ANSWER_TOO_LONG, leaderId, index, NO_ROOM, NO_ROOM.capacity());
+        } else {
+            put(to, slot, outcome == Outcome.ANSWERED ? Outcome.REFUSED : outcome, leaderId, 0,
+                    NO_ROOM, NO_ROOM.capacity());
         }
-        int polled;
-        do {
-            polled = submitter.poll(answer -> {}, Integer.MAX_VALUE);
-        } while (polled > 0);
-        return submitter.unanswered() == 0;
     }
 
-    @Override
-    public void charge(final long token, final int bytes) {
-        submitters[number(token)].charge((int) token, bytes);
+    private void put(final ReplyRing to, final int slot, final Outcome outcome, final int leaderId,
+            final long index, final DirectBuffer reply, final int length) {
+        final int needed = ReplyRing.lengthOf(length);
+        if (to != batchRing || batchLength + needed > batchLimit) {
+            flush();
+            batchRing = to;
+            batchLimit = Math.min(BATCH_BYTES, to.records.maxMsgLength());
+        }
+        ReplyRing.write(batch, batchLength, slot, outcome, leaderId, index, reply, length);
+        batchLength += needed;
     }
 
-    private static int number(final long token) {
-        return (int) (token >> 32) - 1;
-    }
-
-    @Override
-    public int answer(final long token, final Outcome outcome, final int leaderId, final long index,
-            final DirectBuffer reply, final int replyLength) {
-        final Submitter submitter = submitters[number(token)];
-        batch.add(submitter, (int) token, outcome, leaderId, index, reply, replyLength);
-        return submitter.discharge((int) token);
-    }
-
-    @Override
+    /** Sends the replies that were joined. */
     public void flush() {
-        batch.flush();
+        if (batchLength > 0) {
+            batchRing.add(batch, batchLength);
+            batchLength = 0;
+        }
     }
 
     /**

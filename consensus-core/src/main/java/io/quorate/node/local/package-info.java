@@ -1,4 +1,9 @@
-/** The node's side of the submitters of this process: their common ring, and their replies. */
+/**
+ * Internal: the rings between a node's thread and the {@link io.quorate.node.Submitter}s of its
+ * process.
+ *
+ * <p>Not for users; any release may change it.
+ */
 @Internal
 package io.quorate.node.local;
 

@@ -9,14 +9,14 @@ import io.quorate.raft.Role;
  * Refuses to move a member while a process with its storage still runs at the old address. Members
  * that reach the old one and members that reach the new one could each elect a leader.
  */
-final class AddressChangeGuard {
+public final class AddressChangeGuard {
     /** Returned while it is too early to tell whether a process runs at the old address. */
-    static final String UNDECIDED = "undecided";
+    public static final String UNDECIDED = "undecided";
 
     private final Raft raft;
     private final PeerAddresses addresses;
 
-    AddressChangeGuard(final Raft raft, final PeerAddresses addresses) {
+    public AddressChangeGuard(final Raft raft, final PeerAddresses addresses) {
         this.raft = raft;
         this.addresses = addresses;
     }
@@ -26,7 +26,7 @@ final class AddressChangeGuard {
      *
      * @param askedTicks the ticks that have passed since it was asked for
      */
-    String objection(final MembershipChange change, final long askedTicks) {
+    public String objection(final MembershipChange change, final long askedTicks) {
         if (raft.role() != Role.LEADER) {
             return "";                           // Raft refuses it
         }

@@ -8,18 +8,18 @@ import io.quorate.raft.Raft;
  * Finds the members whose new address a leader records by itself. A member's own word is never
  * enough: another member's file must have that address too, and no process may run at the old.
  */
-final class MovedMembers {
+public final class MovedMembers {
     private final Raft raft;
     private final PeerAddresses addresses;
     private long seenTicks;
 
-    MovedMembers(final Raft raft, final PeerAddresses addresses) {
+    public MovedMembers(final Raft raft, final PeerAddresses addresses) {
         this.raft = raft;
         this.addresses = addresses;
     }
 
     /** The change that records all new addresses; null if none is due. Looks once a tick. */
-    MembershipChange poll() {
+    public MembershipChange poll() {
         if (seenTicks == addresses.ticks()) {
             return null;
         }

@@ -195,7 +195,7 @@ public final class PeerAddresses {
     }
 
     /** How many ticks have passed. */
-    long ticks() {
+    public long ticks() {
         return ticks;
     }
 

@@ -1,5 +1,5 @@
 /**
- * Internal: changes of members, transfers of leadership, and the addresses of the members.
+ * Internal: the addresses of the members.
  *
  * <p><b>A member that is leaving may still be elected.</b> It starts elections until it knows that
  * the configuration without it is committed, because it may be the only one that has that entry

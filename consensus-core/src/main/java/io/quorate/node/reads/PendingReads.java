@@ -14,6 +14,7 @@ import io.quorate.raft.Reads;
 import io.quorate.raft.Role;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 import org.agrona.ExpandableRingBuffer.MessageConsumer;
 import org.agrona.ExpandableRingBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -30,10 +31,12 @@ import org.agrona.concurrent.UnsafeBuffer;
  * waiting reads are refused, and the reply names the leader to retry with.
  */
 public final class PendingReads {
-    private static final int TOKEN = 0;
-    private static final int NUMBER = 8;
-    /** Bytes before a query that hold its token and number while it waits. */
-    public static final int HEAD_LENGTH = 16;
+    /** What a read counts for the circuit breakers beside its query, in bytes. */
+    public static final int OVERHEAD = 16;
+    private static final int REQUESTER = 0;              // the head of a query that waits
+    private static final int CORRELATION = 8;
+    private static final int NUMBER = 16;
+    private static final int HEAD_LENGTH = 24;
     private static final int QUEUE_BYTES = 4 << 10;      // initial size, small enough for a cache
     // the ring takes records of an eighth of its size
     private static final int MESSAGES_PER_RING = 8;
@@ -49,6 +52,7 @@ public final class PendingReads {
     private final ExpandableRingBuffer waiting;
     private final MessageConsumer onReleased = this::onReleased;
     private final MessageConsumer onRefused = this::onRefused;
+    private final ExpandableArrayBuffer record = new ExpandableArrayBuffer();
     private final ReadGate gate = new ReadGate();
     private final int maxReplyLength;
     private ReplyBuffer reply;                           // null until a query needs it
@@ -56,6 +60,9 @@ public final class PendingReads {
     private boolean isWhole;                             // false while a snapshot is restored
     private long epoch;
     private long waitingReads;
+    private long waitingBytes;
+    private long requester;                              // of the read that is being answered
+    private long correlation;
 
     public PendingReads(final Raft raft, final StateMachine stateMachine,
             final ResponseRouter router,
@@ -78,20 +85,27 @@ public final class PendingReads {
     /**
      * Answers a read, or lets it wait. Its bytes are taken before this returns.
      *
-     * @param level  how current the answer must be; null if that is unknown here
-     * @param buffer holds the query; the {@value #HEAD_LENGTH} bytes before it are overwritten
+     * @param level how current the answer must be; null if that is unknown here
      */
-    public void onRead(final long token, final ReadLevel level, final MutableDirectBuffer buffer,
-            final int query, final int length) {
+    public void onRead(final long who, final long number, final ReadLevel level,
+            final DirectBuffer query, final int offset, final int length) {
+        answerTo(who, number);
         if (level == null) {
-            refuse(token, Outcome.UNSUPPORTED);
+            refuse(Outcome.UNSUPPORTED);
         } else if (!isWhole && level == ReadLevel.LOCAL) {
-            refuse(token, Outcome.BACK_PRESSURED);
+            refuse(Outcome.BACK_PRESSURED);
         } else if (isWhole && isFree(level)) {
-            answer(token, buffer, query, length);
+            answer(query, offset, length);
         } else {
-            wait(level, token, buffer, query, length);
+            refuseOutdated();
+            answerTo(who, number);
+            wait(level, query, offset, length);
         }
+    }
+
+    private void answerTo(final long who, final long number) {
+        requester = who;
+        correlation = number;
     }
 
     /** The monotonic clock, which notices when the machine was suspended. */
@@ -109,22 +123,23 @@ public final class PendingReads {
         };
     }
 
-    private void wait(final ReadLevel level, final long token,
-            final MutableDirectBuffer buffer, final int offset, final int length) {
-        refuseOutdated();
+    private void wait(final ReadLevel level, final DirectBuffer query, final int offset,
+            final int length) {
         final long number = reads.join(level == ReadLevel.LEASE);
         if (number < 0) {
-            refuse(token, Outcome.NOT_LEADER);
+            refuse(Outcome.NOT_LEADER);
             return;
         }
-        final int at = offset - HEAD_LENGTH;
-        buffer.putLong(at + TOKEN, token);
-        buffer.putLong(at + NUMBER, number);
-        if (!waiting.append(buffer, at, HEAD_LENGTH + length)) {
-            refuse(token, Outcome.BACK_PRESSURED);
+        record.putLong(REQUESTER, requester);
+        record.putLong(CORRELATION, correlation);
+        record.putLong(NUMBER, number);
+        record.putBytes(HEAD_LENGTH, query, offset, length);
+        if (!waiting.append(record, 0, HEAD_LENGTH + length)) {
+            refuse(Outcome.BACK_PRESSURED);
             return;
         }
         waitingReads++;
+        waitingBytes += length + OVERHEAD;
         if (level == ReadLevel.LEASE && raft.role() == Role.LEADER) {
             counters.increment(NodeCounter.LEASE_MISSED);
         }
@@ -153,9 +168,21 @@ public final class PendingReads {
         if (buffer.getLong(offset + NUMBER) > gate.released()) {
             return false;
         }
-        waitingReads--;
-        answer(buffer.getLong(offset + TOKEN), buffer, offset + HEAD_LENGTH, length - HEAD_LENGTH);
+        remove(buffer, offset, length);
+        answer(buffer, offset + HEAD_LENGTH, length - HEAD_LENGTH);
         return true;
+    }
+
+    /** Makes the read that has waited in that record the one to be answered. */
+    private void remove(final DirectBuffer buffer, final int offset, final int length) {
+        waitingReads--;
+        waitingBytes -= length - HEAD_LENGTH + OVERHEAD;
+        answerTo(buffer.getLong(offset + REQUESTER), buffer.getLong(offset + CORRELATION));
+    }
+
+    /** What the waiting reads count for the circuit breakers. */
+    public long bytes() {
+        return waitingBytes;
     }
 
     /** Reads that are not yet answered. */
@@ -174,17 +201,16 @@ public final class PendingReads {
 
     private boolean onRefused(final MutableDirectBuffer buffer, final int offset,
             final int length, final int headOffset) {
-        waitingReads--;
-        refuse(buffer.getLong(offset + TOKEN), Outcome.NOT_LEADER);
+        remove(buffer, offset, length);
+        refuse(Outcome.NOT_LEADER);
         return true;
     }
 
-    private void refuse(final long token, final Outcome outcome) {
-        send(token, outcome, 0, NOTHING, 0);
+    private void refuse(final Outcome outcome) {
+        send(outcome, 0, NOTHING, 0);
     }
 
-    private void answer(final long token, final DirectBuffer query, final int offset,
-            final int length) {
+    private void answer(final DirectBuffer query, final int offset, final int length) {
         if (reply == null) {
             reply = new ReplyBuffer(maxReplyLength, 0);
         }
@@ -194,28 +220,27 @@ public final class PendingReads {
         } catch (final InternalError e) {                // a page of a mapped file that is gone
             throw e;
         } catch (final Throwable reason) {        // a read changes nothing, so only this read fails
-            fail(token, QueryFailure.thrown(reason));
+            fail(QueryFailure.thrown(reason));
             return;
         }
         if (replied >= 0 && replied <= maxReplyLength) {
-            send(token, Outcome.ANSWERED, appliedIndex, reply, replied);
+            send(Outcome.ANSWERED, appliedIndex, reply, replied);
         } else if (replied == StateMachine.NO_QUERIES) {
-            refuse(token, Outcome.UNSUPPORTED);
+            refuse(Outcome.UNSUPPORTED);
         } else {
-            fail(token, QueryFailure.length(replied, maxReplyLength));
+            fail(QueryFailure.length(replied, maxReplyLength));
         }
     }
 
-    private void fail(final long token, final DirectBuffer why) {
+    private void fail(final DirectBuffer why) {
         if (reply.hasGrown()) {
             reply = null;
         }
-        send(token, Outcome.REFUSED, 0, why, why.capacity());
+        send(Outcome.REFUSED, 0, why, why.capacity());
     }
 
-    private void send(final long token, final Outcome outcome, final long index,
+    private void send(final Outcome outcome, final long index,
             final DirectBuffer bytes, final int length) {
-        counters.countAnswer(outcome);
-        router.answer(token, outcome, raft.leaderId(), index, bytes, length);
+        router.send(requester, correlation, outcome, raft.leaderId(), index, bytes, length);
     }
 }

@@ -1,27 +1,35 @@
 package io.quorate.node.replies;
 
 import io.quorate.node.Outcome;
-import io.quorate.node.counters.CounterValues;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
 import io.quorate.session.SessionTable;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Knows which request waits for which entry: a ring by index, from the entries that are applied to
- * those that were appended.
+ * Knows who waits for which entry. It keeps a queue of ranges: entries that follow one another, of
+ * one requester, with correlations that rise by one.
  * <pre>
- *         appliedIndex          commitIndex             lastTaken
- *   ───────────┼─────────────────────┼──────────────────────┼──────────
+ *            head                uncommitted               tail
+ *   ───────────┼─────┼─────────┼─────┼───────────┼──────────┼──────────
  *              │  answered when      │  answered if this    │
  *              │  applied            │  node keeps leading  │
  * </pre>
  * A request is answered as committed only if this node appended its entry in that entry's term.
  */
 public final class PendingCommands {
+    private static final int FIRST = 0;          // the fields of a range
+    private static final int LAST = 1;
+    private static final int TERM = 2;
+    private static final int REQUESTER = 3;
+    private static final int CORRELATION = 4;    // less the index, so the same for all its entries
+    private static final int BYTES_BEFORE = 5;   // of all ranges that were added before it
+    private static final int FIELDS = 6;
+    private static final int RANGES_AT_FIRST = 64;
     private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
     private static final DirectBuffer NOT_KEPT = new UnsafeBuffer(("its reply was lost and not"
             + " kept, as sessions held all of session.replies; raise that")
@@ -29,40 +37,59 @@ public final class PendingCommands {
 
     private final Raft raft;
     private final ResponseRouter router;
-    private final CounterValues counters;
-    private final long[] tokens;                 // 0 where no request waits
-    private final long[] terms;
-    private final int mask;
-    private long answeredIndex;                  // no request waits for it, or for any before it
-    private long lastTaken;
-    private long termTaken;
+    private final int capacity;
+    private long[] ranges = new long[RANGES_AT_FIRST * FIELDS];      // doubles when it is full
+    private int mask = RANGES_AT_FIRST - 1;
+    private long head;
+    private long uncommitted;
+    private long tail;
+    private long addedBytes;
+    private long answeredIndex;
 
-    /** Creates a ring for that many entries that are appended and not yet applied. */
-    public PendingCommands(final Raft raft, final ResponseRouter router,
-            final CounterValues counters, final int maxUnapplied) {
+    /** Creates a queue for that many entries that are appended and not yet applied. */
+    public PendingCommands(final Raft raft, final ResponseRouter router, final int maxUnapplied) {
         this.raft = raft;
         this.router = router;
-        this.counters = counters;
-        final int capacity = BitUtil.findNextPositivePowerOfTwo(maxUnapplied);
-        tokens = new long[capacity];
-        terms = new long[capacity];
-        mask = capacity - 1;
+        capacity = BitUtil.findNextPositivePowerOfTwo(maxUnapplied);
         answeredIndex = raft.commitIndex();
-        lastTaken = answeredIndex;
     }
 
     /** How many more entries can be waited for. */
     public int room() {
-        return (int) (tokens.length - (raft.lastIndex() - answeredIndex));
+        return (int) (capacity - (raft.lastIndex() - answeredIndex));
     }
 
-    /** Registers the request of an entry that this leader has just appended. */
-    public void taken(final long index, final long token) {
-        final int at = (int) index & mask;
-        tokens[at] = token;
-        terms[at] = raft.term();
-        termTaken = raft.term();
-        lastTaken = index;
+    /**
+     * Adds a range of entries that this leader has just appended.
+     *
+     * @param correlation that of its first entry
+     * @param bytes       what it counts for the circuit breakers until its last entry is answered
+     */
+    public void add(final long firstIndex, final int count, final long requester,
+            final long correlation, final int bytes) {
+        if (tail - head > mask) {
+            grow();
+        }
+        final int at = at(tail++);
+        ranges[at + FIRST] = firstIndex;
+        ranges[at + LAST] = firstIndex + count - 1;
+        ranges[at + TERM] = raft.term();
+        ranges[at + REQUESTER] = requester;
+        ranges[at + CORRELATION] = correlation - firstIndex;
+        ranges[at + BYTES_BEFORE] = addedBytes;
+        addedBytes += bytes;
+    }
+
+    /** Two copies of a ring are a ring of twice the size, with each range in its place. */
+    private void grow() {
+        final int length = ranges.length;
+        ranges = Arrays.copyOf(ranges, 2 * length);
+        System.arraycopy(ranges, 0, ranges, length, length);
+        mask = 2 * mask + 1;
+    }
+
+    private int at(final long range) {
+        return ((int) range & mask) * FIELDS;
     }
 
     /** No request waits for this entry, or for any before it. */
@@ -70,19 +97,26 @@ public final class PendingCommands {
         return answeredIndex;
     }
 
-    /** Answers an administrative request that an entry has carried out. */
-    public void answerAdmin(final long token, final long index, final DirectBuffer words) {
-        answer(token, Outcome.ANSWERED, index, words, words.capacity());
+    /** What the unanswered requests count for the circuit breakers. */
+    public long bytes() {
+        return bytesFrom(head);
     }
 
-    /** Refuses a command or a read. */
-    public void refuse(final long token, final Outcome outcome) {
-        refuse(token, outcome, NOTHING);
+    /** The part of {@link #bytes} whose entries are not yet committed. */
+    public long uncommittedBytes() {
+        return bytesFrom(firstUncommitted());
     }
 
-    /** Refuses a command or a read, with a reason. */
-    public void refuse(final long token, final Outcome outcome, final DirectBuffer why) {
-        answer(token, outcome, 0, why, why.capacity());
+    private long bytesFrom(final long range) {
+        return range == tail ? 0 : addedBytes - ranges[at(range) + BYTES_BEFORE];
+    }
+
+    private long firstUncommitted() {
+        uncommitted = Math.max(uncommitted, head);
+        while (uncommitted < tail && ranges[at(uncommitted) + LAST] <= raft.commitIndex()) {
+            uncommitted++;
+        }
+        return uncommitted;
     }
 
     /**
@@ -98,24 +132,22 @@ public final class PendingCommands {
     public void applied(final long index, final long term, final Outcome outcome,
             final long answerIndex, final DirectBuffer reply, final int length) {
         answeredIndex = index;
-        if (index > lastTaken) {
+        final int at = at(head);
+        if (head == tail || index < ranges[at + FIRST]) {
             return;
         }
-        final int at = (int) index & mask;
-        final long token = tokens[at];
-        tokens[at] = 0;
-        if (token != 0 && terms[at] == term) {
-            if (length >= 0) {
-                answer(token, outcome, answerIndex, reply, length);
-            } else if (length == SessionTable.TOO_LONG) {
-                answer(token, Outcome.ANSWER_TOO_LONG, answerIndex, NOTHING, 0);
-            } else if (length == SessionTable.NOT_KEPT) {
-                answer(token, Outcome.ANSWER_TOO_LONG, answerIndex, NOT_KEPT, NOT_KEPT.capacity());
-            } else {
-                answer(token, Outcome.UNSUPPORTED, 0, NOTHING, 0);
-            }
-        } else if (token != 0) {
-            answer(token, Outcome.INDETERMINATE, 0, NOTHING, 0);
+        if (index == ranges[at + LAST]) {
+            head++;
+        }
+        if (ranges[at + TERM] != term) {
+            answer(at, index, Outcome.INDETERMINATE, 0, NOTHING, 0);
+        } else if (length >= 0) {
+            answer(at, index, outcome, answerIndex, reply, length);
+        } else if (length == SessionTable.SKIPPED) {
+            answer(at, index, Outcome.UNSUPPORTED, 0, NOTHING, 0);
+        } else {
+            final DirectBuffer why = length == SessionTable.NOT_KEPT ? NOT_KEPT : NOTHING;
+            answer(at, index, Outcome.ANSWER_TOO_LONG, answerIndex, why, why.capacity());
         }
     }
 
@@ -128,41 +160,56 @@ public final class PendingCommands {
      * Answers the requests whose entries a snapshot has replaced. Their outcome is unknown here.
      */
     public void skippedTo(final long index) {
-        for (long i = answeredIndex + 1; i <= Math.min(index, lastTaken); i++) {
-            final long token = tokens[(int) i & mask];
-            tokens[(int) i & mask] = 0;
-            if (token != 0) {
-                answer(token, Outcome.INDETERMINATE, 0, NOTHING, 0);
-            }
+        while (head < tail && ranges[at(head) + LAST] <= index) {
+            abandon(at(head++), answeredIndex, index);
+        }
+        if (head < tail) {
+            abandon(at(head), answeredIndex, index);
         }
         answeredIndex = Math.max(answeredIndex, index);
     }
 
     /**
      * After the end of its leadership, answers the requests whose entries may or may not be
-     * committed.
+     * committed. Returns how many.
      */
-    public int answerInDoubt() {
-        final long committed = Math.max(answeredIndex, raft.commitIndex());
-        if (lastTaken <= committed || raft.role() == Role.LEADER && raft.term() == termTaken) {
+    public int abandonUncommitted() {
+        if (head == tail
+                || raft.role() == Role.LEADER && raft.term() == ranges[at(tail - 1) + TERM]) {
             return 0;
         }
-        int settled = 0;
-        for (long index = committed + 1; index <= lastTaken; index++) {
-            final long token = tokens[(int) index & mask];
-            tokens[(int) index & mask] = 0;
-            if (token != 0) {
-                answer(token, Outcome.INDETERMINATE, 0, NOTHING, 0);
-                settled++;
+        final long committed = Math.max(answeredIndex, raft.commitIndex());
+        int abandoned = 0;
+        long kept = firstUncommitted();
+        for (long range = kept; range < tail; range++) {
+            final int at = at(range);
+            abandoned += abandon(at, committed, Long.MAX_VALUE);
+            if (ranges[at + FIRST] <= committed) {       // another leader's entries end inside it
+                ranges[at + LAST] = Math.min(ranges[at + LAST], committed);
+                kept = range + 1;
             }
         }
-        lastTaken = committed;
-        return settled;
+        addedBytes -= bytesFrom(kept);
+        tail = kept;
+        while (head < tail && ranges[at(head) + LAST] <= answeredIndex) {
+            head++;
+        }
+        return abandoned;
     }
 
-    private void answer(final long token, final Outcome outcome, final long index,
+    /** Answers that the outcome of a range's entries between two indexes is unknown. */
+    private int abandon(final int at, final long after, final long upTo) {
+        final long first = Math.max(ranges[at + FIRST], after + 1);
+        final long last = Math.min(ranges[at + LAST], upTo);
+        for (long index = first; index <= last; index++) {
+            answer(at, index, Outcome.INDETERMINATE, 0, NOTHING, 0);
+        }
+        return (int) Math.max(0, last - first + 1);
+    }
+
+    private void answer(final int at, final long entry, final Outcome outcome, final long index,
             final DirectBuffer reply, final int length) {
-        counters.countAnswer(outcome);
-        router.answer(token, outcome, raft.condition().reachableLeader(), index, reply, length);
+        router.send(ranges[at + REQUESTER], ranges[at + CORRELATION] + entry, outcome,
+                raft.condition().reachableLeader(), index, reply, length);
     }
 }

@@ -27,12 +27,12 @@ public final class UnsentReplies {
         boolean send(DirectBuffer body);
     }
 
-    private record Held(UnsafeBuffer body, Sending sending) {
+    private record Unsent(UnsafeBuffer body, Sending sending) {
     }
 
     /** The replies to one receiver. */
     private static final class Queue {
-        private final ArrayDeque<Held> replies = new ArrayDeque<>();
+        private final ArrayDeque<Unsent> replies = new ArrayDeque<>();
         private long bytes;
     }
 
@@ -66,14 +66,14 @@ public final class UnsentReplies {
         queues.put(receiver, queue);
         final UnsafeBuffer copy = new UnsafeBuffer(new byte[length]);
         copy.putBytes(0, body, 0, length);
-        queue.replies.add(new Held(copy, sending));
+        queue.replies.add(new Unsent(copy, sending));
         queue.bytes += length;
         bytes += length;
         return true;
     }
 
     /** Sends what the transport takes now. Call it in each cycle. */
-    void sendAgain() {
+    public void sendAgain() {
         if (queues.isEmpty()) {
             return;
         }

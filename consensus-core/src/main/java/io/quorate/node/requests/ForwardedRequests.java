@@ -8,9 +8,7 @@ import io.quorate.port.Transport;
 import io.quorate.raft.Raft;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
-import io.quorate.wire.SessionEntry;
 import org.agrona.DirectBuffer;
-import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -18,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * the oldest times out first:
  * <pre>
  *      first            next
- *   ─────┼───────────────┼────────►  numbers; a ring of slots, 0 where the reply has come
+ *   ─────┼───────────────┼────────►  numbers; a ring of slots
  * </pre>
  * If the leader changes or the timeout passes, the outcome is unknown: the request may have been
  * executed. A session can send it again without harm. Requests are sent at once, and refused if the
@@ -34,12 +32,15 @@ public final class ForwardedRequests {
     private final CounterValues counters;
     private final ClientRequest message;
     private final long timeoutNs;
-    private final long[] tokens = new long[PLACES];
+    private final long[] requesters = new long[PLACES];
+    private final long[] correlations = new long[PLACES];
+    private final int[] sizes = new int[PLACES];         // 0 where the reply has come
     private final long[] deadlinesNs = new long[PLACES];
     private final UnsafeBuffer copy = new UnsafeBuffer(0, 0);
     private final ResponseRouter router;
     private long first;
     private long next;
+    private long bytes;
     private long term;                   // of the leader that all of it was sent to
     private int leaderId;
     private long nowNs;
@@ -65,31 +66,26 @@ public final class ForwardedRequests {
         next = first;
     }
 
-    /**
-     * Sends a {@link RequestRecord} to the leader; {@link Outcome#ACCEPTED} if a reply will follow.
-     */
-    Outcome forward(final long token, final MutableDirectBuffer record, final int at,
-            final int length) {
-        expireRequests(nowNs);
+    /** Sends a request to the leader; {@link Outcome#ACCEPTED} if a reply will follow. */
+    Outcome forward(final Request request) {
+        expire(nowNs);
         if (leaderId == 0 || raft.membership().hasLeft(raft.commitIndex())) {
             return Outcome.NOT_LEADER;
         }
         if (next - first == PLACES) {
             return Outcome.BACK_PRESSURED;
         }
-        final int entry = RequestRecord.entry(at);
-        final int bodyLength = RequestRecord.kind(record, at) == ClientRequest.OPEN_SESSION ? 0
-                : length - RequestRecord.HEAD_LENGTH;    // the leader adds its own limits
-        message.term(term).kind(RequestRecord.kind(record, at),
-                RequestRecord.level(record, at)).correlation(next)
-                .session(SessionEntry.session(record, entry))
-                .seq(SessionEntry.seq(record, entry), SessionEntry.firstOutstanding(record, entry))
-                .body(record, at + RequestRecord.HEAD_LENGTH, bodyLength);
-        if (!transport.send(leaderId, message, record, at + RequestRecord.HEAD_LENGTH,
-                bodyLength)) {
+        message.term(term).kind(request.kind(), request.level()).correlation(next)
+                .session(request.session()).seq(request.seq(), request.firstOutstanding())
+                .body(request.buffer(), request.offset(), request.length());
+        if (!transport.send(leaderId, message, request.buffer(), request.offset(),
+                request.length())) {
             return Outcome.BACK_PRESSURED;
         }
-        tokens[(int) next & MASK] = token;
+        requesters[(int) next & MASK] = request.requester();
+        correlations[(int) next & MASK] = request.correlation();
+        sizes[(int) next & MASK] = request.bytes();
+        bytes += request.bytes();
         deadlinesNs[(int) next & MASK] = nowNs + timeoutNs;
         next++;
         counters.increment(NodeCounter.FORWARDED);
@@ -105,44 +101,47 @@ public final class ForwardedRequests {
             counters.increment(NodeCounter.MALFORMED);
             return;
         }
-        final long token = tokens[(int) number & MASK];
-        if (token != 0) {
-            tokens[(int) number & MASK] = 0;
+        if (isWaiting(number)) {
             copy.wrap(reply.buffer(), ClientReply.bodyOffset(), reply.bodyLength());
-            answer(token, outcome, reply.index(), copy,
+            answer(number, outcome, reply.index(), copy,
                     outcome == Outcome.NOT_LEADER ? 0 : reply.bodyLength());
         }
     }
 
     /** Answers requests that have timed out or whose leader is gone; returns how many. */
-    public int expireRequests(final long now) {
+    int expire(final long now) {
         nowNs = now;
         final int reachable = raft.condition().reachableLeader();
         final boolean isOver = raft.term() != term || reachable != leaderId;
         term = raft.term();
         leaderId = reachable;
-        int settled = 0;
-        while (first < next && (isOver || isDone(first))) {
-            final long token = tokens[(int) first & MASK];
-            tokens[(int) first & MASK] = 0;
-            first++;
-            if (token != 0) {
-                answer(token, Outcome.INDETERMINATE, 0, NOTHING, 0);
-                settled++;
+        int expired = 0;
+        while (first < next && (isOver || !isWaiting(first)
+                || nowNs - deadlinesNs[(int) first & MASK] >= 0)) {
+            if (isWaiting(first)) {
+                answer(first, Outcome.INDETERMINATE, 0, NOTHING, 0);
+                expired++;
             }
+            first++;
         }
-        return settled;
+        return expired;
     }
 
-    private boolean isDone(final long number) {
-        return tokens[(int) number & MASK] == 0
-                || nowNs - deadlinesNs[(int) number & MASK] >= 0;
+    private boolean isWaiting(final long number) {
+        return sizes[(int) number & MASK] != 0;
     }
 
-    private void answer(final long token, final Outcome outcome, final long index,
+    private void answer(final long number, final Outcome outcome, final long index,
             final DirectBuffer reply, final int length) {
-        counters.countAnswer(outcome);
-        router.answer(token, outcome, leaderId, index, reply, length);
+        final int at = (int) number & MASK;
+        bytes -= sizes[at];
+        sizes[at] = 0;
+        router.send(requesters[at], correlations[at], outcome, leaderId, index, reply, length);
+    }
+
+    /** What the unanswered requests count for the circuit breakers. */
+    long bytes() {
+        return bytes;
     }
 
     /**

@@ -28,9 +28,9 @@ import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
 
 /**
- * Checks each frame from the network and passes its message on: to Raft, or to the client requests.
- * Frames that are damaged, belong to another cluster or come from an unknown member are dropped and
- * counted.
+ * Checks each frame from another member and passes its message on: to Raft, or to the forwarded
+ * requests. Frames that are damaged, belong to another cluster or come from an unknown member are
+ * dropped and counted.
  */
 public final class MessageReceiver implements FrameHandler {
     private final Raft raft;
@@ -102,19 +102,6 @@ public final class MessageReceiver implements FrameHandler {
         }
     }
 
-    /** Accepts a frame from a client, which may only send requests. */
-    public void onClient(final long client, final DirectBuffer buffer, final int offset,
-            final int length) {
-        final Message.Validity validity = Message.validate(buffer, offset, length, clusterId);
-        if (validity != Message.Validity.SOUND) {
-            counters.countDropped(validity);
-        } else if (Message.typeOf(buffer, offset) != MessageType.CLIENT_REQUEST) {
-            counters.increment(NodeCounter.MALFORMED);
-        } else {
-            requests.onClient(client, buffer, offset, length);
-        }
-    }
-
     private Message flyweight(final int type) {
         return switch (type) {
             case MessageType.REQUEST_VOTE -> requestVote;
@@ -137,7 +124,7 @@ public final class MessageReceiver implements FrameHandler {
 
     private void receive(final Message message) {
         switch (message.type()) {
-            case MessageType.CLIENT_REQUEST -> requests.onMember(clientRequest);
+            case MessageType.CLIENT_REQUEST -> requests.onForwarded(clientRequest);
             case MessageType.CLIENT_REPLY -> forwarded.onReply(clientReply);
             default -> raft.hear(message);
         }

@@ -9,47 +9,192 @@ import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
 import io.quorate.session.SessionLimits;
 import io.quorate.wire.ClientRequest;
+import io.quorate.wire.CommandRun;
+import io.quorate.wire.EntryFrame;
 import io.quorate.wire.EntryType;
 import io.quorate.wire.SessionEntry;
 import org.agrona.DirectBuffer;
-import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Appends clients' requests to the leader's log. Entries of sessions get a time stamp, so that all
- * members see the same time.
+ * Appends requests to the leader's log, straight from the buffer in which they came. Entries of
+ * sessions get a head with a time stamp, so that all members see the same time.
+ *
+ * <p>Commands of a run share an {@link EntryFrame}, which saves a header, a checksum and all checks
+ * for each command but the first. No command waits for others to fill a frame.
+ * <pre>
+ *  +----------------+--------+-----------+--------+-----------+----
+ *  | session's head | length |  command  | length |  command  | ...     several
+ *  +----------------+--------+-----------+--------+-----------+----
+ *  | session's head |    command     |                                  one alone
+ *  +----------------+----------------+
+ * </pre>
  */
 public final class Proposer {
+    /** Four such frames fill a datagram of 8 KiB, and sixteen one of 32 KiB. */
+    private static final int FRAME_BYTES_MAX = 2_000;
+
     private final Raft raft;
     private final PendingCommands pending;
-    private final SessionLimits limits;
-    private final IngressConfig ingress;
+    private final IngressConfig limits;
     private final LogClock clock;
     private final AdmissionControl admission;
     private final StateSizeLimiter room;
-    private final CommandBatch batch;
     private final TimeEntryProposer times;
     private final boolean areTimesNeeded;
+    private final int runCapacity;
+    private final UnsafeBuffer openHead = new UnsafeBuffer(new byte[SessionEntry.OPEN_LENGTH]);
+    private final UnsafeBuffer sessionHead =
+            new UnsafeBuffer(openHead, 0, SessionEntry.HEAD_LENGTH);     // its first bytes
     private long stampMs;
     private boolean isStamped;                   // in this cycle
 
-    public Proposer(final Raft raft, final PendingCommands pending, final IngressConfig limits,
-            final LogClock clock, final AdmissionControl admission, final CommandBatch batch,
-            final TimeEntryProposer times, final StateSizeLimiter room) {
-        this.room = room;
-        this.times = times;
-        areTimesNeeded = times.areNeeded();
-        this.admission = admission;
+    Proposer(final Raft raft, final PendingCommands pending, final IngressConfig limits,
+            final LogClock clock, final AdmissionControl admission, final TimeEntryProposer times,
+            final StateSizeLimiter room, final int maxPayloadLength) {
         this.raft = raft;
         this.pending = pending;
-        this.limits = limits.sessions();
-        ingress = limits;
+        this.limits = limits;
         this.clock = clock;
-        this.batch = batch;
+        this.admission = admission;
+        this.times = times;
+        this.room = room;
+        areTimesNeeded = times.areNeeded();
+        runCapacity = Math.min(FRAME_BYTES_MAX, maxPayloadLength) - SessionEntry.HEAD_LENGTH;
+    }
+
+    /** Bytes of the longest run that fits into one frame. */
+    int runCapacity() {
+        return runCapacity;
     }
 
     /** Starts a duty cycle: its entries share one reading of the clock. */
-    public void nextCycle() {
+    void nextCycle() {
         isStamped = false;
+    }
+
+    /**
+     * Appends as many of a run's next commands as fit into one frame and all limits.
+     *
+     * @return false if those are fewer than two: then {@link #propose} decides on the next one
+     */
+    boolean proposeFrame(final RunCursor run) {
+        final Request first = run.next();
+        final int type = first.entryType();
+        if (2 * first.length() > runCapacity || raft.role() != Role.LEADER
+                || times.mustWait(type)) {
+            return false;
+        }
+        final DirectBuffer head = writeHead(type, first);
+        final int most = Math.min(pending.room(), raft.room(head.capacity() + runCapacity));
+        final long bytesMax = admission.roomForCommands();
+        final long growthMax = room.freeBytes();
+        final DirectBuffer commands = first.buffer();
+        final int from = run.place();
+        final int limit = Math.min(run.end(), from + runCapacity);
+        int to = from;
+        int count = 0;
+        int bytes = 0;
+        long growth = 0;
+        while (count < most && to < limit) {
+            final int length = CommandRun.commandLength(commands, to);
+            final int next = to + CommandRun.lengthOf(length);
+            if (next > limit || length > limits.maxCommandLength()
+                    || bytes + Request.OVERHEAD + length > bytesMax) {
+                break;
+            }
+            final long added = room.addedBytes(commands, CommandRun.commandOffset(to), length);
+            if (added > growthMax - growth) {
+                break;
+            }
+            to = next;
+            count++;
+            bytes += Request.OVERHEAD + length;
+            growth += added;
+        }
+        if (count < 2) {
+            return false;
+        }
+        final long last = raft.append(type, count, head, commands, from, to - from);
+        onAppended(type, growth);
+        run.onAppended(last - count + 1, count, to, bytes, pending);
+        return true;
+    }
+
+    /**
+     * Appends a request that becomes an entry, in a frame of its own.
+     *
+     * @return {@link Outcome#ACCEPTED} if it now waits for its entry, or why it was refused
+     */
+    Outcome propose(final Request request) {
+        final int type = request.entryType();
+        if (raft.role() != Role.LEADER) {
+            return Outcome.NOT_LEADER;
+        }
+        if (times.mustWait(type)) {
+            return Outcome.BACK_PRESSURED;
+        }
+        if (request.kind() != ClientRequest.COMMAND) {
+            return append(type, request, 0);
+        }
+        if (!admission.admitsCommand(request.bytes())) {
+            return Outcome.OVERLOADED;
+        }
+        final long added = room.addedBytes(request.buffer(), request.offset(), request.length());
+        final Outcome ofRoom =
+                room.check(added, request.buffer(), request.offset(), request.length());
+        return ofRoom == Outcome.ACCEPTED ? append(type, request, added) : ofRoom;
+    }
+
+    /** Why {@link #propose} has last returned {@link Outcome#TOO_LARGE}. */
+    DirectBuffer whyTooLarge() {
+        return room.refusal();
+    }
+
+    private Outcome append(final int type, final Request request, final long growth) {
+        final DirectBuffer head = writeHead(type, request);
+        final int length = type == EntryType.SESSION_OPEN ? 0 : request.length();
+        if (pending.room() <= 0 || raft.room(head.capacity() + length) == 0) {
+            return Outcome.BACK_PRESSURED;
+        }
+        final long index =
+                raft.append(type, 1, head, request.buffer(), request.offset(), length);
+        onAppended(type, growth);
+        pending.add(index, 1, request.requester(), request.correlation(), request.bytes());
+        return Outcome.ACCEPTED;
+    }
+
+    private void onAppended(final int type, final long growth) {
+        room.onAppended(growth);
+        if (areTimesNeeded && type != EntryType.COMMAND) {
+            times.onStamped(stampMs);
+        }
+    }
+
+    /**
+     * Writes what precedes the request's body in its entry. A command
+     * without a session has no head; if it needs the time, an entry before it tells that.
+     */
+    private DirectBuffer writeHead(final int type, final Request request) {
+        if (type == EntryType.COMMAND) {
+            if (areTimesNeeded) {
+                times.beforeCommand(stampMs());
+            }
+            return EntryFrame.NO_HEAD;
+        }
+        SessionEntry.stamp(sessionHead, 0, stampMs());
+        SessionEntry.write(sessionHead, 0,
+                request.session(), request.seq(), request.firstOutstanding());
+        if (type != EntryType.SESSION_OPEN) {
+            return sessionHead;
+        }
+        final SessionLimits sessions = limits.sessions();
+        final boolean isUpgraded = raft.upgrade().isInLog();
+        SessionEntry.writeLimits(openHead, 0, sessions.maxSessions(), sessions.window(),
+                sessions.timeoutMs());
+        SessionEntry.writeMaxReply(openHead, 0, limits.maxCommandReply(isUpgraded));
+        SessionEntry.writeKeptBytes(openHead, 0, isUpgraded ? sessions.replyBytes() : 0);
+        return openHead;
     }
 
     private long stampMs() {
@@ -58,98 +203,5 @@ public final class Proposer {
             stampMs = clock.stampMs();
         }
         return stampMs;
-    }
-
-    /**
-     * Appends a {@link RequestRecord}, and registers its token for the reply. Commands may be
-     * batched: call {@link #flush} before anything else is appended.
-     *
-     * @param length bytes of the record, its head included
-     * @return {@link Outcome#ACCEPTED}, or why it was refused
-     */
-    Outcome propose(final long token, final MutableDirectBuffer record, final int at,
-            final int length) {
-        final int type = RequestRecord.entryType(record, at);
-        if (type == 0) {
-            return Outcome.UNSUPPORTED;
-        }
-        if (raft.role() != Role.LEADER) {
-            return Outcome.NOT_LEADER;
-        }
-        if (times.mustWait(type)) {
-            return Outcome.BACK_PRESSURED;
-        }
-        if (RequestRecord.isRefusable(record, at) && !admission.admitsCommand(length)) {
-            return Outcome.OVERLOADED;
-        }
-        final Outcome ofRoom = RequestRecord.kind(record, at) != ClientRequest.COMMAND
-                ? Outcome.ACCEPTED : room.check(record, at + RequestRecord.HEAD_LENGTH,
-                        length - RequestRecord.HEAD_LENGTH);
-        if (ofRoom != Outcome.ACCEPTED) {
-            return ofRoom;
-        }
-        final long index = join(type, record, at, length);
-        if (index > 0) {
-            room.onAppended();
-            pending.taken(index, token);
-            admission.committing(raft.term(), index, length);
-            return Outcome.ACCEPTED;
-        }
-        return index == Raft.NOT_LEADER ? Outcome.NOT_LEADER : Outcome.BACK_PRESSURED;
-    }
-
-    /** Why {@link #propose} has last returned {@link Outcome#TOO_LARGE}. */
-    DirectBuffer whyTooLarge() {
-        return room.refusal();
-    }
-
-    /** Appends the commands that were batched. */
-    void flush() {
-        batch.flush();
-    }
-
-    private long join(final int type, final MutableDirectBuffer record, final int at,
-            final int length) {
-        long index = batch.add(type, record, at, length);
-        if (index > 0) {
-            return index;
-        }
-        batch.flush();
-        if (areTimesNeeded) {
-            stamp(type);
-        }
-        if (type == EntryType.COMMAND || type == EntryType.SESSION_COMMAND) {
-            index = batch.begin(type, record, at, length, pending.room(),
-                    type == EntryType.COMMAND ? 0 : stampMs());
-        }
-        return index > 0 ? index
-                : pending.room() > 0 ? append(type, record, at, length) : Raft.BACK_PRESSURED;
-    }
-
-    /** Lets the log show the time before a command that has no time stamp of its own. */
-    private void stamp(final int type) {
-        if (type == EntryType.COMMAND) {
-            times.beforeCommand(stampMs());
-        } else {
-            times.onStamped(stampMs());
-        }
-    }
-
-    private long append(final int type, final MutableDirectBuffer record, final int at,
-            final int length) {
-        if (type == EntryType.COMMAND) {
-            return raft.propose(type, record, at + RequestRecord.HEAD_LENGTH,
-                    length - RequestRecord.HEAD_LENGTH);
-        }
-        final int entry = RequestRecord.entry(at);
-        SessionEntry.stamp(record, entry, stampMs());
-        if (type == EntryType.SESSION_OPEN) {
-            SessionEntry.writeLimits(record, entry, limits.maxSessions(), limits.window(),
-                    limits.timeoutMs());
-            final boolean isUpgraded = raft.upgrade().isInLog();
-            SessionEntry.writeMaxReply(record, entry, ingress.maxCommandReply(isUpgraded));
-            SessionEntry.writeKeptBytes(record, entry, isUpgraded ? limits.replyBytes() : 0);
-        }
-        return raft.propose(type, record, entry, length - (entry - at));
     }
 }

@@ -7,177 +7,88 @@ import io.quorate.node.ReadLevel;
 import io.quorate.node.admission.AdmissionControl;
 import io.quorate.node.counters.CounterValues;
 import io.quorate.node.reads.PendingReads;
-import io.quorate.node.replies.PendingCommands;
-import io.quorate.node.replies.RemoteClients;
+import io.quorate.node.replies.Requester;
 import io.quorate.node.replies.ResponseRouter;
+import io.quorate.port.ClientHandler;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
 import io.quorate.wire.ClientRequest;
-import io.quorate.wire.CommandRun;
-import org.agrona.BufferUtil;
+import io.quorate.wire.Message;
+import io.quorate.wire.MessageType;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
-import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Decides what happens to each request. This member answers reads itself. A write is appended if
- * this member leads; otherwise it is forwarded to the leader, or refused with the leader's address.
- * All other requests go to the {@link AdminHandler}. What another member has forwarded is never
- * forwarded again.
+ * Checks the frames of clients, and decides what happens to each request. This member answers reads
+ * itself. A write is appended if this member leads; otherwise it is forwarded to the leader, or
+ * refused with the leader's address. All other requests are administrative. What another member has
+ * forwarded is never forwarded again.
  */
-public final class RequestDispatcher {
-    /** Carries out requests that neither read nor become entries. */
-    @FunctionalInterface
-    public interface AdminHandler {
-        /** Takes a {@link RequestRecord}. */
-        void take(long token, DirectBuffer record, int at, int length);
-    }
+public final class RequestDispatcher implements ClientHandler {
+    private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
 
     private final Raft raft;
     private final Proposer proposer;
     private final PendingReads reads;
     private final ForwardedRequests forwarded;
-    private final PendingCommands pending;
-    private final RemoteClients remoteClients;
-    private final CounterValues counters;
-    private final AdmissionControl admission;
     private final ResponseRouter router;
+    private final AdmissionControl admission;
+    private final CounterValues counters;
+    private final long clusterId;
     private final boolean isForwarding;
     private final int maxCommandLength;
-    private final UnsafeBuffer record;
-    private AdminHandler admin;
+    private final ClientRequest message = new ClientRequest();
+    private final Request received = new Request();
+    private final RunCursor receivedRun = new RunCursor();
     private final Long2LongHashMap newest = new Long2LongHashMap(0);   // by member and incarnation
     private long newestTerm;
-    private final ClientRequest clientRequest = new ClientRequest();
+    private Consumer<Request> admin;
 
-    public RequestDispatcher(final Raft raft, final Proposer proposer, final PendingReads reads,
-            final ForwardedRequests forwarded, final PendingCommands pending,
-            final ResponseRouter router, final CounterValues counters, final IngressConfig limits) {
-        this.router = router;
-        admission = router.admission();
-        remoteClients = router.remoteClients();
+    RequestDispatcher(final Raft raft, final long clusterId, final RequestPipeline parts,
+            final CounterValues counters, final IngressConfig limits) {
         this.raft = raft;
-        this.reads = reads;
-        this.proposer = proposer;
-        this.forwarded = forwarded;
-        this.pending = pending;
+        this.clusterId = clusterId;
         this.counters = counters;
+        proposer = parts.proposer;
+        reads = parts.reads;
+        forwarded = parts.forwarded;
+        router = parts.router;
+        admission = parts.admission;
         isForwarding = limits.isForwarding();
         maxCommandLength = limits.maxCommandLength();
-        record = new UnsafeBuffer(BufferUtil.allocateDirectAligned(
-                RequestRecord.HEAD_LENGTH + RequestRecord.longestBody(maxCommandLength),
-                Long.BYTES));
     }
 
     /** Sets the handler of administrative requests. Call it before the first request. */
-    public void adminHandler(final AdminHandler handler) {
+    public void adminHandler(final Consumer<Request> handler) {
         admin = handler;
     }
 
-    /** Handles a {@link RequestRecord} of a submitter or a client. */
-    public void take(final long token, final MutableDirectBuffer buffer, final int at,
+    /** Handles a frame from a client, which may only send requests. */
+    @Override
+    public void onFrame(final long client, final DirectBuffer buffer, final int offset,
             final int length) {
-        if (!isAdmitted(token, buffer, at, length)) {
+        final Message.Validity validity = Message.validate(buffer, offset, length, clusterId);
+        if (validity != Message.Validity.SOUND) {
+            counters.countDropped(validity);
             return;
         }
-        switch (RequestRecord.kind(buffer, at)) {
-            case ClientRequest.READ -> reads.onRead(token,
-                    ReadLevel.ofCode(RequestRecord.level(buffer, at)), buffer,
-                    at + RequestRecord.READ_HEAD_LENGTH, length - RequestRecord.READ_HEAD_LENGTH);
-            case ClientRequest.COMMAND, ClientRequest.OPEN_SESSION, ClientRequest.KEEP_ALIVE,
-                    ClientRequest.CLOSE_SESSION -> write(token, buffer, at, length);
-            default -> {
-                flush();
-                admin.take(token, buffer, at, length);
-            }
+        message.wrap(buffer, offset, length);
+        if (Message.typeOf(buffer, offset) != MessageType.CLIENT_REQUEST || !message.isSound()) {
+            counters.increment(NodeCounter.MALFORMED);
+            return;
         }
-    }
-
-    /** Appends the commands that were batched. Call it before Raft handles any message. */
-    public void flush() {
-        proposer.flush();
-    }
-
-    private boolean isAdmitted(final long token, final MutableDirectBuffer buffer, final int at,
-            final int length) {
-        if (RequestRecord.isRefusable(buffer, at) && !admission.admits(length)) {
-            refuse(token, Outcome.OVERLOADED);
-            return false;
-        }
-        router.take(token, length);
-        return true;
-    }
-
-    private void refuse(final long token, final Outcome outcome) {
-        if (outcome == Outcome.OVERLOADED) {
-            pending.refuse(token, outcome, admission.refusal());
-        } else if (outcome == Outcome.TOO_LARGE) {
-            pending.refuse(token, outcome, proposer.whyTooLarge());
+        received.wrap(client, message);
+        if (!raft.cluster().isTargetOf(message)) {
+            // The reply names this member's cluster, so the client notices.
+            counters.increment(NodeCounter.WRONG_CLUSTER);
+            refuse(received, Outcome.NOT_LEADER);
+        } else if (received.kind() == ClientRequest.COMMANDS) {
+            receivedRun.wrap(received);
+            take(receivedRun);
         } else {
-            pending.refuse(token, outcome);
-        }
-    }
-
-    private void write(final long token, final MutableDirectBuffer buffer, final int at,
-            final int length) {
-        Outcome outcome = proposer.propose(token, buffer, at, length);
-        if (outcome == Outcome.NOT_LEADER && isForwarding) {
-            outcome = forwarded.forward(token, buffer, at, length);
-        }
-        if (outcome != Outcome.ACCEPTED) {
-            refuse(token, outcome);
-        }
-    }
-
-    /** Handles a client's frame that has passed {@link io.quorate.wire.Message#validate}. */
-    void onClient(final long client, final DirectBuffer buffer, final int offset,
-            final int length) {
-        clientRequest.wrap(buffer, offset, length);
-        if (!isUsable(clientRequest)) {
-            return;
-        }
-        if (!raft.cluster().isTargetOf(clientRequest)) {
-            refuseForeign(client, clientRequest);
-            return;
-        }
-        if (clientRequest.kind() == ClientRequest.COMMANDS) {
-            onRun(client, clientRequest);
-            return;
-        }
-        final long token = remoteClients.addClient(client, clientRequest.correlation());
-        if (hasSlot(token) && isShort(token, clientRequest.bodyLength())) {
-            take(token, record, 0, copy(clientRequest));
-        }
-    }
-
-    /**
-     * Refuses a client of another cluster. The reply names this member's cluster, so the client
-     * notices.
-     */
-    private void refuseForeign(final long client, final ClientRequest request) {
-        counters.increment(NodeCounter.WRONG_CLUSTER);
-        final long token = remoteClients.addClient(client, request.correlation());
-        if (hasSlot(token)) {
-            pending.refuse(token, Outcome.NOT_LEADER);
-        }
-    }
-
-    private void onRun(final long client, final ClientRequest request) {
-        final DirectBuffer run = request.buffer();
-        int nth = 0;
-        for (int at = ClientRequest.bodyOffset(); at < run.capacity();
-                at = CommandRun.next(run, at)) {
-            final int length = CommandRun.commandLength(run, at);
-            final long token = remoteClients.addClient(client, request.correlation() + nth);
-            if (hasSlot(token) && isShort(token, length)) {
-                RequestRecord.write(record, 0, 0, request, ClientRequest.COMMAND,
-                        request.seq() + nth);
-                record.putBytes(RequestRecord.HEAD_LENGTH, run, CommandRun.commandOffset(at),
-                        length);
-                take(token, record, 0, RequestRecord.HEAD_LENGTH + length);
-            }
-            nth++;
+            take(received);
         }
     }
 
@@ -185,21 +96,15 @@ public final class RequestDispatcher {
      * Handles a request that another member has forwarded. A request for another term, or one that
      * was seen before, is dropped without a reply: a refusal would claim that it was not executed.
      */
-    void onMember(final ClientRequest request) {
-        if (!isUsable(request) || raft.role() != Role.LEADER || request.term() != raft.term()
-                || !isNew(request)) {
-            return;
-        }
-        final long token = remoteClients.addMember(request);
-        if (!hasSlot(token) || !isShort(token, request.bodyLength())) {
-            return;
-        }
-        final int length = copy(request);
-        if (isAdmitted(token, record, 0, length)) {
-            final Outcome outcome = proposer.propose(token, record, 0, length);
-            flush();
-            if (outcome != Outcome.ACCEPTED) {
-                refuse(token, outcome);
+    void onForwarded(final ClientRequest request) {
+        if (!request.isSound()) {
+            counters.increment(NodeCounter.MALFORMED);
+        } else if (raft.role() == Role.LEADER && request.term() == raft.term() && isNew(request)) {
+            received.wrap(Requester.ofMember(request.from()), request);
+            if (received.entryType() == 0) {
+                refuse(received, Outcome.UNSUPPORTED);
+            } else {
+                take(received);
             }
         }
     }
@@ -221,40 +126,58 @@ public final class RequestDispatcher {
         return isNew;
     }
 
-    private boolean isUsable(final ClientRequest request) {
-        if (request.isSound()) {
-            return true;
+    /** Handles a run of commands: frame by frame, and one by one where that is not possible. */
+    void take(final RunCursor run) {
+        while (run.hasNext()) {
+            if (!proposer.proposeFrame(run)) {
+                take(run.next());
+                run.skip();
+            }
         }
-        counters.increment(NodeCounter.MALFORMED);
-        return false;
     }
 
     /**
-     * Whether there was a free slot for the reply. Without one the request is dropped, as a network
-     * might do, and its sender retries.
+     * Handles one request. Circuit breakers refuse only commands and reads: sessions must be able
+     * to open, stay alive and close, and an operator must get answers.
      */
-    private boolean hasSlot(final long token) {
-        if (token == 0) {
-            counters.increment(NodeCounter.REPLIES_LOST);
+    void take(final Request request) {
+        final boolean isRead = request.kind() == ClientRequest.READ;
+        if (request.length() > maxCommandLength) {
+            refuse(request, Outcome.TOO_LARGE);
+        } else if ((isRead || request.kind() == ClientRequest.COMMAND)
+                && !admission.admits(request.bytes())) {
+            refuse(request, Outcome.OVERLOADED, admission.refusal());
+        } else if (isRead) {
+            reads.onRead(request.requester(), request.correlation(),
+                    ReadLevel.ofCode(request.level()), request.buffer(), request.offset(),
+                    request.length());
+        } else if (request.entryType() != 0) {
+            write(request);
+        } else {
+            admin.accept(request);
         }
-        return token != 0;
     }
 
-    private boolean isShort(final long token, final int bodyLength) {
-        final boolean isShort = bodyLength <= maxCommandLength;
-        if (!isShort) {
-            pending.refuse(token, Outcome.TOO_LARGE);
+    private void write(final Request request) {
+        Outcome outcome = proposer.propose(request);
+        if (outcome == Outcome.NOT_LEADER && isForwarding) {
+            outcome = forwarded.forward(request);
         }
-        return isShort;
+        if (outcome == Outcome.OVERLOADED) {
+            refuse(request, outcome, admission.refusal());
+        } else if (outcome == Outcome.TOO_LARGE) {
+            refuse(request, outcome, proposer.whyTooLarge());
+        } else if (outcome != Outcome.ACCEPTED) {
+            refuse(request, outcome);
+        }
     }
 
-    private int copy(final ClientRequest request) {
-        final int head = RequestRecord.headLength(request.kind());
-        RequestRecord.write(record, 0, 0, request);
-        if (request.kind() != ClientRequest.OPEN_SESSION) {
-            record.putBytes(head, request.buffer(), ClientRequest.bodyOffset(),
-                    request.bodyLength());
-        }
-        return head + RequestRecord.bodyLength(request.kind(), request.bodyLength());
+    private void refuse(final Request request, final Outcome outcome) {
+        refuse(request, outcome, NOTHING);
+    }
+
+    private void refuse(final Request request, final Outcome outcome, final DirectBuffer why) {
+        router.send(request.requester(), request.correlation(), outcome,
+                raft.condition().reachableLeader(), 0, why, why.capacity());
     }
 }

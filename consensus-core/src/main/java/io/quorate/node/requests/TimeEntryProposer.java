@@ -47,7 +47,7 @@ public final class TimeEntryProposer {
         return !date.isTimeKnown() && (type != EntryType.COMMAND || areNeeded());
     }
 
-    /** An entry with that time stamp follows, so that none is needed here. */
+    /** An entry with that time stamp was appended, so that none is needed here. */
     void onStamped(final long nowMs) {
         beginTerm();
         stampedMs = Math.max(stampedMs, nowMs);

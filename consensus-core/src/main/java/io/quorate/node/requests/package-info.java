@@ -1,8 +1,13 @@
 /**
- * Internal: requests on their way into the log. {@link io.quorate.node.requests.MessageReceiver}
- * checks what comes from the network, {@link io.quorate.node.requests.RequestDispatcher} decides
- * what happens to a request, {@link io.quorate.node.requests.Proposer} appends it if this member
- * leads, and {@link io.quorate.node.requests.ForwardedRequests} sends it to the leader if not.
+ * Internal: requests on their way into the log. {@link io.quorate.node.requests.RequestDispatcher}
+ * checks a client's frame and decides what happens to each request,
+ * {@link io.quorate.node.requests.Proposer} appends it if this member leads, and
+ * {@link io.quorate.node.requests.ForwardedRequests} sends it to the leader if not.
+ *
+ * <p><b>A run stays a run.</b> A client's commands have the layout in its message that they have in
+ * the log. The leader checks them once for each frame, copies them from the network's buffer to the
+ * log, and remembers them as one range of indexes. Only what cannot be appended that way is taken
+ * apart, so that each command is refused or forwarded by itself.
  *
  * <p><b>Local and remote requests take turns at random.</b> Each cycle polls local submitters first
  * or remote requests first, at random. A fixed order, or strict alternation, can starve one side

@@ -1,7 +1,7 @@
 package io.quorate.storage.memory;
 
 import io.quorate.Internal;
-import io.quorate.port.LogStorage;
+import io.quorate.port.GatheringLog;
 import io.quorate.storage.LogChunk;
 import io.quorate.storage.LogChunks;
 import io.quorate.wire.EntryFrame;
@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * on the same {@code MemoryLog} as if only its process had ended.
  */
 @Internal
-public final class MemoryLog implements LogStorage {
+public final class MemoryLog implements GatheringLog {
     private static final int CHUNK_BYTES = 4 << 20;
     private static final int MAX_PAYLOAD_LENGTH = 1 << 20;
     private static final int EXPECTED_FRAME_LENGTH = 64;
@@ -86,13 +86,14 @@ public final class MemoryLog implements LogStorage {
     }
 
     @Override
-    public long append(final long term, final int type, final int count,
-            final DirectBuffer payload, final int offset, final int length) {
-        final int frameLength = LogChunk.checkedFrameLength(length, maxPayloadLength);
+    public long append(final long term, final int type, final int count, final DirectBuffer head,
+            final DirectBuffer body, final int offset, final int length) {
+        final int frameLength =
+                LogChunk.checkedFrameLength(head.capacity() + length, maxPayloadLength);
         makeRoom(frameLength);
         final LogChunk chunk = chunks.last();
         EntryFrame.write(chunk.memory(), end, lastIndex + 1, EntryFrame.kind(term, type, count),
-                payload, offset, length);
+                head, body, offset, length);
         chunk.add(end, count);
         end += frameLength;
         lastIndex += count;

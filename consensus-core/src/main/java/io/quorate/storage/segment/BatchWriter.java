@@ -83,12 +83,12 @@ final class BatchWriter {
     }
 
     /** Writes a frame into the open batch, which must have room for it. */
-    void write(final long term, final int type, final int count, final DirectBuffer payload,
-            final int offset, final int length) {
+    void write(final long term, final int type, final int count, final DirectBuffer head,
+            final DirectBuffer body, final int offset, final int length) {
         segment.add(batchPosition + end, count);
         final int frame = end;
         end += EntryFrame.write(batch, end, lastIndex + 1, EntryFrame.kind(term, type, count),
-                payload, offset, length);
+                head, body, offset, length);
         addToDigest(batch, frame);
         lastIndex += count;
         lastTerm = term;

@@ -2,7 +2,7 @@ package io.quorate.storage.segment;
 
 import io.quorate.Internal;
 import io.quorate.port.Durability;
-import io.quorate.port.LogStorage;
+import io.quorate.port.GatheringLog;
 import io.quorate.port.StorageException;
 import io.quorate.storage.LogChunk;
 import io.quorate.storage.LogChunks;
@@ -25,7 +25,7 @@ import org.agrona.DirectBuffer;
  * segment, so a truncation below the first index of the newest segment continues in a new segment.
  */
 @Internal
-public final class SegmentedLog implements LogStorage {
+public final class SegmentedLog implements GatheringLog {
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(50);
 
     private final FailureLatch failure;
@@ -123,12 +123,12 @@ public final class SegmentedLog implements LogStorage {
     }
 
     @Override
-    public long append(final long term, final int type, final int count,
-            final DirectBuffer payload, final int offset, final int length) {
+    public long append(final long term, final int type, final int count, final DirectBuffer head,
+            final DirectBuffer body, final int offset, final int length) {
         failure.check();
         try {
-            makeRoom(LogChunk.checkedFrameLength(length, maxPayloadLength));
-            writer.write(term, type, count, payload, offset, length);
+            makeRoom(LogChunk.checkedFrameLength(head.capacity() + length, maxPayloadLength));
+            writer.write(term, type, count, head, body, offset, length);
             return writer.lastIndex();
         } catch (final InternalError e) {
             throw onMappingFault(e);

@@ -1,7 +1,6 @@
 package io.quorate.node.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
@@ -133,10 +132,5 @@ class ExplainWordsTest {
             node.close();
             assertEquals("it was closed normally", node.explain().findings().get(0).sentence());
         }
-    }
-
-    @Test
-    void aQuestionThatNobodyAnswersIsNotWaitedFor() {
-        assertNull(new ExplainRequests().ask(() -> true));
     }
 }

@@ -238,7 +238,7 @@ class SegmentedLogTest {
         final BatchWriter writer = new BatchWriter(IDENTITY, 0, 0);
         writer.switchTo(new IndexedSegment(disk.create(9), ENTRIES_PER_SEGMENT, 1));
         writer.begin(FRAME);
-        writer.write(1, EntryType.COMMAND, 1, payload, 0, PAYLOAD);
+        writer.write(1, EntryType.COMMAND, 1, EntryFrame.NO_HEAD, payload, 0, PAYLOAD);
         assertEquals(FRAME / 2, writer.room());
         assertEquals((ENTRIES_PER_SEGMENT - 1) * FRAME, writer.roomAhead());
 

@@ -1,0 +1,45 @@
+package io.quorate.node.admin;
+
+import io.quorate.raft.Raft;
+import io.quorate.raft.UpgradeAttempt;
+
+/** One attempt to upgrade the cluster. It completes once the upgrade is committed. */
+final class UpgradeTask extends AdminTask<Void> {
+    private final Raft raft;
+    private UpgradeAttempt attempt;
+    private boolean isLeader = true;
+
+    UpgradeTask(final Raft raft) {
+        this.raft = raft;
+    }
+
+    @Override
+    protected void poll() {
+        if (attempt == null) {
+            attempt = raft.beginUpgrade();
+        }
+        switch (attempt.poll()) {
+            case UNDER_WAY -> {
+                // messages and deadlines end it
+            }
+            case DONE -> complete(null);
+            case REFUSED -> fail(attempt.refusal());
+            case NOT_LEADER -> {
+                isLeader = false;
+                fail("this member does not lead; ask "
+                        + (raft.leaderId() == 0 ? "the next leader" : "member " + raft.leaderId())
+                        + " to upgrade the cluster");
+            }
+        }
+    }
+
+    /** False if it has failed because this member does not lead. */
+    boolean isLeader() {
+        return isLeader;
+    }
+
+    @Override
+    protected void onStopped() {
+        fail("the node has stopped; ask the leader to upgrade the cluster");
+    }
+}
