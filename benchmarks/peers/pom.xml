@@ -125,14 +125,6 @@
         <directory>src/main/resources</directory>
         <filtering>true</filtering>
       </resource>
-      <!-- Quorate's processes run with the settings that users are shown. -->
-      <resource>
-        <directory>../../examples</directory>
-        <targetPath>examples</targetPath>
-        <includes>
-          <include>cluster-*.properties</include>
-        </includes>
-      </resource>
     </resources>
     <plugins>
       <!-- As in the forks (Forks.java): else two cores make a thread for each command of Ratis. -->

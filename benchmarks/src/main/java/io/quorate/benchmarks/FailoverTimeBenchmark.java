@@ -1,9 +1,9 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.fault.Fault;
-import io.quorate.benchmarks.fault.FaultyRig;
+import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.load.Params;
 import io.quorate.benchmarks.rig.ClusterRig;
+import io.quorate.benchmarks.rig.FaultyRig;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.benchmarks.trial.FailoverTrial;
 import io.quorate.benchmarks.trial.TrialRunner;

@@ -2,7 +2,7 @@ package io.quorate.benchmarks;
 
 import io.quorate.benchmarks.floor.FloorRig;
 import io.quorate.benchmarks.load.RecordedLoop;
-import io.quorate.benchmarks.rig.DataDirectory;
+import io.quorate.benchmarks.process.DataDirectory;
 import io.quorate.benchmarks.rig.DriverThread;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.rig.DataDirectory;
+import io.quorate.benchmarks.process.DataDirectory;
 import io.quorate.benchmarks.rig.SafetyViolation;
 import io.quorate.kv.KeyValue;
 import io.quorate.kv.KeyValueMachine;

@@ -1,7 +1,9 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.deployed.DeployedCluster;
-import io.quorate.benchmarks.scenario.NodeProcess;
+import io.quorate.benchmarks.deployed.ProcessorTime;
+import io.quorate.benchmarks.process.MemberProcess;
+import io.quorate.benchmarks.process.ProcessCluster;
+import io.quorate.benchmarks.process.ProcessPlan;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.ClusterHealth;
@@ -9,6 +11,9 @@ import io.quorate.node.MemberStatus;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.Reply;
 import io.quorate.shard.ShardedClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +22,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -56,7 +62,7 @@ public class ShardsFailoverBenchmark {
     @Param({"1", "3", "12", "48"})
     public int shards;
 
-    private DeployedCluster cluster;
+    private ProcessCluster cluster;
     private ShardedClient client;
     private int[] leaders;
     private int killed;
@@ -65,7 +71,8 @@ public class ShardsFailoverBenchmark {
 
     @Setup(Level.Trial)
     public void start() {
-        cluster = new DeployedCluster(MEMBERS, 0, "priority.hold = 1s\nshards = " + shards + "\n");
+        cluster = new ProcessCluster(ProcessPlan.ofExamples(MEMBERS).set("priority.hold", "1s")
+                .set("shards", Integer.toString(shards)));
         client = ShardedClient.connect(NodeConfig.loadCluster(cluster.remote().file()));
     }
 
@@ -75,7 +82,7 @@ public class ShardsFailoverBenchmark {
         cluster.await("GREEN with a third of the leaders at each member", this::isReady);
         if (idleShare == 0) {
             idleShare = settledShare();
-            memoryBytes = cluster.members().get(0).memoryBytes();
+            memoryBytes = memoryBytes(cluster.member(1).pid());
         } else {
             cpuShare();
         }
@@ -103,7 +110,18 @@ public class ShardsFailoverBenchmark {
     }
 
     private long cpuNs() {
-        return cluster.members().stream().mapToLong(NodeProcess::cpuNs).sum();
+        return cluster.members().stream().map(MemberProcess::handle)
+                .mapToLong(ProcessorTime::cpuNs).sum();
+    }
+
+    /** The memory that a process shares with no file or other; 0 on systems other than Linux. */
+    private static long memoryBytes(final long pid) {
+        try (Stream<String> lines = Files.lines(Path.of("/proc", Long.toString(pid), "status"))) {
+            return lines.filter(line -> line.startsWith("RssAnon:"))
+                    .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) << 10).sum();
+        } catch (final IOException e) {
+            return 0;
+        }
     }
 
     private boolean isReady() {
@@ -132,7 +150,7 @@ public class ShardsFailoverBenchmark {
 
     @Benchmark
     public int failover() {
-        cluster.members().get(killed - 1).kill();
+        cluster.member(killed).kill();
         final List<QuorateClient> touched = new ArrayList<>();
         final List<CompletableFuture<Reply>> writes = new ArrayList<>();
         for (int shard = 0; shard < shards; shard++) {
@@ -156,7 +174,7 @@ public class ShardsFailoverBenchmark {
         cluster.await("every shard misses a copy", () -> IntStream.range(0, shards)
                 .mapToObj(shard -> status(client.shard(shard)))
                 .noneMatch(status -> status == null || status.cluster() == ClusterHealth.GREEN));
-        cluster.members().get(killed - 1).start();
+        cluster.member(killed).start();
     }
 
     @TearDown(Level.Trial)

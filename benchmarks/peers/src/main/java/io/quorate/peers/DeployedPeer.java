@@ -1,10 +1,12 @@
 package io.quorate.peers;
 
+import io.quorate.benchmarks.deployed.ProcessorTime;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /** A system with a process for each node. */
-public abstract class DeployedPeer<N extends MemberProcess> extends EmbeddedPeer<N> {
+public abstract class DeployedPeer<N extends ProcessNode> extends EmbeddedPeer<N> {
     /**
      * How long a node loads and compiles code after it has joined. If the leader were killed within
      * that time, the failover would last several times as long.
@@ -50,12 +52,16 @@ public abstract class DeployedPeer<N extends MemberProcess> extends EmbeddedPeer
 
     @Override
     public final long outsideCpuNs() {
-        return nodes.stream().mapToLong(MemberProcess::cpuNs).sum();
+        return processes().mapToLong(ProcessorTime::cpuNs).sum();
     }
 
     @Override
     public final long outsideCompilerNs() {
-        return nodes.stream().mapToLong(MemberProcess::compilerNs).sum();
+        return processes().mapToLong(ProcessorTime::compilerNsOf).sum();
+    }
+
+    private Stream<ProcessHandle> processes() {
+        return nodes.stream().map(node -> node.process().handle());
     }
 
     @Override
@@ -66,6 +72,7 @@ public abstract class DeployedPeer<N extends MemberProcess> extends EmbeddedPeer
     /** Ends all processes. */
     @Override
     public void close() {
-        nodes.forEach(MemberProcess::close);
+        nodes.forEach(ProcessNode::kill);
+        nodes.forEach(node -> node.process().awaitEnd());
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.peers;
 
-import io.quorate.benchmarks.rig.DataDirectory;
+import io.quorate.benchmarks.process.DataDirectory;
 import io.quorate.results.Measure;
 import io.quorate.results.RunPart;
 import io.quorate.results.Trial;

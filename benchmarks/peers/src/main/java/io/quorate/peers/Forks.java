@@ -1,7 +1,7 @@
 package io.quorate.peers;
 
 import io.quorate.benchmarks.cli.Jmh;
-import io.quorate.benchmarks.rig.OrphanGuard;
+import io.quorate.benchmarks.process.OrphanGuard;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;

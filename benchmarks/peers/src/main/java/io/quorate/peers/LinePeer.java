@@ -1,9 +1,10 @@
 package io.quorate.peers;
 
+import io.quorate.benchmarks.deployed.ProcessorTime;
+import io.quorate.benchmarks.process.ChildProcess;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,6 @@ import org.agrona.DirectBuffer;
  */
 final class LinePeer implements Peer {
     private static final long END_SECONDS = 30;
-    private static final int SHOWN_LINES = 5;
     private static final String END = "the end of its output";
 
     private final Process process;
@@ -82,7 +82,8 @@ final class LinePeer implements Peer {
             final String reply = replies.poll(Deadline.SECONDS, TimeUnit.SECONDS);
             if (reply == null || !reply.startsWith(word)) {
                 throw new IllegalStateException("'" + line + "' was answered with '" + reply
-                        + "', not with '" + word + "'; the program's last lines: " + lastLines());
+                        + "', not with '" + word + "'; the program's last lines: "
+                        + ChildProcess.lastLines(log));
             }
             return reply.substring(word.length()).strip();
         } catch (final InterruptedException e) {
@@ -113,17 +114,8 @@ final class LinePeer implements Peer {
     }
 
     private IllegalStateException ended(final IOException reason) {
-        return new IllegalStateException("the program has ended: " + lastLines(), reason);
-    }
-
-    private String lastLines() {
-        try {
-            final List<String> lines = Files.readAllLines(log);
-            return String.join(" | ",
-                    lines.subList(Math.max(0, lines.size() - SHOWN_LINES), lines.size()));
-        } catch (final IOException | UncheckedIOException e) {
-            return "its standard error cannot be read: " + e.getMessage();
-        }
+        return new IllegalStateException("the program has ended: " + ChildProcess.lastLines(log),
+                reason);
     }
 
     @Override
@@ -169,12 +161,12 @@ final class LinePeer implements Peer {
 
     @Override
     public long outsideCpuNs() {
-        return processes().mapToLong(ProcessTimes::cpuNs).sum();
+        return processes().mapToLong(ProcessorTime::cpuNs).sum();
     }
 
     @Override
     public long outsideCompilerNs() {
-        return processes().mapToLong(ProcessTimes::compilerNs).sum();
+        return processes().mapToLong(ProcessorTime::compilerNsOf).sum();
     }
 
     private Stream<ProcessHandle> processes() {

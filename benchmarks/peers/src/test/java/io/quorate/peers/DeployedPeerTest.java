@@ -3,6 +3,7 @@ package io.quorate.peers;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.benchmarks.process.ChildProcess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -20,11 +21,11 @@ class DeployedPeerTest {
     private long nowNs;
 
     /** A node that does nothing; its process waits to be killed. */
-    static final class Idle extends MemberProcess {
+    static final class Idle extends ChildProcess implements ProcessNode {
         private long applied;
 
         Idle(final Path log) {
-            super(List.of(), Idle.class, List.of(), log);
+            super("idle", java(List.of(), Idle.class, List.of()), log);
         }
 
         public static void main(final String[] arguments) {
@@ -34,8 +35,8 @@ class DeployedPeerTest {
         }
 
         @Override
-        protected void clean() {
-            // it leaves nothing
+        public ChildProcess process() {
+            return this;
         }
 
         @Override

@@ -3,7 +3,7 @@ package io.quorate.peers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.benchmarks.load.ClosedLoop;
-import io.quorate.benchmarks.rig.DataDirectory;
+import io.quorate.benchmarks.process.DataDirectory;
 import io.quorate.port.Durability;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;

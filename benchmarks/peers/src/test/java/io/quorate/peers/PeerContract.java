@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.benchmarks.rig.DataDirectory;
+import io.quorate.benchmarks.process.DataDirectory;
 import io.quorate.port.Durability;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.benchmarks.endure.DirectoryTree;
 import io.quorate.benchmarks.endure.Endurance;
+import io.quorate.benchmarks.process.DirectoryTree;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.benchmarks.rig.DataDirectory;
+import io.quorate.benchmarks.process.DataDirectory;
 import io.quorate.results.Environment;
 import io.quorate.results.Git;
 import io.quorate.results.InterruptedRun;

@@ -1,10 +1,10 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.benchmarks.remote.Injector;
 import io.quorate.benchmarks.scenario.MemberJvm;
 import io.quorate.benchmarks.scenario.Repetitions;
 import io.quorate.benchmarks.scenario.Scenario;
-import io.quorate.benchmarks.scenario.ScenarioCluster;
 import io.quorate.benchmarks.scenario.ScenarioClusters;
 import io.quorate.benchmarks.scenario.ScenarioOutcome;
 import io.quorate.benchmarks.scenario.ScenarioRun;
@@ -150,7 +150,7 @@ final class ScenarioCommand extends Verb {
                     + " host faults are done without one");
         }
         where.isOnProcesses |= scenario.shards() > 1 && where.cluster == null && !where.isVirtual;
-        try (ScenarioCluster target = target(scenario)) {
+        try (ClusterUnderTest target = target(scenario)) {
             return where.isVirtual ? run(scenario, target) : record(scenario, target);
         } catch (final SimulationFailure failure) {
             say(failure.getMessage());
@@ -158,7 +158,7 @@ final class ScenarioCommand extends Verb {
         }
     }
 
-    private ScenarioCluster target(final Scenario scenario) {
+    private ClusterUnderTest target(final Scenario scenario) {
         if (where.cluster != null) {
             final RemoteCluster cluster = RemoteCluster.of(where.cluster);
             return ScenarioClusters.remote(scenario, cluster,
@@ -170,7 +170,7 @@ final class ScenarioCommand extends Verb {
     }
 
     /** Records the runs in {@code results/runs/}, each as a trial, with the printed text. */
-    private int record(final Scenario scenario, final ScenarioCluster target) {
+    private int record(final Scenario scenario, final ClusterUnderTest target) {
         final SortedMap<String, List<String>> params = new TreeMap<>();
         params(scenario).forEach((key, value) -> params.put(key, List.of(value)));
         try (BenchmarkRun session = new BenchmarkRun("scenario-" + scenario.name(), commandLine(),
@@ -216,7 +216,7 @@ final class ScenarioCommand extends Verb {
                 times > 1 ? "--repeat=" + times : "").filter(text -> !text.isEmpty()).toList();
     }
 
-    private int run(final Scenario scenario, final ScenarioCluster target) {
+    private int run(final Scenario scenario, final ClusterUnderTest target) {
         final List<ScenarioOutcome> all = new ArrayList<>();
         for (int time = 0; time < times; time++) {
             final ScenarioOutcome outcome = new ScenarioRun(scenario, target).run();

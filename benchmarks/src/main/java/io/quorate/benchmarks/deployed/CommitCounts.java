@@ -1,8 +1,10 @@
 package io.quorate.benchmarks.deployed;
 
 import io.quorate.benchmarks.load.ClosedLoop;
+import io.quorate.benchmarks.process.MemberProcess;
+import io.quorate.benchmarks.process.ProcessCluster;
+import io.quorate.benchmarks.process.ProcessPlan;
 import io.quorate.benchmarks.remote.WritePipe;
-import io.quorate.benchmarks.scenario.NodeProcess;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -18,9 +20,9 @@ public final class CommitCounts {
     private static final int TRACED_ROUNDS = 4;          // of each member
     private static final int ROUND = 1_000;
 
-    private final DeployedCluster cluster;
+    private final ProcessCluster cluster;
 
-    private CommitCounts(final DeployedCluster cluster) {
+    private CommitCounts(final ProcessCluster cluster) {
         this.cluster = cluster;
     }
 
@@ -30,13 +32,13 @@ public final class CommitCounts {
      * System calls are left out where strace is missing or not allowed to trace.
      */
     public static SortedMap<String, Long> count() {
-        try (DeployedCluster cluster = new DeployedCluster(SIZE, 0);
+        try (ProcessCluster cluster = new ProcessCluster(ProcessPlan.ofExamples(SIZE));
                 WritePipe pipe = new WritePipe(cluster.remote(), 1, PAYLOAD)) {
             return new CommitCounts(cluster).count(cluster.awaitLeader(), pipe);
         }
     }
 
-    private SortedMap<String, Long> count(final NodeProcess leader, final WritePipe pipe) {
+    private SortedMap<String, Long> count(final MemberProcess leader, final WritePipe pipe) {
         final ClosedLoop loop = new ClosedLoop(pipe, 1, PAYLOAD);
         loop.complete(WARM_UP);
         final SortedMap<String, Long> counts = new TreeMap<>();
@@ -50,7 +52,7 @@ public final class CommitCounts {
             }
         }
         for (int i = 0; i < TRACED_ROUNDS * SIZE; i++) {
-            final NodeProcess member = cluster.members().get(i % SIZE);
+            final MemberProcess member = cluster.members().get(i % SIZE);
             final long calls = ProcessCounts.calls(member.pid(), () -> loop.complete(ROUND));
             if (calls >= 0) {
                 keepLeast(counts, name(member, leader, "system_calls"), calls);
@@ -66,7 +68,7 @@ public final class CommitCounts {
                 .mapToLong(member -> ProcessCounts.waits(member.pid())).toArray();
     }
 
-    private static String name(final NodeProcess member, final NodeProcess leader,
+    private static String name(final MemberProcess member, final MemberProcess leader,
             final String what) {
         return "commits_1000." + (member == leader ? "leader." : "follower.") + what;
     }

@@ -1,6 +1,8 @@
 package io.quorate.benchmarks.deployed;
 
 import io.quorate.benchmarks.Answers;
+import io.quorate.benchmarks.process.ProcessCluster;
+import io.quorate.benchmarks.process.ProcessPlan;
 import io.quorate.benchmarks.remote.ClusterCommits;
 import io.quorate.server.RemoteCluster;
 import org.openjdk.jmh.annotations.Param;
@@ -22,7 +24,7 @@ public class DeployedCommitsBenchmark extends ClusterCommits {
     @Param({"3"})
     public int nodes;
 
-    private DeployedCluster cluster;
+    private ProcessCluster cluster;
 
     public DeployedCommitsBenchmark() {
         super("deployed-commit");
@@ -30,7 +32,8 @@ public class DeployedCommitsBenchmark extends ClusterCommits {
 
     @Override
     protected RemoteCluster open() {
-        cluster = new DeployedCluster(nodes, 0);
+        cluster = new ProcessCluster(ProcessPlan.ofExamples(nodes));
+        cluster.awaitLeader();
         return cluster.remote();
     }
 

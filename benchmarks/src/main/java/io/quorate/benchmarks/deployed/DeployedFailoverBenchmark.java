@@ -2,6 +2,8 @@ package io.quorate.benchmarks.deployed;
 
 import io.quorate.benchmarks.Answers;
 import io.quorate.benchmarks.load.Params;
+import io.quorate.benchmarks.process.ProcessCluster;
+import io.quorate.benchmarks.process.ProcessPlan;
 import io.quorate.benchmarks.trial.FailoverTrial;
 import io.quorate.benchmarks.trial.TrialRunner;
 import java.util.Comparator;
@@ -54,7 +56,7 @@ public class DeployedFailoverBenchmark {
     @Param({"42"})
     public int seed;
 
-    private DeployedCluster cluster;
+    private ProcessCluster cluster;
     private KillTrial kills;
     private TrialRunner trials;
 
@@ -65,7 +67,9 @@ public class DeployedFailoverBenchmark {
             throw new IllegalArgumentException("touchedMib must be " + MIB_MIN + " or more, not "
                     + touchedMib);
         }
-        cluster = new DeployedCluster(nodes, (long) touchedMib << 20);
+        cluster = new ProcessCluster(
+                ProcessPlan.ofExamples(nodes).touchedHeap((long) touchedMib << 20));
+        cluster.awaitLeader();
         kills = new KillTrial(cluster, seed);
         trials = new TrialRunner(kills, params.getBenchmark(), Params.of(params), seed);
     }
@@ -87,14 +91,15 @@ public class DeployedFailoverBenchmark {
 
     /** The least of several measurements: whatever else the host does only adds to it. */
     private ProcessorTime idleTime() {
-        return IntStream.range(0, IDLE_ROUNDS).mapToObj(round -> cluster.busiest(IDLE_NS))
+        return IntStream.range(0, IDLE_ROUNDS)
+                .mapToObj(round -> ProcessorTime.ofBusiest(cluster, IDLE_NS))
                 .min(Comparator.comparingLong(ProcessorTime::allNs)).orElseThrow();
     }
 
     /** Prints what a member needs while there is no load, and ends the cluster. */
     @TearDown(Level.Trial)
     public void stop() {
-        cluster.awaitRest();
+        kills.awaitRest();
         final ProcessorTime idle = idleTime();
         System.out.printf(Locale.ROOT, "without load the busiest of %d members takes %.1f %% of a"
                 + " processor, and its JIT compiler %.1f %%, which rests after some minutes%n",

@@ -1,8 +1,9 @@
 package io.quorate.benchmarks.deployed;
 
 import io.quorate.CompilerThreads;
+import io.quorate.benchmarks.process.MemberProcess;
+import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.remote.ClientLoop;
-import io.quorate.benchmarks.scenario.NodeProcess;
 import io.quorate.benchmarks.trial.Experiment;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
@@ -11,7 +12,6 @@ import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
 import io.quorate.results.Measure;
 import io.quorate.results.Trial;
-import io.quorate.server.RemoteCluster;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Random;
@@ -27,23 +27,23 @@ final class KillTrial implements Experiment, AutoCloseable {
     private static final byte[] WRITE = KeyValue.put("key", "value");
     private static final int HEARTBEAT_MS = 50;
     private static final int WRITES = 250;
+    private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
-    private final DeployedCluster cluster;
+    private final ProcessCluster cluster;
     private final Random random;
     private final QuorateClient client;
     private final ClientLoop loop;
-    private NodeProcess victim;
-    private NodeProcess successor;
+    private MemberProcess victim;
+    private MemberProcess successor;
     private long killedNs;
     private long answeredNs;
 
     /** Trials on a cluster; {@code seed} decides when within a heartbeat each kill happens. */
-    KillTrial(final DeployedCluster cluster, final long seed) {
+    KillTrial(final ProcessCluster cluster, final long seed) {
         this.cluster = cluster;
         random = new Random(seed);
-        final RemoteCluster remote = cluster.remote();
-        client = RemoteCluster.connect(remote.client().inline(), remote.members());
+        client = cluster.connect(cluster.client().inline());
         loop = new ClientLoop(client);
         CompilerThreads.yieldToOthers();                 // the members' processors are these, too
     }
@@ -51,13 +51,28 @@ final class KillTrial implements Experiment, AutoCloseable {
     /** Waits until all members are back, then writes every two milliseconds for a while. */
     @Override
     public void prepare() {
-        cluster.awaitRest();
+        awaitRest();
         for (int i = 0; i < WRITES; i++) {
             write();
             LockSupport.parkNanos(INTERVAL_NS);
         }
         LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(random.nextInt(1000 * HEARTBEAT_MS)));
         victim = cluster.awaitLeader();
+    }
+
+    /**
+     * Waits until all members follow the leader and have applied what it had committed, and until
+     * none needs a twentieth of a processor: one that has just started still compiles its code,
+     * which slows all the others.
+     */
+    void awaitRest() {
+        final long committed = cluster.awaitLeader().counter(NodeCounter.COMMIT_INDEX);
+        cluster.await("all members have applied what was committed",
+                () -> cluster.members().stream().allMatch(member -> member.runs()
+                        && member.counter(NodeCounter.LEADER) != 0
+                        && member.counter(NodeCounter.APPLIED_INDEX) >= committed));
+        cluster.await("all members are idle",
+                () -> ProcessorTime.ofBusiest(cluster, SECOND_NS).allNs() < SECOND_NS / 20);
     }
 
     private Reply write() {
@@ -114,7 +129,7 @@ final class KillTrial implements Experiment, AutoCloseable {
 
     /** The first of these times of the survivors since the kill. */
     private OptionalLong first(final NodeCounter time) {
-        final List<NodeProcess> members = cluster.members();
+        final List<MemberProcess> members = cluster.members();
         return members.stream().filter(member -> member != victim)
                 .mapToLong(member -> member.counter(time)).filter(ns -> ns - killedNs >= 0).min();
     }

@@ -1,9 +1,17 @@
 package io.quorate.benchmarks.deployed;
 
+import io.quorate.benchmarks.process.MemberProcess;
+import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.linux.ThreadNames;
+import io.quorate.server.BadInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 
 /**
  * What the threads of another process have taken of the processors. A JVM without load compiles for
@@ -19,6 +27,30 @@ public record ProcessorTime(long otherNs, long compilerNs) {
     public static ProcessorTime of(final long pid) {
         return ProcessCounts.threads(pid).stream().map(ProcessorTime::ofThread)
                 .reduce(NONE, ProcessorTime::plus);
+    }
+
+    /** All that a process has taken since its start, on any system that tells; else 0. */
+    public static long cpuNs(final ProcessHandle process) {
+        return process.info().totalCpuDuration().map(Duration::toNanos).orElse(0L);
+    }
+
+    /** What the JIT compiler of a process has taken; 0 if it has none, or that is not known. */
+    public static long compilerNsOf(final ProcessHandle process) {
+        try {
+            return of(process.pid()).compilerNs();
+        } catch (final BadInputException notOnLinuxOrEnded) {
+            return 0;
+        }
+    }
+
+    /** What the busiest member takes within so long from now on. */
+    static ProcessorTime ofBusiest(final ProcessCluster cluster, final long forNs) {
+        final List<MemberProcess> members = cluster.members();
+        final List<ProcessorTime> before = members.stream().map(each -> of(each.pid())).toList();
+        LockSupport.parkNanos(forNs);
+        return IntStream.range(0, members.size())
+                .mapToObj(i -> of(members.get(i).pid()).minus(before.get(i)))
+                .max(Comparator.comparingLong(ProcessorTime::allNs)).orElse(NONE);
     }
 
     private static ProcessorTime ofThread(final Path thread) {

@@ -1,8 +1,14 @@
 package io.quorate.benchmarks.endure;
 
+import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.endure.CheckedLoad.Figures;
 import io.quorate.benchmarks.endure.WriteLedger.Kind;
 import io.quorate.benchmarks.endure.WriteLedger.Problem;
+import io.quorate.benchmarks.process.MemberProcess;
+import io.quorate.benchmarks.process.ProcessCluster;
+import io.quorate.benchmarks.process.ProcessPlan;
+import io.quorate.node.ClusterHealth;
+import io.quorate.node.NodeCounter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -24,6 +30,10 @@ import java.util.stream.IntStream;
 public final class Endurance {
     private static final long CALM_NS = TimeUnit.SECONDS.toNanos(2);     // between strikes at most
     private static final int TOLD_PROBLEMS = 5;
+    private static final int SIZE = 3;
+    /** The faults of a round. */
+    static final List<Fault> FAULTS =
+            List.of(Fault.KILL9, Fault.REPLACED_DISK, Fault.RESTORED_COPY);
 
     /**
      * The settings of a run.
@@ -38,18 +48,25 @@ public final class Endurance {
      */
     public record Plan(Duration length, int strikes, long seed, String storage,
             String electionTimeout, Duration recovery, Path directory) {
+        /** Members with short logs, so that snapshots are taken and sent all the time. */
+        ProcessPlan processes() {
+            return ProcessPlan.ofExamples(SIZE).in(directory).timeout(recovery)
+                    .set("heartbeat", "100ms").set("election-timeout", electionTimeout)
+                    .set("storage", storage).set("max-command", "4KiB").set("segment", "256KiB")
+                    .set("snapshot.entries", "5000").set("snapshot.keep", "1000");
+        }
     }
 
     private final Plan plan;
     private final Consumer<String> out;
     private final Random random;
-    private final ArrayDeque<MemberFault> next = new ArrayDeque<>();
-    private final Map<MemberFault, Integer> struck = new EnumMap<>(MemberFault.class);
-    private final Map<MemberFault, Long> longestNs = new EnumMap<>(MemberFault.class);
+    private final ArrayDeque<Fault> next = new ArrayDeque<>();
+    private final Map<Fault, Integer> struck = new EnumMap<>(Fault.class);
+    private final Map<Fault, Long> longestNs = new EnumMap<>(Fault.class);
     private final List<Problem> problems = new ArrayList<>();
     private final long beganNs = System.nanoTime();
     private volatile String doing = "the cluster starts";    // for the clients' thread to tell
-    private EnduranceCluster cluster;
+    private ProcessCluster cluster;
     private CheckedLoad load;
     private Figures figures = new Figures(0, 0, 0, List.of());
 
@@ -58,7 +75,7 @@ public final class Endurance {
         this.plan = plan;
         this.out = out;
         random = new Random(plan.seed);
-        for (final MemberFault strike : MemberFault.values()) {
+        for (final Fault strike : FAULTS) {
             struck.put(strike, 0);
             longestNs.put(strike, 0L);
         }
@@ -72,13 +89,14 @@ public final class Endurance {
     public boolean run() {
         String cause = null;
         out.accept(doing);
-        try (EnduranceCluster members = new EnduranceCluster(plan)) {
+        try (ProcessCluster members = new ProcessCluster(plan.processes())) {
             cluster = members;
-            for (int id = 1; id <= EnduranceCluster.SIZE; id++) {
-                cluster.awaitCaughtUp(id);
+            for (int id = 1; id <= SIZE; id++) {
+                awaitCaughtUp(id);
             }
-            try (CheckedLoad clients =
-                    new CheckedLoad(cluster::connect, plan.seed, this::tellProgress)) {
+            try (CheckedLoad clients = new CheckedLoad(
+                    () -> cluster.connect(cluster.client().inline()), plan.seed,
+                    this::tellProgress)) {
                 load = clients;
                 strikeAll();
                 doing = "the last answers come, and every key is read";
@@ -117,34 +135,21 @@ public final class Endurance {
     }
 
     private void strike() {
-        final MemberFault strike = nextStrike();
+        final Fault strike = nextStrike();
         final int id = anyMember(strike);
         doing = strike.label() + " of member " + id
-                + (cluster.leader() == id ? ", the leader" : "");
-        cluster.kill(id);
-        final long backNs;
-        switch (strike) {
-            case KILL -> {
-                if (random.nextBoolean() || !cluster.hasCopy(id)) {
-                    cluster.copy(id);
-                }
-                backNs = System.nanoTime();
-                cluster.start(id);
-            }
-            case REPLACED_DISK -> {
-                awaitWrites();
-                backNs = System.nanoTime();
-                cluster.replaceDisk(id);
-            }
-            case RESTORED_COPY -> {
-                awaitWrites();                           // the others hold all that is acknowledged
-                cluster.restore(id);
-                backNs = System.nanoTime();
-                cluster.start(id);
-            }
-            default -> throw new IllegalStateException("no such strike: " + strike);
+                + (cluster.leaderId() == id ? ", the leader" : "");
+        final MemberProcess member = cluster.member(id);
+        cluster.strike(id, strike);
+        member.awaitEnd();
+        if (strike != Fault.KILL9) {
+            awaitWrites();                               // the others hold all that is acknowledged
+        } else if (random.nextBoolean() || !member.hasCopy()) {
+            member.copyDisk();
         }
-        cluster.awaitCaughtUp(id);
+        final long backNs = System.nanoTime();
+        cluster.mend(id, strike);
+        awaitCaughtUp(id);
         awaitWrites();
         struck.merge(strike, 1, Integer::sum);
         longestNs.merge(strike, System.nanoTime() - backNs, Math::max);
@@ -154,34 +159,51 @@ public final class Endurance {
      * The next kind of fault: each kind once in a round. The first round begins with a kill, which
      * makes a copy of a directory.
      */
-    private MemberFault nextStrike() {
+    private Fault nextStrike() {
         if (next.isEmpty()) {
-            final List<MemberFault> round = new ArrayList<>(List.of(MemberFault.values()));
+            final List<Fault> round = new ArrayList<>(FAULTS);
             Collections.shuffle(round, random);
             next.addAll(round);
         }
-        if (next.peek() == MemberFault.RESTORED_COPY && withCopy().isEmpty()
+        if (next.peek() == Fault.RESTORED_COPY && withCopy().isEmpty()
                 || struck.values().stream().allMatch(count -> count == 0)) {
-            next.remove(MemberFault.KILL);
-            return MemberFault.KILL;
+            next.remove(Fault.KILL9);
+            return Fault.KILL9;
         }
         return next.remove();
     }
 
     private List<Integer> withCopy() {
-        return IntStream.rangeClosed(1, EnduranceCluster.SIZE).filter(cluster::hasCopy).boxed()
+        return IntStream.rangeClosed(1, SIZE).filter(id -> cluster.member(id).hasCopy()).boxed()
                 .toList();
     }
 
     /** The member to hit: the leader half of the time, unless the fault decides. */
-    private int anyMember(final MemberFault strike) {
-        if (strike == MemberFault.RESTORED_COPY) {
+    private int anyMember(final Fault strike) {
+        if (strike == Fault.RESTORED_COPY) {
             final List<Integer> choice = withCopy();
             return choice.get(random.nextInt(choice.size()));
         }
-        final int any = 1 + random.nextInt(EnduranceCluster.SIZE);
-        final int leader = cluster.leader();
+        final int any = 1 + random.nextInt(SIZE);
+        final int leader = cluster.leaderId();
         return random.nextInt(4) == 0 && leader != 0 ? leader : any;
+    }
+
+    /**
+     * Waits until a member has applied all that is committed now, and the leader reports it as
+     * healthy.
+     */
+    @SuppressWarnings("EnumOrdinal")                     // as counters publish it
+    private void awaitCaughtUp(final int id) {
+        final long committed = cluster.awaitLeader().counter(NodeCounter.COMMIT_INDEX);
+        cluster.await("member " + id + " catches up with the leader", () -> {
+            final int leader = cluster.leaderId();
+            return leader != 0 && cluster.runs(id)
+                    && cluster.counter(id, NodeCounter.APPLIED_INDEX) >= Math.max(1, committed)
+                    && cluster.counter(id, NodeCounter.LEADER) == leader
+                    && cluster.counter(leader, NodeCounter.CLUSTER)
+                            == ClusterHealth.GREEN.ordinal();
+        });
     }
 
     /** Waits until a command that is submitted after this call is acknowledged. */
@@ -203,7 +225,7 @@ public final class Endurance {
         out.accept("");
         out.accept(String.format(Locale.ROOT, "%-14s  %7s  %s", "strike", "strikes",
                 "longest catch-up"));
-        for (final MemberFault strike : MemberFault.values()) {
+        for (final Fault strike : FAULTS) {
             out.accept(String.format(Locale.ROOT, "%-14s  %7d  %s", strike.label(),
                     struck.get(strike), seconds(longestNs.get(strike))));
         }

@@ -2,7 +2,7 @@
  * Kills processes, loses disks and restores copies for minutes while clients check each write.
  *
  * <pre>
- *   Endurance ──► EnduranceCluster   three processes, and what is done to them
+ *   Endurance ──► ProcessCluster     three processes, and what is done to them
  *        └──────► CheckedLoad        the clients' thread ──► WriteLedger, one for each client
  * </pre>
  */

@@ -7,7 +7,7 @@ import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.quorate.benchmarks.load.Pipe;
-import io.quorate.benchmarks.rig.DataDirectory;
+import io.quorate.benchmarks.process.DataDirectory;
 import io.quorate.benchmarks.rig.DriverThread;
 import io.quorate.node.FreePorts;
 import java.nio.file.Path;

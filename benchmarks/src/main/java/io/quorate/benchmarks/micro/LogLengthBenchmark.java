@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.micro;
 
 import io.quorate.benchmarks.Answers;
-import io.quorate.benchmarks.rig.DataDirectory;
+import io.quorate.benchmarks.process.DataDirectory;
 import io.quorate.port.Storage;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;

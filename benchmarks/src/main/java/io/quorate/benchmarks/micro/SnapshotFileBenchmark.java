@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.micro;
 
 import io.quorate.benchmarks.Answers;
-import io.quorate.benchmarks.rig.DataDirectory;
+import io.quorate.benchmarks.process.DataDirectory;
 import io.quorate.node.Adapters;
 import io.quorate.port.Durability;
 import io.quorate.port.Snapshot;

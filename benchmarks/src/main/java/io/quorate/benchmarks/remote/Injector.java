@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.remote;
 
-import io.quorate.benchmarks.fault.Fault;
-import io.quorate.benchmarks.fault.FaultStrength;
+import io.quorate.benchmarks.cluster.Fault;
+import io.quorate.benchmarks.cluster.FaultStrength;
 import io.quorate.server.BadInputException;
 import java.io.BufferedReader;
 import java.io.IOException;

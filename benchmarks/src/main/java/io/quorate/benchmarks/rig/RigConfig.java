@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.rig;
 
+import io.quorate.benchmarks.process.DataDirectory;
 import io.quorate.detector.Detection;
 import io.quorate.detector.DetectorKind;
 import io.quorate.detector.DetectorSettings;

@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.rig;
 
 import io.quorate.Idle;
+import io.quorate.benchmarks.process.DataDirectory;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
 import io.quorate.liveness.TcpLiveness;

@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.scenario;
 
-import io.quorate.benchmarks.fault.Fault;
+import io.quorate.benchmarks.cluster.ClusterUnderTest;
+import io.quorate.benchmarks.cluster.Fault;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,13 +15,13 @@ final class ActiveFaults {
     }
 
     private final Scenario scenario;
-    private final ScenarioCluster cluster;
+    private final ClusterUnderTest cluster;
     private final EventLog timeLine;
     private final Map<String, Integer> cast = new HashMap<>();
     private final List<Struck> present = new ArrayList<>();
     private boolean isAnyStartedAgain;
 
-    ActiveFaults(final Scenario scenario, final ScenarioCluster cluster, final EventLog timeLine) {
+    ActiveFaults(final Scenario scenario, final ClusterUnderTest cluster, final EventLog timeLine) {
         this.scenario = scenario;
         this.cluster = cluster;
         this.timeLine = timeLine;

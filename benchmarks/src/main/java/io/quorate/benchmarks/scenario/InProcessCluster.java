@@ -1,9 +1,10 @@
 package io.quorate.benchmarks.scenario;
 
-import io.quorate.benchmarks.fault.Fault;
-import io.quorate.benchmarks.fault.FaultStrength;
-import io.quorate.benchmarks.fault.FaultyRig;
+import io.quorate.benchmarks.cluster.ClusterUnderTest;
+import io.quorate.benchmarks.cluster.Fault;
+import io.quorate.benchmarks.cluster.FaultStrength;
 import io.quorate.benchmarks.rig.ClusterRig;
+import io.quorate.benchmarks.rig.FaultyRig;
 import io.quorate.benchmarks.rig.Member;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.client.ClientBuilder;
@@ -15,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.SystemNanoClock;
 
 /** Runs a scenario on members of this JVM, each with its own thread, real transport and storage. */
-final class InProcessCluster implements ScenarioCluster {
+final class InProcessCluster implements ClusterUnderTest {
     private static final int SESSION_BYTES = 1024;       // what a session adds, and more
 
     private final KeyValueCustomizer customizer;
@@ -103,6 +104,11 @@ final class InProcessCluster implements ScenarioCluster {
         } else {
             faulty.mend(member(id), fault);
         }
+    }
+
+    @Override
+    public ClientBuilder client() {
+        return QuorateClient.builder(Scenario.CLUSTER_ID);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.scenario;
 
+import io.quorate.benchmarks.cluster.ObservedGroup;
 import io.quorate.benchmarks.rig.ElectionEvent;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.quorate.benchmarks.scenario;
 
+import io.quorate.benchmarks.cluster.ClusterUnderTest;
+import io.quorate.benchmarks.cluster.ShardClients;
 import io.quorate.client.ClientEffort;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.Outcome;
@@ -28,7 +30,7 @@ final class OpenLoopWriter implements AutoCloseable {
     private static final int FIRST_PUTS_OPEN = 32;       // at a time
     private static final long SECOND_NS = 1_000_000_000L;
 
-    private final ScenarioCluster cluster;
+    private final ClusterUnderTest cluster;
     private final ShardClients clients;
     private final int[] shardOf = new int[KEYS];
     private final List<String> firstKeys = new ArrayList<>();         // by shard
@@ -46,7 +48,7 @@ final class OpenLoopWriter implements AutoCloseable {
     private int firstPuts;
     private boolean isOn;
 
-    OpenLoopWriter(final ScenarioCluster cluster, final Scenario scenario) {
+    OpenLoopWriter(final ClusterUnderTest cluster, final Scenario scenario) {
         this.cluster = cluster;
         final LoadPlan plan = scenario.load();
         first = cluster.firstNumber();

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.scenario;
 
-import io.quorate.benchmarks.fault.Fault;
+import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.server.BadInputException;
 
 /** Refuses scenarios with faults that cannot be injected into a process from outside. */

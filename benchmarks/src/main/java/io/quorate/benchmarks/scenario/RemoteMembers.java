@@ -1,7 +1,9 @@
 package io.quorate.benchmarks.scenario;
 
-import io.quorate.benchmarks.fault.Fault;
-import io.quorate.benchmarks.fault.FaultStrength;
+import io.quorate.benchmarks.cluster.AdminClient;
+import io.quorate.benchmarks.cluster.ClusterUnderTest;
+import io.quorate.benchmarks.cluster.Fault;
+import io.quorate.benchmarks.cluster.FaultStrength;
 import io.quorate.benchmarks.remote.Injector;
 import io.quorate.benchmarks.remote.RemoteMember;
 import io.quorate.client.ClientBuilder;
@@ -22,7 +24,7 @@ import java.util.concurrent.locks.LockSupport;
  * and 1 ms within two seconds of a fault, and by 10 ms at other times, as each request costs the
  * members work.
  */
-final class RemoteMembers implements ScenarioCluster {
+final class RemoteMembers implements ClusterUnderTest {
     private static final long IDLE_NS = TimeUnit.MICROSECONDS.toNanos(200);
     private static final long USUAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long EAGER_NS = TimeUnit.MILLISECONDS.toNanos(1);

@@ -1,13 +1,12 @@
 package io.quorate.benchmarks.scenario;
 
-import io.quorate.benchmarks.fault.Fault;
+import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeConfigBuilder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.IntFunction;
 
 /**
  * A scenario file after its checks: the cluster, the load, the steps and the expectations.
@@ -55,24 +54,19 @@ public record Scenario(String name, String title, int nodes, int observers,
                 step instanceof Step.Strike strike && strike.fault() == fault);
     }
 
-    /** The configuration of a member with that directory and these addresses. */
-    NodeConfigBuilder config(final int id, final Path directory,
-            final IntFunction<String> addresses) {
-        final NodeConfigBuilder builder = NodeConfig.builder().cluster(CLUSTER_ID).self(id)
-                .directory(directory).bootstrap(true);
+    /** The configuration of a member, with a directory and addresses that nobody uses. */
+    NodeConfig config() {
+        final NodeConfigBuilder builder = NodeConfig.builder().cluster(CLUSTER_ID).self(1)
+                .directory(Path.of("unused")).bootstrap(true);
         for (int member = 1; member <= members(); member++) {
+            final String address = "127.0.0.1:" + (9000 + member);
             if (member <= nodes) {
-                builder.member(member, addresses.apply(member));
+                builder.member(member, address);
             } else {
-                builder.observer(member, addresses.apply(member));
+                builder.observer(member, address);
             }
         }
         settings.forEach(builder::set);
-        return builder;
-    }
-
-    /** The configuration of a member where directory and addresses don't matter. */
-    NodeConfig config() {
-        return config(1, Path.of("unused"), id -> "127.0.0.1:" + (9000 + id)).build();
+        return builder.build();
     }
 }

@@ -1,6 +1,10 @@
 package io.quorate.benchmarks.scenario;
 
-import io.quorate.benchmarks.fault.Fault;
+import io.quorate.benchmarks.cluster.ClusterUnderTest;
+import io.quorate.benchmarks.cluster.Fault;
+import io.quorate.benchmarks.process.FakedWallClock;
+import io.quorate.benchmarks.process.ProcessCluster;
+import io.quorate.benchmarks.process.ProcessPlan;
 import io.quorate.benchmarks.remote.Injector;
 import io.quorate.server.BadInputException;
 import io.quorate.server.RemoteCluster;
@@ -15,7 +19,7 @@ public final class ScenarioClusters {
      *
      * @throws BadInputException if the scenario has shards
      */
-    public static ScenarioCluster inProcess(final Scenario scenario, final long seed) {
+    public static ClusterUnderTest inProcess(final Scenario scenario, final long seed) {
         if (scenario.shards() > 1) {
             throw new BadInputException("members with shards are processes of their own, or"
                     + " simulated: add --processes or --sim");
@@ -24,7 +28,7 @@ public final class ScenarioClusters {
     }
 
     /** A simulated cluster in virtual time. */
-    public static ScenarioCluster virtual(final Scenario scenario, final long seed) {
+    public static ClusterUnderTest virtual(final Scenario scenario, final long seed) {
         return new SimulatedCluster(scenario, seed);
     }
 
@@ -35,7 +39,7 @@ public final class ScenarioClusters {
      *                 takes it over
      * @throws BadInputException if the scenario does not suit them, or does what the injector can't
      */
-    public static ScenarioCluster remote(final Scenario scenario, final RemoteCluster cluster,
+    public static ClusterUnderTest remote(final Scenario scenario, final RemoteCluster cluster,
             final Injector injector) {
         try {
             RemoteMembers.requirePossible(scenario, cluster, injector);
@@ -53,7 +57,7 @@ public final class ScenarioClusters {
      *
      * @throws BadInputException if the scenario does what cannot be done to a process from outside
      */
-    public static ScenarioCluster processes(final Scenario scenario) {
+    public static ClusterUnderTest processes(final Scenario scenario) {
         ProcessFaults.requirePossible(scenario, FakedWallClock.library() != null);
         if (!scenario.config().wire().transport().equals("aeron-udp")) {
             throw new BadInputException("--processes needs transport = \"aeron-udp\", not "
@@ -63,6 +67,19 @@ public final class ScenarioClusters {
             throw new BadInputException("fault transfer needs shards = 1 or --sim: between"
                     + " processes, leaders of shards return to the member that is preferred");
         }
-        return new ProcessCluster(scenario);
+        final ProcessCluster cluster = new ProcessCluster(plan(scenario));
+        if (scenario.strikes(Fault.TRANSFER)) {
+            cluster.prepareTransfers();
+        }
+        return cluster;
+    }
+
+    private static ProcessPlan plan(final Scenario scenario) {
+        final ProcessPlan plan = new ProcessPlan(scenario.nodes()).observers(scenario.observers())
+                .touchedHeap(scenario.jvm().touchedBytes()).jvm(scenario.jvm().flags())
+                .relayed(scenario.strikesLinks()).fakedClocks(scenario.strikes(Fault.CLOCK_STEP))
+                .set("detector.link", "none");           // as in virtual time and in one JVM
+        scenario.settings().forEach(plan::set);
+        return plan;
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.scenario;
 
+import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.benchmarks.rig.ElectionEvent;
 import io.quorate.benchmarks.trial.Phases;
 import io.quorate.results.Measure;
@@ -71,7 +72,7 @@ public record ScenarioOutcome(boolean isGood, List<String> lines, long failoverN
         return new ScenarioOutcome(isGood, all, failoverNs, elections, phases, streamEndNs);
     }
 
-    static ScenarioOutcome of(final Scenario scenario, final ScenarioCluster cluster,
+    static ScenarioOutcome of(final Scenario scenario, final ClusterUnderTest cluster,
             final EventLog timeLine, final ClientImpact impact, final ShardImpact shards,
             final ExpectationCheck review, final long faultNs) {
         final List<String> lines = new ArrayList<>();

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.scenario;
 
+import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.node.ClusterHealth;
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +16,7 @@ public final class ScenarioRun {
     private static final long DRAIN_NS = 30_000_000_000L;
 
     private final Scenario scenario;
-    private final ScenarioCluster cluster;
+    private final ClusterUnderTest cluster;
     private final EventLog timeLine;
     private final ActiveFaults faults;
     private final OpenLoopWriter traffic;
@@ -23,7 +24,7 @@ public final class ScenarioRun {
     private int next;
 
     /** Prepares a run; the caller closes the cluster. */
-    public ScenarioRun(final Scenario scenario, final ScenarioCluster cluster) {
+    public ScenarioRun(final Scenario scenario, final ClusterUnderTest cluster) {
         this.scenario = scenario;
         this.cluster = cluster;
         timeLine = scenario.shards() == 1 ? new ClusterEventLog(cluster, scenario)

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.scenario;
 
+import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.node.ClusterHealth;
 import io.quorate.node.NodeConfig;
 import io.quorate.shard.ShardConfig;
@@ -26,7 +27,7 @@ final class ShardEventLog extends HealthEventLog {
     private final NavigableSet<Integer> touched = new TreeSet<>();
     private boolean isOver;
 
-    ShardEventLog(final ScenarioCluster cluster, final Scenario scenario) {
+    ShardEventLog(final ClusterUnderTest cluster, final Scenario scenario) {
         super(cluster);
         this.scenario = scenario;
         shards = cluster.groups().stream()

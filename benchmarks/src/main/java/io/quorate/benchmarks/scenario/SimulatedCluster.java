@@ -1,7 +1,10 @@
 package io.quorate.benchmarks.scenario;
 
-import io.quorate.benchmarks.fault.Fault;
-import io.quorate.benchmarks.fault.FaultStrength;
+import io.quorate.benchmarks.cluster.ClusterUnderTest;
+import io.quorate.benchmarks.cluster.Fault;
+import io.quorate.benchmarks.cluster.FaultStrength;
+import io.quorate.benchmarks.cluster.ObservedGroup;
+import io.quorate.benchmarks.cluster.ShardClients;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.NodeConfig;
@@ -20,7 +23,7 @@ import java.util.function.UnaryOperator;
  * a simulated cluster of its own. All of them have the same time, and each fault strikes a member
  * in all of them at once.
  */
-final class SimulatedCluster implements ScenarioCluster {
+final class SimulatedCluster implements ClusterUnderTest {
     private static final long TURN_NS = 50_000;
 
     private final int members;
@@ -100,13 +103,13 @@ final class SimulatedCluster implements ScenarioCluster {
             case CRASH -> rehearsal.crash(member, true);
             case KILL9 -> rehearsal.crash(member, false);
             case PAUSE -> rehearsal.stand(member, forNs);
-            case PARTITION -> lose(rehearsal, member, 1, 1);
-            case ONE_WAY -> lose(rehearsal, member, 1, 0);
-            case LOSSY_LINK -> lose(rehearsal, member, by.share(), by.share());
+            case PARTITION, ONE_WAY, ONE_WAY_OUT, LOSSY_LINK ->
+                lose(rehearsal, member, fault.sentLoss(by), fault.receivedLoss(by));
             case DISK_STALL -> rehearsal.stallDisk(member, forNs);
             case SLOW_NODE -> rehearsal.slow(member, by.byNs());
             case CLOCK_STEP -> rehearsal.stepClock(member, by.byNs());
             case TRANSFER -> rehearsal.transfer(member);
+            case REPLACED_DISK, RESTORED_COPY -> throw fault.impossibleIn(label());
         }
     }
 
@@ -130,15 +133,21 @@ final class SimulatedCluster implements ScenarioCluster {
     public void mend(final int member, final Fault fault) {
         switch (fault) {
             case CRASH, KILL9 -> each(rehearsal -> rehearsal.start(member));
-            case PARTITION, ONE_WAY, LOSSY_LINK -> each(rehearsal -> lose(rehearsal, member, 0, 0));
+            case PARTITION, ONE_WAY, ONE_WAY_OUT, LOSSY_LINK ->
+                each(rehearsal -> lose(rehearsal, member, 0, 0));
             case PAUSE, DISK_STALL, SLOW_NODE -> {
                 standing.remove(member);
                 each(rehearsal -> rehearsal.mend(member));
             }
-            case CLOCK_STEP, TRANSFER -> {
-                // over at once
+            default -> {
+                // over at once, or never begun
             }
         }
+    }
+
+    @Override
+    public ClientBuilder client() {
+        return QuorateClient.builder(Scenario.CLUSTER_ID);
     }
 
     @Override

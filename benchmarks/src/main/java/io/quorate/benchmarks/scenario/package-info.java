@@ -3,7 +3,7 @@
  *
  * <pre>
  *   ScenarioFile ─► Scenario ─► ScenarioRun
- *                                ├──► ScenarioCluster   is one of these:
+ *                                ├──► ClusterUnderTest   is one of these:
  *                                │      SimulatedCluster  virtual time, by a seed
  *                                │      InProcessCluster  members of this JVM
  *                                │      ProcessCluster    processes of this host

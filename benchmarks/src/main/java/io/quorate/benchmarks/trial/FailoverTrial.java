@@ -1,10 +1,10 @@
 package io.quorate.benchmarks.trial;
 
-import io.quorate.benchmarks.fault.Fault;
-import io.quorate.benchmarks.fault.FaultStrength;
-import io.quorate.benchmarks.fault.FaultyRig;
+import io.quorate.benchmarks.cluster.Fault;
+import io.quorate.benchmarks.cluster.FaultStrength;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.ElectionEvent;
+import io.quorate.benchmarks.rig.FaultyRig;
 import io.quorate.benchmarks.rig.Member;
 import io.quorate.results.Measure;
 import io.quorate.results.Timeline;

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.virtual;
 
 import com.sun.management.ThreadMXBean;
-import io.quorate.benchmarks.rig.DataDirectory;
+import io.quorate.benchmarks.process.DataDirectory;
 import io.quorate.node.Adapters;
 import io.quorate.node.Answer;
 import io.quorate.node.AnswerHandler;

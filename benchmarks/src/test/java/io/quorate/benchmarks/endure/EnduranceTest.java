@@ -2,6 +2,7 @@ package io.quorate.benchmarks.endure;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.benchmarks.cluster.Fault;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +27,7 @@ class EnduranceTest {
 
         assertTrue(endurance.run(), () -> String.join("\n", lines));
 
-        for (final MemberFault strike : MemberFault.values()) {
+        for (final Fault strike : Endurance.FAULTS) {
             assertTrue(lines.stream().anyMatch(line ->
                     line.matches(strike.label() + " +1 .*")), () -> String.join("\n", lines));
         }

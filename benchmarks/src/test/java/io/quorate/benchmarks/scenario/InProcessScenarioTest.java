@@ -2,6 +2,7 @@ package io.quorate.benchmarks.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.results.Measure;
 import io.quorate.results.Trial;
 import java.util.Map;
@@ -38,7 +39,7 @@ class InProcessScenarioTest {
                 elections-max = 0
                 refused-by = "in-flight"
                 """);
-        try (ScenarioCluster target = ScenarioClusters.inProcess(scenario, 1)) {
+        try (ClusterUnderTest target = ScenarioClusters.inProcess(scenario, 1)) {
             final ScenarioOutcome outcome = new ScenarioRun(scenario, target).run();
 
             assertTrue(outcome.isGood(), String.join("\n", outcome.lines()));
@@ -67,7 +68,7 @@ class InProcessScenarioTest {
                 for = "2500ms"
                 """.formatted(fault));
 
-        try (ScenarioCluster target = ScenarioClusters.inProcess(scenario, 1)) {
+        try (ClusterUnderTest target = ScenarioClusters.inProcess(scenario, 1)) {
             final ScenarioOutcome outcome = new ScenarioRun(scenario, target).run();
 
             assertTrue(outcome.isGood(), String.join("\n", outcome.lines()));

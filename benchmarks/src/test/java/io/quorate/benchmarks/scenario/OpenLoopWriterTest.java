@@ -3,8 +3,9 @@ package io.quorate.benchmarks.scenario;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.quorate.benchmarks.fault.Fault;
-import io.quorate.benchmarks.fault.FaultStrength;
+import io.quorate.benchmarks.cluster.ClusterUnderTest;
+import io.quorate.benchmarks.cluster.Fault;
+import io.quorate.benchmarks.cluster.FaultStrength;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +21,7 @@ class OpenLoopWriterTest {
     void readsThatNobodyAnswersEndWithTheirClient() {
         final List<Throwable> thrown = new ArrayList<>();
         Thread.currentThread().setUncaughtExceptionHandler((thread, error) -> thrown.add(error));
-        try (ScenarioCluster cluster = ScenarioClusters.virtual(scenario, 1);
+        try (ClusterUnderTest cluster = ScenarioClusters.virtual(scenario, 1);
                 OpenLoopWriter writer = new OpenLoopWriter(cluster, scenario)) {
             while (!writer.warmUp()) {
                 cluster.turn(writer.step() == 0);

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.benchmarks.fault.Fault;
+import io.quorate.benchmarks.cluster.ClusterUnderTest;
+import io.quorate.benchmarks.cluster.Fault;
+import io.quorate.benchmarks.process.FakedWallClock;
 import io.quorate.results.Measure;
 import io.quorate.results.Trial;
 import io.quorate.server.BadInputException;
@@ -105,7 +107,7 @@ class ProcessScenarioTest {
     }
 
     private static ScenarioOutcome assertGood(final Scenario scenario) {
-        try (ScenarioCluster target = ScenarioClusters.processes(scenario)) {
+        try (ClusterUnderTest target = ScenarioClusters.processes(scenario)) {
             final ScenarioOutcome outcome = new ScenarioRun(scenario, target).run();
 
             assertTrue(outcome.isGood(), String.join("\n", outcome.lines()));
@@ -183,7 +185,7 @@ class ProcessScenarioTest {
     @Test
     void nothingIsStartedAgainOnceTheMembersWereEnded() {
         final Set<ProcessHandle> before = children();
-        final ScenarioCluster target = ScenarioClusters.processes(ScenarioFile.parse("struck",
+        final ClusterUnderTest target = ScenarioClusters.processes(ScenarioFile.parse("struck",
                 "struck", STRUCK.formatted(SHORT, "none", "fault = \"kill9\"")));
         target.close();
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.benchmarks.remote.Injector;
 import io.quorate.server.BadInputException;
 import io.quorate.server.NearbyCluster;
@@ -99,7 +100,7 @@ class RemoteScenarioTest {
     @Tag("long")
     void itsLeaderHandsOverWhenAskedAndEachWriteIsReadBack() {
         final Scenario scenario = ScenarioFile.parse("asked", "asked", TRANSFER);
-        try (ScenarioCluster target = ScenarioClusters.remote(scenario, cluster, null)) {
+        try (ClusterUnderTest target = ScenarioClusters.remote(scenario, cluster, null)) {
             for (int time = 0; time < 2; time++) {
                 final ScenarioOutcome outcome = new ScenarioRun(scenario, target).run();
                 assertTrue(outcome.isGood(), String.join("\n", outcome.lines()));
@@ -128,7 +129,7 @@ class RemoteScenarioTest {
     }
 
     private ScenarioOutcome run(final Scenario scenario) throws IOException {
-        try (ScenarioCluster target = ScenarioClusters.remote(scenario, cluster, injector())) {
+        try (ClusterUnderTest target = ScenarioClusters.remote(scenario, cluster, injector())) {
             return new ScenarioRun(scenario, target).run();
         }
     }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.benchmarks.fault.Fault;
+import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.server.BadInputException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.benchmarks.cluster.ClusterUnderTest;
+import io.quorate.benchmarks.cluster.ShardClients;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
 import io.quorate.server.BadInputException;
@@ -26,7 +28,7 @@ class ShardScenarioTest {
     @Test
     void theShardsOfALostMemberAreLedByOthersUntilItIsBack() {
         final Scenario scenario = Scenarios.of("data-node-lost");
-        try (ScenarioCluster target = ScenarioClusters.virtual(scenario, 2)) {
+        try (ClusterUnderTest target = ScenarioClusters.virtual(scenario, 2)) {
             final ScenarioOutcome outcome = new ScenarioRun(scenario, target).run();
 
             final String all = String.join("\n", outcome.lines());
@@ -41,7 +43,7 @@ class ShardScenarioTest {
     @Test
     void aKeyThatAnotherShardAnswersIsReported() {
         final Scenario scenario = ScenarioFile.parse("two", "two", TWO_SHARDS);
-        try (ScenarioCluster target = ScenarioClusters.virtual(scenario, 1)) {
+        try (ClusterUnderTest target = ScenarioClusters.virtual(scenario, 1)) {
             final ScenarioOutcome outcome = new ScenarioRun(scenario, withOneGroup(target)).run();
 
             final String all = String.join("\n", outcome.lines());
@@ -52,9 +54,9 @@ class ShardScenarioTest {
     }
 
     /** The same cluster for a client that sends the requests of both shards to the first. */
-    private static ScenarioCluster withOneGroup(final ScenarioCluster target) {
-        return (ScenarioCluster) Proxy.newProxyInstance(ScenarioCluster.class.getClassLoader(),
-                new Class<?>[] {ScenarioCluster.class}, (proxy, method, args) -> {
+    private static ClusterUnderTest withOneGroup(final ClusterUnderTest target) {
+        return (ClusterUnderTest) Proxy.newProxyInstance(ClusterUnderTest.class.getClassLoader(),
+                new Class<?>[] {ClusterUnderTest.class}, (proxy, method, args) -> {
                     if (method.getName().equals("clients")) {
                         @SuppressWarnings("unchecked")
                         final UnaryOperator<ClientBuilder> settings =

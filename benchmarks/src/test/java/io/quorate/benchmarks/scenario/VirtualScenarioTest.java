@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.results.Measure;
 import io.quorate.results.Trial;
 import java.util.List;
@@ -146,7 +147,7 @@ class VirtualScenarioTest {
     }
 
     private static ScenarioOutcome run(final Scenario scenario, final long seed) {
-        try (ScenarioCluster target = ScenarioClusters.virtual(scenario, seed)) {
+        try (ClusterUnderTest target = ScenarioClusters.virtual(scenario, seed)) {
             return new ScenarioRun(scenario, target).run();
         }
     }

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.benchmarks.fault.Fault;
-import io.quorate.benchmarks.fault.FaultyRig;
+import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.rig.ClusterRig;
+import io.quorate.benchmarks.rig.FaultyRig;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.benchmarks.rig.Rigs;
 import io.quorate.benchmarks.rig.SafetyViolation;

@@ -1,15 +1,16 @@
 package io.quorate.peers.aeron;
 
 import io.aeron.CommonContext;
-import io.quorate.peers.MemberProcess;
+import io.quorate.benchmarks.process.ChildProcess;
 import io.quorate.peers.PeerConfig;
+import io.quorate.peers.ProcessNode;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import org.agrona.IoUtil;
 
 /** A member of Aeron Cluster that is a process. */
-final class AeronProcess extends MemberProcess {
+final class AeronProcess extends ChildProcess implements ProcessNode {
     private static final List<String> FLAGS = List.of("-Xms512m", "-Xmx512m",
             "-XX:+UseParallelGC", "-XX:-UsePerfData", "-Dagrona.disable.bounds.checks=true");
     private static final List<String> MARKS = List.of("archive/archive-mark.dat",
@@ -27,8 +28,8 @@ final class AeronProcess extends MemberProcess {
 
     private AeronProcess(final PeerConfig config, final AeronLayout layout, final int node,
             final List<Integer> ports, final String driverDirectory) {
-        super(FLAGS, MemberMain.class,
-                MemberMain.arguments(config, layout, node, ports, driverDirectory),
+        super("node " + node, java(FLAGS, MemberMain.class,
+                MemberMain.arguments(config, layout, node, ports, driverDirectory)),
                 config.directory().resolve("node-" + node + ".log"));
         this.driverDirectory = driverDirectory;
         directory = config.directory(node);
@@ -41,6 +42,11 @@ final class AeronProcess extends MemberProcess {
         state.reset();
         IoUtil.delete(new File(driverDirectory), true);
         MARKS.forEach(event -> IoUtil.deleteIfExists(directory.resolve(event).toFile()));
+    }
+
+    @Override
+    public ChildProcess process() {
+        return this;
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
+import io.quorate.benchmarks.deployed.ProcessorTime;
 import io.quorate.node.FreePorts;
 import io.quorate.peers.AnswerOrder;
 import io.quorate.peers.Deadline;
@@ -43,7 +44,7 @@ public final class EtcdPeer implements Peer {
             members.add(new EtcdProcess(config, node, ports));
             members.get(node).start();
             channels.add(NettyChannelBuilder
-                    .forAddress("127.0.0.1", members.get(node).clientPort())
+                    .forAddress("127.0.0.1", EtcdProcess.clientPort(ports, node))
                     .usePlaintext().directExecutor().build());
         }
         Deadline.await("a leader of etcd", () -> leader() >= 0);
@@ -78,7 +79,7 @@ public final class EtcdPeer implements Peer {
     @Override
     public int leader() {
         for (int node = 0; leader < 0 && node < NODES; node++) {
-            if (members.get(node).isAlive()) {
+            if (members.get(node).runs()) {
                 leader = leaderSaidBy(node);
             }
         }
@@ -91,7 +92,7 @@ public final class EtcdPeer implements Peer {
             ids[node] = EtcdMessages.member(status);
             final long named = EtcdMessages.leader(status);
             for (int other = 0; named != 0 && other < NODES; other++) {
-                if (ids[other] == named && members.get(other).isAlive()) {
+                if (ids[other] == named && members.get(other).runs()) {
                     return other;
                 }
             }
@@ -112,6 +113,7 @@ public final class EtcdPeer implements Peer {
     public void kill(final int node) {
         order.onLoss();
         members.get(node).kill();
+        members.get(node).awaitEnd();
         leader = -1;
     }
 
@@ -129,7 +131,7 @@ public final class EtcdPeer implements Peer {
 
     @Override
     public long outsideCpuNs() {
-        return members.stream().mapToLong(EtcdProcess::cpuNs).sum();
+        return members.stream().map(EtcdProcess::handle).mapToLong(ProcessorTime::cpuNs).sum();
     }
 
     @Override
@@ -140,7 +142,8 @@ public final class EtcdPeer implements Peer {
     @Override
     public void close() {
         channels.forEach(ManagedChannel::shutdownNow);
-        members.stream().filter(EtcdProcess::isAlive).forEach(EtcdProcess::kill);
+        members.forEach(EtcdProcess::kill);
+        members.forEach(EtcdProcess::awaitEnd);
     }
 
     /** What hears that a put is done, or that whom it was sent to leads no more. */

@@ -1,19 +1,17 @@
 package io.quorate.peers.quorate;
 
+import io.quorate.benchmarks.process.ProcessCluster;
+import io.quorate.benchmarks.process.ProcessPlan;
 import io.quorate.benchmarks.rig.SafetyViolation;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
-import io.quorate.node.FreePorts;
 import io.quorate.node.Outcome;
 import io.quorate.peers.DeployedPeer;
 import io.quorate.peers.PeerConfig;
-import io.quorate.server.RemoteCluster;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -26,6 +24,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class QuorateDeployed extends DeployedPeer<DeployedNode> {
     private static final Duration LOAD_TIMEOUT = Duration.ofSeconds(5);
 
+    private final ProcessCluster cluster;
     private final QuorateClient client;
     private final OpenCommands commands;
     private final UnsafeBuffer key = new UnsafeBuffer("q".getBytes(StandardCharsets.US_ASCII));
@@ -35,22 +34,20 @@ public final class QuorateDeployed extends DeployedPeer<DeployedNode> {
 
     /** Starts the processes, waits for a leader, and connects the client. */
     public QuorateDeployed(final PeerConfig config) {
-        final List<Integer> ports = FreePorts.find(NODES);
-        Path settings = null;
-        for (int node = 0; node < NODES; node++) {
-            settings = ExampleSettings.write(config, node, ports);
-            start(new DeployedNode(settings, config.directory(node)));
-        }
+        cluster = new ProcessCluster(ProcessPlan.ofExamples(NODES).defaultHeap()
+                .in(config.directory()).set("durability", config.durability().label())
+                .set("heartbeat", config.heartbeatMs() + "ms").set("election-timeout",
+                        config.electionTimeoutMs() + "ms.." + 2 * config.electionTimeoutMs()
+                                + "ms"));
+        cluster.members().forEach(member -> nodes.add(new DeployedNode(member)));
         awaitLeader("Quorate's processes");
         commands = new OpenCommands(config.window());
         put = new UnsafeBuffer(ByteBuffer.allocateDirect(
                 KeyValue.HEAD_LENGTH + key.capacity() + config.payload()));
-        final RemoteCluster cluster = RemoteCluster.of(settings);
         final ClientBuilder builder = cluster.client().window(commands.window())
                 .inline(this::onAnswer);
-        client = RemoteCluster.connect(
-                config.keepsLog() ? builder : builder.responseTimeout(LOAD_TIMEOUT),
-                cluster.members());
+        client = cluster.connect(
+                config.keepsLog() ? builder : builder.responseTimeout(LOAD_TIMEOUT));
     }
 
     private void onAnswer(final long number, final Outcome outcome, final long index,
@@ -85,6 +82,6 @@ public final class QuorateDeployed extends DeployedPeer<DeployedNode> {
     public void close() {
         commands.reportTo(number -> {});
         client.close();
-        super.close();
+        cluster.close();
     }
 }

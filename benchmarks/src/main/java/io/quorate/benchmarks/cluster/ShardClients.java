@@ -1,4 +1,4 @@
-package io.quorate.benchmarks.scenario;
+package io.quorate.benchmarks.cluster;
 
 import io.quorate.client.ClientEffort;
 import io.quorate.client.QuorateClient;
@@ -29,34 +29,34 @@ public final class ShardClients implements AutoCloseable {
     }
 
     /** Inline clients, one for each shard. */
-    static ShardClients inline(final List<QuorateClient> clients) {
+    public static ShardClients inline(final List<QuorateClient> clients) {
         return new ShardClients(List.copyOf(clients), null);
     }
 
     /** A client with a thread of its own. */
-    static ShardClients of(final ShardedClient client, final int shards) {
+    public static ShardClients of(final ShardedClient client, final int shards) {
         return new ShardClients(IntStream.range(0, shards).mapToObj(client::shard).toList(),
                 client);
     }
 
     /** How many shards there are. */
-    int shards() {
+    public int shards() {
         return clients.size();
     }
 
     /** The shard of a key, from 0. */
-    int shardOf(final String key) {
+    public int shardOf(final String key) {
         return clients.size() == 1 ? 0
                 : ShardMap.shardOf(key.getBytes(StandardCharsets.UTF_8), clients.size());
     }
 
     /** Has a shard execute a command once. */
-    void submit(final int shard, final byte[] command, final Consumer<Reply> onReply) {
+    public void submit(final int shard, final byte[] command, final Consumer<Reply> onReply) {
         clients.get(shard).submit(command, handler(onReply));
     }
 
     /** Has a shard answer a linearizable query. */
-    void read(final int shard, final byte[] query, final Consumer<Reply> onReply) {
+    public void read(final int shard, final byte[] query, final Consumer<Reply> onReply) {
         clients.get(shard).read(ReadLevel.LINEARIZABLE, query, handler(onReply));
     }
 
@@ -65,7 +65,7 @@ public final class ShardClients implements AutoCloseable {
     }
 
     /** Runs the clients and tells handlers what has arrived; returns how much was done. */
-    int doWork() {
+    public int doWork() {
         int work = 0;
         if (sharded == null) {
             for (final QuorateClient client : clients) {
@@ -80,7 +80,7 @@ public final class ShardClients implements AutoCloseable {
     }
 
     /** What the client of each shard has sent. */
-    List<ClientEffort> effort() {
+    public List<ClientEffort> effort() {
         return clients.stream().map(QuorateClient::effort).toList();
     }
 

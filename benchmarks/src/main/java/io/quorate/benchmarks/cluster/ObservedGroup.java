@@ -1,4 +1,4 @@
-package io.quorate.benchmarks.scenario;
+package io.quorate.benchmarks.cluster;
 
 import io.quorate.node.NodeCounter;
 

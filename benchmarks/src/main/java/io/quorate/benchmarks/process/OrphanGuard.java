@@ -1,4 +1,4 @@
-package io.quorate.benchmarks.rig;
+package io.quorate.benchmarks.process;
 
 import java.io.IOException;
 import java.nio.file.Path;

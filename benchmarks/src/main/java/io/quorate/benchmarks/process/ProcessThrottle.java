@@ -1,4 +1,4 @@
-package io.quorate.benchmarks.scenario;
+package io.quorate.benchmarks.process;
 
 import io.quorate.ThreadEnd;
 import java.util.concurrent.TimeUnit;
@@ -13,7 +13,7 @@ final class ProcessThrottle implements AutoCloseable {
     private static final long GOING_NS_MIN = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final ProcessSignals signals;
-    private boolean isStanding;
+    private boolean isPaused;
     private boolean isResting;                           // in its turn, for it is slow
     private boolean isStopped;                           // what it was told last
     private Thread turns;                                // null while it is not slow
@@ -31,8 +31,8 @@ final class ProcessThrottle implements AutoCloseable {
     }
 
     /** Pauses the process, or resumes it. */
-    synchronized void stand(final boolean isStill) {
-        isStanding = isStill;
+    synchronized void pause(final boolean isStill) {
+        isPaused = isStill;
         signal();
     }
 
@@ -42,7 +42,7 @@ final class ProcessThrottle implements AutoCloseable {
     }
 
     private void signal() {
-        final boolean isWanted = isStanding || isResting;
+        final boolean isWanted = isPaused || isResting;
         if (isWanted != isStopped) {
             signals.send(isWanted ? "STOP" : "CONT");
             isStopped = isWanted;

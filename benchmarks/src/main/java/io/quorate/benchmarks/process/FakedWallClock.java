@@ -1,4 +1,4 @@
-package io.quorate.benchmarks.scenario;
+package io.quorate.benchmarks.process;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,7 +14,7 @@ import java.util.Map;
  * Shifts the wall clock of one process by libfaketime, which reads the shift from a file once a
  * second. The monotonic clock stays the host's own, as with a real clock step. One thread.
  */
-final class FakedWallClock {
+public final class FakedWallClock {
     private static final String LIBRARY = "libfaketimeMT.so.1";
     private static final List<String> USUAL =
             List.of("/usr/lib/faketime", "/usr/lib64/faketime", "/usr/local/lib/faketime");
@@ -41,7 +41,7 @@ final class FakedWallClock {
      * The path of libfaketime, from LD_LIBRARY_PATH or the usual directories; null if there is
      * none.
      */
-    static Path library() {
+    public static Path library() {
         final List<Path> places = new ArrayList<>();
         final String named = System.getenv("LD_LIBRARY_PATH");
         if (named != null) {
@@ -81,11 +81,7 @@ final class FakedWallClock {
     }
 
     private void tell() {
-        try {
-            Files.writeString(file, String.format(Locale.ROOT, "+%.3f", aheadNs / 1e9));
-        } catch (final IOException e) {
-            throw new UncheckedIOException("cannot write " + file, e);
-        }
+        DirectoryTree.write(file, String.format(Locale.ROOT, "+%.3f", aheadNs / 1e9));
     }
 
     /**

@@ -1,4 +1,4 @@
-package io.quorate.benchmarks.scenario;
+package io.quorate.benchmarks.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -42,10 +42,10 @@ class ProcessThrottleTest {
 
     @Test
     void aPausedProcessIsStoppedUntilItIsResumed() {
-        pace.stand(true);
+        pace.pause(true);
         await(this::isStopped);
 
-        pace.stand(false);
+        pace.pause(false);
         await(() -> !isStopped());
     }
 
@@ -65,7 +65,7 @@ class ProcessThrottleTest {
 
     @Test
     void aPausedProcessStaysStoppedThoughItIsAlsoSlowed() {
-        pace.stand(true);
+        pace.pause(true);
         await(this::isStopped);
         pace.slow(STILL_NS);
 
@@ -74,13 +74,13 @@ class ProcessThrottleTest {
             assertTrue(isStopped());
         }
 
-        pace.stand(false);
+        pace.pause(false);
         await(() -> !isStopped());
     }
 
     @Test
     void aPausedProcessIsResumedWhenTheThrottleIsClosed() {
-        pace.stand(true);
+        pace.pause(true);
         await(this::isStopped);
 
         pace.close();
@@ -103,7 +103,7 @@ class ProcessThrottleTest {
         process.destroyForcibly().waitFor();
 
         final String message =
-                assertThrows(IllegalStateException.class, () -> pace.stand(true)).getMessage();
+                assertThrows(IllegalStateException.class, () -> pace.pause(true)).getMessage();
 
         assertEquals("process " + process.pid() + " cannot be sent SIGSTOP", message);
         assertFalse(process.isAlive());

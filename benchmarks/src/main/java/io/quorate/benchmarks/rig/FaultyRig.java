@@ -1,9 +1,7 @@
-package io.quorate.benchmarks.fault;
+package io.quorate.benchmarks.rig;
 
-import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.InjectedFaults;
-import io.quorate.benchmarks.rig.Member;
-import io.quorate.benchmarks.rig.RigConfig;
+import io.quorate.benchmarks.cluster.Fault;
+import io.quorate.benchmarks.cluster.FaultStrength;
 import io.quorate.node.HealthLimits;
 import java.util.concurrent.TimeUnit;
 
@@ -60,9 +58,9 @@ public final class FaultyRig {
         switch (fault) {
             case CRASH, KILL9 -> rig.crash(member);
             case PAUSE -> faults.stand(member.id(), true);
-            case PARTITION -> lose(member, 1, 1);
-            case ONE_WAY -> lose(member, 1, 0);
-            case LOSSY_LINK -> lose(member, by.share(), by.share());
+            case PARTITION, ONE_WAY, ONE_WAY_OUT, LOSSY_LINK ->
+                lose(member, fault.sentLoss(by), fault.receivedLoss(by));
+            case REPLACED_DISK, RESTORED_COPY -> throw fault.impossibleIn("one JVM");
             case DISK_STALL -> faults.stall(member.id(), true);
             case SLOW_NODE -> faults.slow(member.id(), by.byNs());
             case CLOCK_STEP -> faults.stepClock(member.id(), by.byNs());
@@ -75,10 +73,10 @@ public final class FaultyRig {
         switch (fault) {
             case CRASH, KILL9 -> rig.restart(member);
             case PAUSE -> faults.stand(member.id(), false);
-            case PARTITION, ONE_WAY, LOSSY_LINK -> lose(member, 0, 0);
+            case PARTITION, ONE_WAY, ONE_WAY_OUT, LOSSY_LINK -> lose(member, 0, 0);
             case DISK_STALL -> faults.stall(member.id(), false);
             case SLOW_NODE -> faults.slow(member.id(), 0);
-            case CLOCK_STEP, TRANSFER -> {
+            default -> {
                 // over at once
             }
         }

@@ -1,8 +1,7 @@
-package io.quorate.benchmarks.fault;
+package io.quorate.benchmarks.rig;
 
-import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.Member;
-import io.quorate.benchmarks.rig.Rigs;
+import io.quorate.benchmarks.cluster.Fault;
+import io.quorate.benchmarks.cluster.FaultStrength;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -1,4 +1,4 @@
-package io.quorate.benchmarks.scenario;
+package io.quorate.benchmarks.process;
 
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeCounter;

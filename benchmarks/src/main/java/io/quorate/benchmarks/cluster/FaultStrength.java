@@ -1,4 +1,4 @@
-package io.quorate.benchmarks.fault;
+package io.quorate.benchmarks.cluster;
 
 /**
  * The strength of a fault, where it has one.

@@ -1,4 +1,4 @@
-package io.quorate.benchmarks.scenario;
+package io.quorate.benchmarks.cluster;
 
 import io.quorate.client.ClientException;
 import io.quorate.client.QuorateClient;
@@ -11,15 +11,15 @@ import java.util.concurrent.CompletionException;
  * Sends administrative requests to a cluster of processes, as {@code quorate client} does, over a
  * connection that is open before the first request. One thread, which also runs the client.
  */
-final class AdminClient implements AutoCloseable {
+public final class AdminClient implements AutoCloseable {
     /** How long a request may take to reach a leader. */
-    static final Duration TIMEOUT = Duration.ofSeconds(10);
+    public static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final QuorateClient client;
     private CompletableFuture<?> ordered = CompletableFuture.completedFuture(null);
 
     /** Takes an inline client whose calls time out after {@link #TIMEOUT}. */
-    AdminClient(final QuorateClient client) {
+    public AdminClient(final QuorateClient client) {
         this.client = client;
     }
 
@@ -28,7 +28,7 @@ final class AdminClient implements AutoCloseable {
      * first, as the client may send that to the next member if one does not answer; a transfer is
      * sent only once.
      */
-    void transfer() {
+    public void transfer() {
         ordered = client.status().thenCompose(status -> client.transfer(0));
     }
 
@@ -37,7 +37,7 @@ final class AdminClient implements AutoCloseable {
      *
      * @throws IllegalStateException if no leader was there to be given it
      */
-    void turn() {
+    public void turn() {
         client.doWork();
         if (ordered.isCompletedExceptionally()) {
             requireHeard();

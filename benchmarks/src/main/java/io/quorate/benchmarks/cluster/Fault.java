@@ -1,7 +1,6 @@
-package io.quorate.benchmarks.fault;
+package io.quorate.benchmarks.cluster;
 
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +18,8 @@ public enum Fault {
     PARTITION("partition", "is cut off from the others"),
     /** What the member sends is lost; it still receives. */
     ONE_WAY("one-way", "can receive but not send"),
+    /** What the member is sent is lost; it still sends. */
+    ONE_WAY_OUT("one-way-out", "can send but not receive"),
     /** Nothing that the member writes becomes durable. */
     DISK_STALL("disk-stall", "has a disk that stalls"),
     /** Each duty cycle takes longer, by 20 ms by default. */
@@ -28,7 +29,11 @@ public enum Fault {
     /** The leader is asked to transfer its leadership. */
     TRANSFER("transfer", "is asked to transfer its leadership"),
     /** A share of the messages on all its links is lost, 0.3 by default. */
-    LOSSY_LINK("lossy-link", "has links that lose messages");
+    LOSSY_LINK("lossy-link", "has links that lose messages"),
+    /** Its process is killed and its directory deleted; an operator adds it again. */
+    REPLACED_DISK("replaced-disk", "loses its disk"),
+    /** Its process is killed, and started on an older copy of its directory. */
+    RESTORED_COPY("restored-copy", "gets an older copy of its disk");
 
     private final String label;
     private final String sentence;
@@ -50,12 +55,32 @@ public enum Fault {
 
     /** Whether the fault ends the process, which must then be restarted. */
     public boolean endsProcess() {
-        return this == CRASH || this == KILL9;
+        return this == CRASH || this == KILL9 || replacesDisk();
+    }
+
+    /** Whether its end needs an operator's steps, which only {@code endure} takes. */
+    private boolean replacesDisk() {
+        return this == REPLACED_DISK || this == RESTORED_COPY;
     }
 
     /** Whether the fault affects links between members. */
     public boolean strikesLinks() {
-        return this == PARTITION || this == ONE_WAY || this == LOSSY_LINK;
+        return this == PARTITION || this == ONE_WAY || this == ONE_WAY_OUT || this == LOSSY_LINK;
+    }
+
+    /** The share of the member's own messages that a fault of links loses. */
+    public double sentLoss(final FaultStrength by) {
+        return this == LOSSY_LINK ? by.share() : this == ONE_WAY_OUT ? 0 : 1;
+    }
+
+    /** The share of the messages to the member that a fault of links loses. */
+    public double receivedLoss(final FaultStrength by) {
+        return this == LOSSY_LINK ? by.share() : this == ONE_WAY ? 0 : 1;
+    }
+
+    /** The error of a cluster that is asked for a fault which it can't have. */
+    public IllegalArgumentException impossibleIn(final String where) {
+        return new IllegalArgumentException("fault " + label + " can't be injected in " + where);
     }
 
     /** Whether the fault is over at once and needs no end. */
@@ -75,9 +100,10 @@ public enum Fault {
         }
     }
 
-    /** The names of all faults. */
+    /** The names of the faults that files and parameters can ask for. */
     public static List<String> labels() {
-        return Stream.of(values()).map(Fault::label).toList();
+        return Stream.of(values()).filter(fault -> !fault.replacesDisk()).map(Fault::label)
+                .toList();
     }
 
     /**
@@ -86,9 +112,9 @@ public enum Fault {
      * @throws IllegalArgumentException naming those that there are
      */
     public static Fault ofLabel(final String label) {
-        return Stream.of(values()).filter(fault -> fault.label.equals(label)).findFirst()
+        return Stream.of(values())
+                .filter(fault -> fault.label.equals(label) && !fault.replacesDisk()).findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("fault must be one of "
-                        + labels().stream().collect(Collectors.joining(", ")) + ", not '" + label
-                        + "'"));
+                        + String.join(", ", labels()) + ", not '" + label + "'"));
     }
 }

@@ -1,4 +1,4 @@
-package io.quorate.benchmarks.rig;
+package io.quorate.benchmarks.process;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

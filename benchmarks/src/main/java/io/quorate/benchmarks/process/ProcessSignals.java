@@ -1,4 +1,4 @@
-package io.quorate.benchmarks.scenario;
+package io.quorate.benchmarks.process;
 
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,7 +1,5 @@
-package io.quorate.benchmarks.scenario;
+package io.quorate.benchmarks.cluster;
 
-import io.quorate.benchmarks.fault.Fault;
-import io.quorate.benchmarks.fault.FaultStrength;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
 import java.util.List;
@@ -9,10 +7,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /**
- * A cluster on which a scenario runs, with operations to inject faults and to observe members.
+ * A running cluster, with operations to inject faults, to observe members and to connect clients.
  * With shards, it is observed as the first of them. One thread calls all methods.
  */
-public interface ScenarioCluster extends ObservedGroup, AutoCloseable {
+public interface ClusterUnderTest extends ObservedGroup, AutoCloseable {
     /** A description for the output. */
     String label();
 
@@ -36,6 +34,11 @@ public interface ScenarioCluster extends ObservedGroup, AutoCloseable {
      */
     void strike(int member, Fault fault, FaultStrength by, long forNs);
 
+    /** Injects a fault of its usual strength, until it is mended. */
+    default void strike(final int member, final Fault fault) {
+        strike(member, fault, FaultStrength.usual(fault), TimeUnit.DAYS.toNanos(1));
+    }
+
     /** The longest time that a restarted member needs to be back. */
     default long startingNs() {
         return TimeUnit.MINUTES.toNanos(2);
@@ -44,10 +47,8 @@ public interface ScenarioCluster extends ObservedGroup, AutoCloseable {
     /** Ends the fault: restarts, resumes or reconnects the member. */
     void mend(int member, Fault fault);
 
-    /** A builder for {@link #connect}, with the cluster's addresses. */
-    default ClientBuilder client() {
-        return QuorateClient.builder(Scenario.CLUSTER_ID);
-    }
+    /** A builder for {@link #connect}, with the cluster's id and transport. */
+    ClientBuilder client();
 
     /** Connects an inline client to all members, as a client in another process would be. */
     QuorateClient connect(ClientBuilder builder);

@@ -1,16 +1,26 @@
-package io.quorate.benchmarks.endure;
+package io.quorate.benchmarks.process;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Copies and removes whole directories. */
+/** Writes files, and copies and removes whole directories. */
 public final class DirectoryTree {
     private DirectoryTree() {
+    }
+
+    /** Writes a text to a file, and returns the file. */
+    static Path write(final Path file, final String text) {
+        try {
+            return Files.writeString(file, text);
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot write " + file, e);
+        }
     }
 
     /** Copies a directory to one that does not exist yet. */
@@ -26,13 +36,12 @@ public final class DirectoryTree {
 
     /** Removes a directory; does nothing if there is none. */
     public static void remove(final Path top) {
-        if (!Files.exists(top)) {
-            return;
-        }
         try {
             for (final Path path : paths(top).stream().sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
+                Files.deleteIfExists(path);
             }
+        } catch (final NoSuchFileException goneAlready) {
+            return;
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot remove " + top, e);
         }

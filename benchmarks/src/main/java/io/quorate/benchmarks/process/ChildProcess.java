@@ -1,0 +1,214 @@
+package io.quorate.benchmarks.process;
+
+import io.quorate.JvmFlags;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Runs one program as a process, again after each end. The process ends with this JVM at the
+ * latest, also if that is killed. One thread calls all methods.
+ */
+public class ChildProcess {
+    private static final long END_SECONDS = 30;
+    private static final int TOLD_LINES = 5;
+    private static final Set<Process> RUNNING = new HashSet<>();
+    private static boolean isJvmEnding;                  // these three are guarded by the class
+    private static boolean hasShutdownHook;
+
+    private final String name;
+    private final Path log;
+    private final ProcessBuilder builder;
+    private Process process;                             // null before the first start
+    private OrphanGuard guard = OrphanGuard.NONE;
+    private ProcessThrottle throttle;                    // null until this process needs one
+    private boolean isWanted;
+    private boolean isPaused;
+
+    /**
+     * A program that does not run yet.
+     *
+     * @param name for errors
+     * @param log  the file for all that it prints
+     */
+    public ChildProcess(final String name, final List<String> command, final Path log) {
+        this.name = name;
+        this.log = log;
+        builder = new ProcessBuilder(command).redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+    }
+
+    /** The command that runs a class of this JVM, with Quorate's flags and then these. */
+    public static List<String> java(final List<String> flags, final Class<?> main,
+            final List<String> arguments) {
+        return Stream.of(
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()),
+                JvmFlags.list(), flags,
+                List.of("-cp", System.getProperty("java.class.path"), main.getName()), arguments)
+                .flatMap(List::stream).toList();
+    }
+
+    /** Kills all children and waits for their end; none is started afterwards. */
+    static synchronized void endAll() {
+        isJvmEnding = true;
+        RUNNING.forEach(Process::destroyForcibly);
+        RUNNING.forEach(ChildProcess::awaitExit);
+    }
+
+    private static boolean awaitExit(final Process process) {
+        return !process.onExit().completeOnTimeout(process, END_SECONDS, TimeUnit.SECONDS).join()
+                .isAlive();
+    }
+
+    /** The environment of the next start, to be changed. */
+    final Map<String, String> environment() {
+        return builder.environment();
+    }
+
+    /** Removes what a process that has ended left behind, if that would disturb the next one. */
+    protected void clean() {
+        // most programs cope with what they left
+    }
+
+    /** Starts the process, once the previous one has ended. */
+    public final void start() {
+        awaitEnd();
+        process = launch(name, builder);
+        guard = OrphanGuard.killing(process);
+        isWanted = true;
+    }
+
+    private static synchronized Process launch(final String name, final ProcessBuilder builder) {
+        if (isJvmEnding) {
+            throw new IllegalStateException(name + " is not started, as this JVM ends");
+        }
+        if (!hasShutdownHook) {
+            Runtime.getRuntime().addShutdownHook(new Thread(ChildProcess::endAll, "end children"));
+            hasShutdownHook = true;
+        }
+        try {
+            final Process started = builder.start();
+            RUNNING.add(started);
+            return started;
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot start " + name + " as a process", e);
+        }
+    }
+
+    /** Kills the process with signal 9, without waiting: freeing its memory takes time. */
+    public final void kill() {
+        end(Process::destroyForcibly);
+    }
+
+    /** Asks the process to end in order, by SIGTERM, without waiting. */
+    public final void stop() {
+        end(Process::destroy);
+    }
+
+    private void end(final Consumer<Process> signal) {
+        isWanted = false;
+        isPaused = false;
+        if (process != null) {
+            signal.accept(process);
+        }
+        if (throttle != null) {
+            throttle.close();                            // only now: it would go on before its end
+            throttle = null;
+        }
+    }
+
+    /**
+     * Waits until a process that was killed or stopped has ended, and cleans up. Idempotent.
+     *
+     * @throws IllegalStateException if it does not end
+     */
+    public final void awaitEnd() {
+        if (process == null) {
+            return;
+        }
+        if (!awaitExit(process)) {
+            throw new IllegalStateException(name + " does not end; its process id is " + pid());
+        }
+        guard.close();
+        synchronized (ChildProcess.class) {
+            RUNNING.remove(process);
+        }
+        clean();
+    }
+
+    /** Pauses the process, or resumes it. */
+    final void pause(final boolean pauses) {
+        if (hasThrottle()) {
+            throttle.pause(pauses);
+            isPaused = pauses;
+        }
+    }
+
+    /** Pauses the process for so long in each period; 0 ends that. See {@link ProcessThrottle}. */
+    final void slow(final long byNs) {
+        if (hasThrottle()) {
+            throttle.slow(byNs);
+        }
+    }
+
+    private boolean hasThrottle() {
+        if (throttle == null && isWanted && process.isAlive()) {
+            throttle = new ProcessThrottle(pid());
+        }
+        return throttle != null;
+    }
+
+    /** Whether the process runs, and was neither paused nor told to end. */
+    public boolean runs() {
+        return isWanted && !isPaused && process.isAlive();
+    }
+
+    /**
+     * Throws if the process has ended by itself, or could not be slowed down.
+     *
+     * @throws IllegalStateException with the last lines that it printed
+     */
+    public final void checkFailure() {
+        if (isWanted && !process.isAlive()) {
+            throw new IllegalStateException(name + " ended by itself with exit code "
+                    + process.exitValue() + ": " + lastLines(log));
+        }
+        if (throttle != null) {
+            throttle.requireWorks();
+        }
+    }
+
+    /** The last lines of a log, in one line for an error. */
+    public static String lastLines(final Path log) {
+        try {
+            final List<String> lines = Files.readAllLines(log);
+            return String.join(" | ",
+                    lines.subList(Math.max(0, lines.size() - TOLD_LINES), lines.size()));
+        } catch (final IOException e) {
+            return "its log cannot be read: " + e;
+        }
+    }
+
+    /** The file with all that it has printed. */
+    public final Path log() {
+        return log;
+    }
+
+    /** The process since the last start. */
+    public final ProcessHandle handle() {
+        return process.toHandle();
+    }
+
+    /** The process id since the last start. */
+    public final long pid() {
+        return process.pid();
+    }
+}

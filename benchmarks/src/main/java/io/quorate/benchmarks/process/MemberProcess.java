@@ -1,0 +1,136 @@
+package io.quorate.benchmarks.process;
+
+import io.quorate.node.NodeCounter;
+import io.quorate.raft.Role;
+import io.quorate.server.Main;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Runs one member as {@code quorate node} does, across restarts. Its directory {@code member-N},
+ * its settings and its log stay, side by side.
+ */
+public final class MemberProcess extends ChildProcess {
+    private final Path directory;
+    private final Path file;
+    private final List<MemberCounters> counters;         // by shard
+    private final FakedWallClock clock;                  // null where it is the host's
+
+    /** A member that has not started; {@link #configure} it first. */
+    MemberProcess(final int id, final Path parent, final ProcessPlan plan,
+            final List<String> flags) {
+        super("member " + id, java(flags, Main.class,
+                List.of("node", beside(parent, id, ".properties").toString())),
+                beside(parent, id, ".log"));
+        directory = beside(parent, id, "");
+        file = beside(parent, id, ".properties");
+        counters = plan.shards() == 1 ? List.of(new MemberCounters(directory))
+                : IntStream.range(0, plan.shards())
+                        .mapToObj(shard -> new MemberCounters(directory.resolve("shard-" + shard)))
+                        .toList();
+        clock = plan.hasFakedClocks()
+                ? new FakedWallClock(FakedWallClock.library(), beside(parent, id, ".clock")) : null;
+        if (clock != null) {
+            environment().putAll(clock.environment());
+        }
+    }
+
+    /** The path of one of a member's files. */
+    static Path beside(final Path parent, final int id, final String suffix) {
+        return parent.resolve("member-" + id + suffix);
+    }
+
+    /** Writes the settings for its next start, and adds its directory to them. */
+    void configure(final String settings) {
+        DirectoryTree.write(file, settings + "directory = \""
+                + directory.toString().replaceAll("[\\\\$]", "\\\\$0") + "\"\n");
+    }
+
+    /** Its file of settings. */
+    public Path file() {
+        return file;
+    }
+
+    /** Its directory. */
+    public Path directory() {
+        return directory;
+    }
+
+    /** Deletes the counters, which could be taken for those of the next process. */
+    @Override
+    protected void clean() {
+        if (clock != null) {
+            FakedWallClock.forget(pid());
+        }
+        counters.forEach(MemberCounters::delete);
+    }
+
+    /** Moves the wall clock of the process ahead. */
+    void stepClock(final long byNs) {
+        clock.step(byNs);
+    }
+
+    /** Copies the directory of the stopped member, in place of an older copy. */
+    public void copyDisk() {
+        DirectoryTree.remove(copy());
+        DirectoryTree.copy(directory, copy());
+    }
+
+    /** Whether there is a copy of its directory. */
+    public boolean hasCopy() {
+        return Files.exists(copy());
+    }
+
+    /** Kills the member, and replaces its directory by the copy. */
+    void restoreCopy() {
+        kill();
+        awaitEnd();
+        DirectoryTree.remove(directory);
+        DirectoryTree.copy(copy(), directory);
+    }
+
+    /** Kills the member, and deletes its directory and the copy that belongs to it. */
+    void loseDisk() {
+        kill();
+        awaitEnd();
+        DirectoryTree.remove(directory);
+        DirectoryTree.remove(copy());
+    }
+
+    private Path copy() {
+        return directory.resolveSibling("copy-of-" + directory.getFileName());
+    }
+
+    /** Whether the process runs, publishes counters and is not paused. */
+    @Override
+    public boolean runs() {
+        return super.runs() && counters.stream().allMatch(MemberCounters::areThere);
+    }
+
+    /** Whether it runs and leads. */
+    @SuppressWarnings("EnumOrdinal")                     // as counters publish it
+    public boolean leads() {
+        return runs() && counter(NodeCounter.ROLE) == Role.LEADER.ordinal();
+    }
+
+    /** The value of a counter; 0 while none are published. With shards, of the first one. */
+    public long counter(final NodeCounter counter) {
+        return counter(0, counter);
+    }
+
+    /** The same of any shard. */
+    public long counter(final int shard, final NodeCounter counter) {
+        return counters.get(shard).get(counter);
+    }
+
+    /** Its position, for an error. */
+    @Override
+    public String toString() {
+        return directory.getFileName() + (runs() ? " in term " + counter(NodeCounter.TERM)
+                + " follows " + counter(NodeCounter.LEADER) + ", has applied "
+                + counter(NodeCounter.APPLIED_INDEX) + " of " + counter(NodeCounter.LAST_INDEX)
+                : " does not run");
+    }
+}

@@ -1,0 +1,300 @@
+package io.quorate.benchmarks.process;
+
+import io.quorate.benchmarks.cluster.AdminClient;
+import io.quorate.benchmarks.cluster.ClusterUnderTest;
+import io.quorate.benchmarks.cluster.Fault;
+import io.quorate.benchmarks.cluster.FaultStrength;
+import io.quorate.benchmarks.cluster.ObservedGroup;
+import io.quorate.benchmarks.cluster.ShardClients;
+import io.quorate.benchmarks.relay.Relay;
+import io.quorate.client.ClientBuilder;
+import io.quorate.client.QuorateClient;
+import io.quorate.node.FreePorts;
+import io.quorate.node.NodeConfig;
+import io.quorate.node.NodeCounter;
+import io.quorate.raft.MemberRole;
+import io.quorate.server.BadInputException;
+import io.quorate.server.RemoteCluster;
+import io.quorate.shard.ShardedClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
+
+/**
+ * Runs a cluster as processes of this host, started like {@code quorate node}. Faults are signals,
+ * faked clocks, a relay that loses datagrams, and lost files; members are observed by the counters
+ * that they publish. The processes end when this is closed, or at the latest with this JVM.
+ */
+public final class ProcessCluster implements ClusterUnderTest {
+    private static final long IDLE_NS = TimeUnit.MICROSECONDS.toNanos(200);
+    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private final ProcessPlan plan;
+    private final List<Integer> ports;
+    private final DataDirectory temporary;               // null if the plan names a directory
+    private final List<MemberProcess> members = new ArrayList<>();
+    private RemoteCluster remote;
+    private Relay relay;                                 // null where members meet directly
+    private AdminClient operator;                        // null until a transfer needs it
+
+    /**
+     * Starts the members, and waits for nothing.
+     *
+     * @throws BadInputException if the settings are wrong, or this host can't have a relay
+     */
+    public ProcessCluster(final ProcessPlan plan) {
+        this.plan = plan;
+        ports = FreePorts.find(plan.members());
+        temporary = plan.directory() != null ? null
+                : DataDirectory.in(DataDirectory.parent(""), "processes");
+        try {
+            start(temporary == null ? plan.directory() : temporary.path());
+        } catch (final RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private void start(final Path parent) {
+        remote = RemoteCluster.of(DirectoryTree.write(parent.resolve("client.properties"),
+                plan.clientFile(this::address)));
+        relay = plan.isRelayed() ? relay() : null;
+        for (int id = 1; id <= plan.members(); id++) {
+            final List<String> flags = plan.flags();
+            if (relay != null) {
+                flags.add("-Djdk.net.hosts.file=" + DirectoryTree.write(
+                        MemberProcess.beside(parent, id, ".hosts"), relay.hosts(id)));
+            }
+            members.add(new MemberProcess(id, parent, plan, flags));
+            member(id).configure(plan.memberFile(id, "bootstrap", this::addressForMembers));
+        }
+        members.forEach(MemberProcess::start);
+    }
+
+    private Relay relay() {
+        try {
+            return new Relay(ports, NodeConfig.loadCluster(remote.file()).wire().hasLinks());
+        } catch (final IOException e) {
+            throw new BadInputException("the links between processes can't be struck on this host,"
+                    + " as it lends no addresses such as 127.8.1.2 (Linux does): leave out"
+                    + " --processes", e);
+        }
+    }
+
+    private String address(final int id) {
+        return "127.0.0.1:" + ports.get(id - 1);
+    }
+
+    private String addressForMembers(final int id) {
+        return relay == null ? address(id) : relay.address(id);
+    }
+
+    /** The members, in the order of their ids. */
+    public List<MemberProcess> members() {
+        return members;
+    }
+
+    /** The member of that id, from 1. */
+    public MemberProcess member(final int id) {
+        return members.get(id - 1);
+    }
+
+    /** What a client needs to know; its {@code file()} is for {@code quorate client}. */
+    public RemoteCluster remote() {
+        return remote;
+    }
+
+    @Override
+    public String label() {
+        return members.size() + " processes over " + remote.transport()
+                + (relay == null ? "" : " and a relay") + plan.describeJvm();
+    }
+
+    @Override
+    public long nowNs() {
+        return System.nanoTime();
+    }
+
+    @Override
+    public void turn(final boolean isIdle) {
+        if (operator != null) {
+            operator.turn();
+        }
+        if (isIdle) {
+            verify();
+            LockSupport.parkNanos(IDLE_NS);
+        }
+    }
+
+    @Override
+    public boolean runs(final int id) {
+        return member(id).runs();
+    }
+
+    @Override
+    public long counter(final int id, final NodeCounter counter) {
+        return member(id).counter(counter);
+    }
+
+    @Override
+    public List<ObservedGroup> groups() {
+        return IntStream.range(0, plan.shards())
+                .<ObservedGroup>mapToObj(shard -> new Shard(members, shard)).toList();
+    }
+
+    /** What the members publish about one shard. */
+    private record Shard(List<MemberProcess> members, int shard) implements ObservedGroup {
+        @Override
+        public long nowNs() {
+            return System.nanoTime();
+        }
+
+        @Override
+        public boolean runs(final int id) {
+            return members.get(id - 1).runs();
+        }
+
+        @Override
+        public long counter(final int id, final NodeCounter counter) {
+            return members.get(id - 1).counter(shard, counter);
+        }
+    }
+
+    /** The id of the leader of the newest term; 0 for none. With shards, of the first one. */
+    public int leaderId() {
+        return IntStream.rangeClosed(1, members.size()).filter(id -> member(id).leads()).boxed()
+                .max(Comparator.comparingLong(id -> counter(id, NodeCounter.TERM))).orElse(0);
+    }
+
+    /** Waits until a member leads, and returns it. */
+    public MemberProcess awaitLeader() {
+        final int[] leader = {0};
+        await("a member leads", () -> (leader[0] = leaderId()) != 0);
+        return member(leader[0]);
+    }
+
+    /**
+     * Waits for a condition.
+     *
+     * @throws IllegalStateException if the plan's timeout is over, or a member has ended by itself
+     */
+    public void await(final String what, final BooleanSupplier condition) {
+        final long deadlineNs = System.nanoTime() + plan.timeout().toNanos();
+        while (!condition.getAsBoolean()) {
+            turn(true);
+            if (System.nanoTime() - deadlineNs > 0) {
+                throw new IllegalStateException("not within " + plan.timeout().toSeconds() + " s: "
+                        + what + "; " + members);
+            }
+            LockSupport.parkNanos(LOOK_NS);
+        }
+    }
+
+    /** Connects the client that asks for transfers, so that the first need not wait for that. */
+    public void prepareTransfers() {
+        if (operator == null) {
+            operator = new AdminClient(connect(client().callTimeout(AdminClient.TIMEOUT).inline()));
+        }
+    }
+
+    @Override
+    public void strike(final int id, final Fault fault, final FaultStrength by, final long forNs) {
+        final MemberProcess member = member(id);
+        switch (fault) {
+            case CRASH, KILL9 -> member.kill();
+            case PAUSE -> member.pause(true);
+            case PARTITION, ONE_WAY, ONE_WAY_OUT, LOSSY_LINK -> {
+                require(relay != null, fault, "processes without a relay");
+                relay.lose(id, fault.sentLoss(by), fault.receivedLoss(by));
+            }
+            case SLOW_NODE -> member.slow(by.byNs());
+            case CLOCK_STEP -> {
+                require(plan.hasFakedClocks(), fault, "processes without faked clocks");
+                member.stepClock(by.byNs());
+            }
+            case TRANSFER -> {
+                prepareTransfers();
+                operator.transfer();
+            }
+            case REPLACED_DISK -> member.loseDisk();
+            case RESTORED_COPY -> member.restoreCopy();
+            case DISK_STALL -> throw fault.impossibleIn("a process");
+        }
+    }
+
+    private static void require(final boolean isPossible, final Fault fault, final String where) {
+        if (!isPossible) {
+            throw fault.impossibleIn(where);
+        }
+    }
+
+    @Override
+    public void mend(final int id, final Fault fault) {
+        switch (fault) {
+            case CRASH, KILL9, RESTORED_COPY -> member(id).start();
+            case PAUSE -> member(id).pause(false);
+            case PARTITION, ONE_WAY, ONE_WAY_OUT, LOSSY_LINK -> relay.lose(id, 0, 0);
+            case SLOW_NODE -> member(id).slow(0);
+            case REPLACED_DISK -> addAgain(id);
+            case CLOCK_STEP, TRANSFER, DISK_STALL -> {
+                // over at once, or never begun
+            }
+        }
+    }
+
+    /** Takes the steps of docs/OPERATIONS.md for a voter that has lost its disk. */
+    private void addAgain(final int id) {
+        final MembershipChanges changes = new MembershipChanges(this);
+        changes.make("member " + id + " is removed", change -> change.remove(id));
+        member(id).configure(plan.memberFile(id, "join", this::addressForMembers));
+        member(id).start();
+        changes.make("member " + id + " is added again",
+                change -> change.add(id, MemberRole.VOTER, addressForMembers(id)));
+    }
+
+    @Override
+    public ClientBuilder client() {
+        return remote.client();
+    }
+
+    @Override
+    public QuorateClient connect(final ClientBuilder builder) {
+        return RemoteCluster.connect(direct(builder), remote.members());
+    }
+
+    /** Keeps a client from the relay's names in the log, which only the members can resolve. */
+    private ClientBuilder direct(final ClientBuilder builder) {
+        return relay == null ? builder : builder.onlyListedMembers();
+    }
+
+    @Override
+    public ShardClients clients(final UnaryOperator<ClientBuilder> settings) {
+        return plan.shards() == 1 ? ClusterUnderTest.super.clients(settings)
+                : ShardClients.of(ShardedClient.connect(NodeConfig.loadCluster(remote.file()),
+                        builder -> direct(settings.apply(builder))), plan.shards());
+    }
+
+    /** Only checks that nothing has failed: the members' states are not accessible. */
+    @Override
+    public void verify() {
+        members.forEach(MemberProcess::checkFailure);
+        if (relay != null) {
+            relay.requireRuns();
+        }
+    }
+
+    @Override
+    public void close() {
+        members.forEach(MemberProcess::kill);
+        members.forEach(MemberProcess::awaitEnd);
+        CloseHelper.closeAll(relay, operator, temporary);
+    }
+}

@@ -1,0 +1,202 @@
+package io.quorate.benchmarks.process;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Describes a {@link ProcessCluster}: its members, the keys of their files and of their clients'
+ * file, and their JVMs. Keys are those of docs/CONFIGURATION.md; a later value replaces an earlier.
+ */
+public final class ProcessPlan {
+    private static final long SMALL_HEAP = 128 << 20;    // what a node is given at least
+    private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
+    private static final int CLIENTS = 0;                // in place of a member's id
+
+    private final int voters;
+    private final Map<String, String> common = new TreeMap<>(Map.of("cluster.id", "1"));
+    private final Map<Integer, Map<String, String>> own = new HashMap<>();
+    private final List<String> flags = new ArrayList<>();
+    private int observers;
+    private long touchedBytes;
+    private boolean hasSmallHeap = true;
+    private boolean isRelayed;
+    private boolean hasFakedClocks;
+    private Path directory;
+    private Duration timeout = Duration.ofMinutes(3);    // a busy host needs more than one
+
+    /** A cluster of so many voters, with ids from 1 and a node's default settings. */
+    public ProcessPlan(final int voters) {
+        this.voters = voters;
+    }
+
+    /** A cluster with the settings of {@code examples/cluster-N.properties}. */
+    public static ProcessPlan ofExamples(final int voters) {
+        return new ProcessPlan(voters).set("durability", "page-cache").set("heartbeat", "50ms")
+                .set("election-timeout", "500ms..1s").set("detector.link", "tcp");
+    }
+
+    /** Adds observers, whose ids follow those of the voters. */
+    public ProcessPlan observers(final int count) {
+        observers = count;
+        return this;
+    }
+
+    /** Sets a key in the files of all members and of the clients. */
+    public ProcessPlan set(final String key, final String value) {
+        common.put(key, value);
+        return this;
+    }
+
+    /** Sets a key in the file of one member, whatever {@link #set} says. */
+    public ProcessPlan setForMember(final int id, final String key, final String value) {
+        own.computeIfAbsent(id, none -> new TreeMap<>()).put(key, value);
+        return this;
+    }
+
+    /** Sets a key in the files of all members, and not in that of the clients. */
+    public ProcessPlan setForMembers(final String key, final String value) {
+        IntStream.rangeClosed(1, members()).forEach(id -> setForMember(id, key, value));
+        return this;
+    }
+
+    /** Sets a key in the file of the clients, whatever {@link #set} says. */
+    public ProcessPlan setForClients(final String key, final String value) {
+        return setForMember(CLIENTS, key, value);
+    }
+
+    /** Has each member touch so many bytes of its heap as it starts; 0 for what it happens to. */
+    public ProcessPlan touchedHeap(final long bytes) {
+        touchedBytes = bytes;
+        return this;
+    }
+
+    /** Leaves heap and collector to the JVM, as users do; otherwise the heap is small. */
+    public ProcessPlan defaultHeap() {
+        hasSmallHeap = false;
+        return this;
+    }
+
+    /** Adds flags of the members' JVMs, which replace those that they have otherwise. */
+    public ProcessPlan jvm(final List<String> more) {
+        flags.addAll(more);
+        return this;
+    }
+
+    /** Whether a relay is between the members, as faults of links need. */
+    public ProcessPlan relayed(final boolean has) {
+        isRelayed = has;
+        return this;
+    }
+
+    /** Whether libfaketime is between members and their clocks, as a clock step needs. */
+    public ProcessPlan fakedClocks(final boolean has) {
+        hasFakedClocks = has;
+        return this;
+    }
+
+    /** Keeps all files in this directory, which exists and stays; else in a temporary one. */
+    public ProcessPlan in(final Path existing) {
+        directory = existing;
+        return this;
+    }
+
+    /** Sets how long the cluster waits for a condition. */
+    public ProcessPlan timeout(final Duration longest) {
+        timeout = longest;
+        return this;
+    }
+
+    int members() {
+        return voters + observers;
+    }
+
+    int shards() {
+        return Integer.parseInt(common.getOrDefault("shards", "1"));
+    }
+
+    boolean isRelayed() {
+        return isRelayed;
+    }
+
+    boolean hasFakedClocks() {
+        return hasFakedClocks;
+    }
+
+    /** Null for a temporary one. */
+    Path directory() {
+        return directory;
+    }
+
+    Duration timeout() {
+        return timeout;
+    }
+
+    /**
+     * The text of a member's file, but for its directory.
+     *
+     * @param beginning how an empty directory begins: {@code bootstrap} or {@code join}
+     */
+    String memberFile(final int id, final String beginning, final IntFunction<String> addresses) {
+        return text(id, Map.of("member.id", Integer.toString(id), beginning, "true"), addresses);
+    }
+
+    /** The text of the clients' file. */
+    String clientFile(final IntFunction<String> addresses) {
+        return text(CLIENTS, Map.of(), addresses);
+    }
+
+    private String text(final int id, final Map<String, String> more,
+            final IntFunction<String> addresses) {
+        final Map<String, String> keys = new TreeMap<>(more);
+        for (int member = 1; member <= members(); member++) {
+            keys.put("member." + member,
+                    addresses.apply(member) + (member > voters ? " observer" : ""));
+        }
+        keys.putAll(common);
+        keys.putAll(own.getOrDefault(id, Map.of()));
+        return keys.entrySet().stream().map(key -> key.getKey() + " = " + key.getValue() + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /** The flags of a member's JVM; of two that contradict each other, the last counts. */
+    List<String> flags() {
+        final List<String> all = new ArrayList<>();
+        if (hasSmallHeap) {
+            all.addAll(List.of("-XX:+UseSerialGC", "-Xmx" + Math.max(SMALL_HEAP, touchedBytes)));
+        }
+        if (touchedBytes > 0) {
+            all.addAll(List.of("-Xms" + touchedBytes, "-XX:+AlwaysPreTouch"));
+        }
+        if (hasHugePages()) {
+            all.add("-XX:+UseTransparentHugePages");
+        }
+        all.addAll(flags);
+        return all;
+    }
+
+    /** As {@code ./quorate node} has it: the kernel frees a killed process sooner. */
+    private static boolean hasHugePages() {
+        try {
+            return !Files.readString(HUGE_PAGES).contains("[never]");
+        } catch (final IOException anotherSystem) {
+            return false;
+        }
+    }
+
+    /** What is special about the members' JVMs, to follow a label. */
+    String describeJvm() {
+        return (touchedBytes == 0 ? "" : ", with " + (touchedBytes >> 20)
+                + " MiB of heap touched in each")
+                + (flags.isEmpty() ? "" : ", " + String.join(" ", flags));
+    }
+}
