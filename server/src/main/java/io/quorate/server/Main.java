@@ -39,8 +39,9 @@ public final class Main {
 
     /** Exits with an {@link ExitCode}. */
     public static void main(final String[] arguments) {
-        System.exit(run(new PrintWriter(System.out, true, StandardCharsets.UTF_8),
-                new PrintWriter(System.err, true, StandardCharsets.UTF_8), arguments));
+        final PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
+        ClassArchiveCheck.run(err);
+        System.exit(run(new PrintWriter(System.out, true, StandardCharsets.UTF_8), err, arguments));
     }
 
     /** Runs the verb that the arguments begin with, and returns its exit code. */

@@ -139,7 +139,7 @@ public final class NodeCommand extends Verb {
 
     private void watch(final RunningMember node, final boolean isInline, final StopSignal signal) {
         long lookAtNs = System.nanoTime();
-        while (!signal.isRaised() && node.isRunning()) {
+        while (!signal.isRaised() && !Thread.interrupted() && node.isRunning()) {
             final int work = isInline ? node.doWork() : 0;
             if (System.nanoTime() - lookAtNs >= 0) {
                 show(node);

@@ -1,0 +1,69 @@
+package io.quorate.server;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
+
+/**
+ * Does what members and clients do after their start, so that the JVM can record the classes for an
+ * archive; {@code lib/class-archive} runs it. Three members on free loopback ports elect a leader,
+ * answer the usual verbs, and stop.
+ */
+public final class TrainingRun {
+    private static final int MEMBERS = 3;
+    private static final List<String> VERBS =
+            List.of("put key value", "get key", "list", "status", "status --json", "members");
+
+    private TrainingRun() {
+    }
+
+    /** The only argument is an empty directory, which the caller removes. */
+    public static void main(final String[] arguments) throws IOException, InterruptedException {
+        final List<String> files = writeFiles(Path.of(arguments[0]));
+        final List<Thread> members =
+                files.stream().map(file -> new Thread(() -> run("node", file))).toList();
+        members.forEach(Thread::start);
+        final boolean isDone = VERBS.stream().allMatch(verb -> run(Stream.concat(
+                Stream.of("client", files.get(0)), Stream.of(verb.split(" ")))
+                .toArray(String[]::new)) == ExitCode.OK);
+        for (final Thread member : members) {
+            member.interrupt();
+            member.join();
+        }
+        System.exit(isDone ? ExitCode.OK : ExitCode.FAILED);
+    }
+
+    private static int run(final String... words) {
+        return Main.run(new PrintWriter(Writer.nullWriter()),
+                new PrintWriter(System.err, true, StandardCharsets.UTF_8), words);
+    }
+
+    private static List<String> writeFiles(final Path directory) throws IOException {
+        final StringBuilder common = new StringBuilder("bootstrap = true\nsegment = 4MiB\n");
+        common.append("cluster.id = " + ProcessHandle.current().pid() + "\n");
+        final List<ServerSocket> taken = new ArrayList<>();
+        for (int id = 1; id <= MEMBERS; id++) {
+            final ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+            taken.add(port);
+            common.append("member." + id + " = localhost:" + port.getLocalPort() + "\n");
+        }
+        CloseHelper.closeAll(taken);
+        final List<String> files = new ArrayList<>();
+        for (int id = 1; id <= MEMBERS; id++) {
+            final Path member = directory.resolve("member-" + id);
+            files.add(Files.writeString(Path.of(member + ".properties"),
+                    common + "member.id = " + id + "\ndirectory = \"" + member + "\"\n")
+                    .toString());
+        }
+        return files;
+    }
+}
