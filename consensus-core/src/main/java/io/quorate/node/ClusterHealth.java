@@ -26,7 +26,7 @@ public enum ClusterHealth {
         if (raft.leaderId() == 0) {
             return RED;
         }
-        return raft.condition().isDegraded() ? YELLOW : GREEN;
+        return raft.troubles().isDegraded() ? YELLOW : GREEN;
     }
 
     /** Its meaning in words. */

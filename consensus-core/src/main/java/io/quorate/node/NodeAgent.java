@@ -103,7 +103,7 @@ public final class NodeAgent implements Agent {
         addressWarnings = new AddressWarnings(raft, peerAddresses);
         apply = new ApplyPipeline(config, limits, policy, storage, stateMachine, clocks, pipeline,
                 raft);
-        onLost = raft.condition()::onConnectionLost;
+        onLost = raft::onConnectionLost;
         admin = new AdminRequests(config.self(), new AdminRequests.Parts(raft, storage.log(),
                 pipeline, peerAddresses, apply.snapshots, counters, this::explain), limits);
         pipeline.requests.adminHandler(admin::take);
@@ -227,7 +227,7 @@ public final class NodeAgent implements Agent {
 
     /** Explains why the cluster makes no progress; other threads call {@link RaftNode#explain}. */
     public Explanation explain() {
-        return addressWarnings.addTo(ExplanationBuilder.of(raft.condition().standing(),
+        return addressWarnings.addTo(ExplanationBuilder.of(raft.status().standing(),
                 health.waiting(nowNs, apply.applier.appliedIndex(), pipeline.reads.waiting(),
                         pipeline.admission.recent(nowNs)),
                 ClusterHealth.of(raft)));

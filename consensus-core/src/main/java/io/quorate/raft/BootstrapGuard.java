@@ -5,6 +5,7 @@ import io.quorate.port.VoteStore;
 import io.quorate.raft.ClusterFounding.Answer;
 import io.quorate.wire.Message;
 import io.quorate.wire.RequestVote;
+import io.quorate.wire.VoteRefusal;
 import io.quorate.wire.VoteReply;
 import java.util.Arrays;
 
@@ -41,9 +42,10 @@ final class BootstrapGuard {
     private boolean hasOrder;
     private long orderedNs;
 
-    BootstrapGuard(final RaftState state, final RaftConfig config, final RequestVote inquiry) {
+    BootstrapGuard(final RaftState state) {
+        final RaftConfig config = state.config();
         this.state = state;
-        this.inquiry = inquiry;
+        inquiry = state.fromSelf(RequestVote.allocated());
         listDigest = digest(config.configuration());
         silenceNs = config.electionTimeoutNsMin();
         retryNs = config.heartbeatNs();
@@ -153,6 +155,18 @@ final class BootstrapGuard {
         if (reply.hasLog() && !reply.isLogVolatile()) {
             remember(reply.from());
         }
+    }
+
+    /** Tells a member with an empty log what speaks against founding a cluster. */
+    VoteRefusal answerInquiry(final RequestVote request) {
+        if (state.lastIndex() > 0) {
+            return VoteRefusal.LOG_BEHIND;
+        }
+        if (!state.membership().hasBeenMember()) {
+            return VoteRefusal.NOT_NAMED;
+        }
+        return knowsLog(request.isOrdered()) ? VoteRefusal.ANOTHER_HAS_LOG
+                : VoteRefusal.ONLY_ASKED;
     }
 
     /** Builds that send no digest are taken to list the same members. */

@@ -34,12 +34,12 @@ public final class ClusterFounding {
 
     private final RaftState state;
     private final BootstrapGuard guard;
-    private final Candidate candidate;
+    private final Election election;
 
-    ClusterFounding(final RaftState state, final BootstrapGuard guard, final Candidate candidate) {
+    ClusterFounding(final RaftState state, final Election election) {
         this.state = state;
-        this.guard = guard;
-        this.candidate = candidate;
+        this.election = election;
+        guard = election.bootstrap;
     }
 
     /**
@@ -69,11 +69,13 @@ public final class ClusterFounding {
      * @return false if this member has a log, follows a leader or is no voter
      */
     public boolean order() {
-        if (state.lastIndex() > 0 || state.leaderId() != 0 || !candidate.mayLead()) {
+        if (state.lastIndex() > 0 || state.leaderId() != 0 || !election.mayLead()) {
             return false;
         }
         guard.order();
-        candidate.startElectionNow();
+        if (election.stickiness.promiseLeftNs() <= 0) {
+            election.startPreVote();
+        }
         return true;
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.raft;
 
 import io.quorate.Internal;
+import io.quorate.port.Snapshot;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -21,21 +22,25 @@ public final class Compaction {
     public record Reception(long lastIndex, long written, long length) {
     }
 
-    private final RaftParts parts;
+    private final RaftState state;
+    private final Follower follower;
+    private final ProgressTracker tracker;
 
-    Compaction(final RaftParts parts) {
-        this.parts = parts;
+    Compaction(final RaftState state, final Follower follower, final ProgressTracker tracker) {
+        this.state = state;
+        this.follower = follower;
+        this.tracker = tracker;
     }
 
     /** The term of an entry in the log, or of the one just before the first. */
     public long termAt(final long index) {
-        return parts.state.log().termAt(index);
+        return state.log().termAt(index);
     }
 
     /** The configuration in effect at an applied entry, encoded for a snapshot. */
     public DirectBuffer configurationAsOf(final long index) {
-        final MutableDirectBuffer encoded = parts.state.membership().asOf(index).encode();
-        if (parts.state.upgrade().isInEffectAt(index)) {
+        final MutableDirectBuffer encoded = state.membership().asOf(index).encode();
+        if (state.upgrade().isInEffectAt(index)) {
             Configuration.markUpgraded(encoded);
         }
         return encoded;
@@ -43,27 +48,31 @@ public final class Compaction {
 
     /** The index of the entry with that configuration; 0 if it is the one from the start. */
     public long configurationIndexAsOf(final long index) {
-        return parts.state.membership().indexAsOf(index);
+        return state.membership().indexAsOf(index);
     }
 
     /** Whether this member is receiving a snapshot, and so needs the snapshot store for itself. */
     public boolean isReceiving() {
-        return parts.receiver.isReceiving();
+        return follower.snapshots.isReceiving();
     }
 
     /** The snapshot that this member is receiving; null if there is none. Allocates. */
     public Reception reception() {
-        return parts.receiver.reception();
+        return follower.snapshots.reception();
     }
 
     /** Sets what tells the leader whether this member's state machine has a snapshot to restore. */
     public void watchRestore(final BooleanSupplier isRestoring) {
-        parts.follower.watchRestore(isRestoring);
+        follower.watchRestore(isRestoring);
     }
 
     /** The last entry that every member has on disk, as the leader knows; 0 on other members. */
     public long matchedByAll() {
-        return parts.state.role() == Role.LEADER ? parts.leader.matchedByAll() : 0;
+        long lowest = state.durableIndex();
+        for (final ReplicationProgress peer : tracker.peers()) {
+            lowest = Math.min(lowest, peer.matchIndex());
+        }
+        return state.role() == Role.LEADER ? lowest : 0;
     }
 
     /**
@@ -71,8 +80,12 @@ public final class Compaction {
      * in the log. {@link Long#MAX_VALUE} if there is none.
      */
     public long lowestIndexInTransfer() {
-        return parts.state.role() == Role.LEADER ? parts.leader.lowestIndexInTransfer()
-                : Long.MAX_VALUE;
+        long lowest = Long.MAX_VALUE;
+        for (final ReplicationProgress peer : tracker.peers()) {
+            final Snapshot snapshot = peer.snapshotTransfer().snapshot();
+            lowest = snapshot == null ? lowest : Math.min(lowest, snapshot.lastIndex());
+        }
+        return lowest;                           // a leader that steps down cancels its transfers
     }
 
     /** @deprecated use {@link #lowestIndexInTransfer} */

@@ -1,9 +1,11 @@
 package io.quorate.raft;
 
 /**
- * Computes how long a member waits for voters with a higher priority before it starts an election.
- * Priorities have no influence on votes, so any voter can be elected. A member of priority 0 starts
- * an election only as a last resort, see {@link Candidate}.
+ * Lets priority and health delay an election, but never prevent one for good. They have no
+ * influence on votes, so any voter can be elected. A member of priority 0 starts an election once
+ * there has been no leader for long, because the newest entries may be in its log alone. An
+ * unhealthy member does once the node calls it {@link Fitness#NEEDED}. Both hand leadership over at
+ * once, see {@link PreferredLeader}.
  */
 final class ElectionPriority {
     private ElectionPriority() {
@@ -13,8 +15,20 @@ final class ElectionPriority {
      * How much longer than its election timeout a member waits: one whole range of timeouts for
      * each voter above it, so that those start first whatever timeouts they draw.
      */
-    static long delayNs(final Configuration configuration, final int id, final long slotNs) {
-        return slotNs * votersAbove(configuration, id);
+    static long delayNs(final Configuration configuration, final int id, final long rangeNs) {
+        return rangeNs * votersAbove(configuration, id);
+    }
+
+    /** Whether this member's health and priority let it start an election now. */
+    static boolean isWilling(final RaftState state, final boolean isLongWithoutLeader) {
+        return (state.fitness() != Fitness.UNFIT || !hasOtherVoter(state))
+                && (mayStartElection(state.configuration(), state.id()) || isLongWithoutLeader);
+    }
+
+    /** Whether this member is unhealthy or of priority 0, while there are other voters. */
+    static boolean isLastResort(final RaftState state) {
+        return hasOtherVoter(state) && (state.fitness() != Fitness.FIT
+                || !mayStartElection(state.configuration(), state.id()));
     }
 
     /**
@@ -56,11 +70,10 @@ final class ElectionPriority {
         return false;
     }
 
-    /** Whether there is a voter besides that member. */
-    static boolean hasOtherVoter(final Configuration configuration, final int id) {
-        for (int i = 0; i < configuration.members().size(); i++) {
-            final Configuration.Member member = configuration.members().get(i);
-            if (member.isVoter() && member.id() != id) {
+    private static boolean hasOtherVoter(final RaftState state) {
+        for (int i = 0; i < state.configuration().members().size(); i++) {
+            final Configuration.Member member = state.configuration().members().get(i);
+            if (member.isVoter() && member.id() != state.id()) {
                 return true;
             }
         }

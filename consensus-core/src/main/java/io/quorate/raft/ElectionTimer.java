@@ -3,6 +3,7 @@ package io.quorate.raft;
 import io.quorate.detector.ElectionSchedule;
 import io.quorate.detector.FailureDetector;
 import io.quorate.wire.CheckReply;
+import java.util.SplittableRandom;
 
 /**
  * Decides when this member suspects its leader, and when it starts an election. Messages of a cycle
@@ -26,7 +27,6 @@ final class ElectionTimer {
     private int watchedId;
     private boolean isLeaderSuspected;
     private long electionAtNs;               // when to start one, if no leader appears
-    private long nowNs;
     private long establishedTerm;            // the last in which an entry was committed
     private boolean isConnectionLost;        // reported since the last onTime
     private boolean isLeaderGone;            // its process has ended, and it has not come back
@@ -37,24 +37,31 @@ final class ElectionTimer {
     private boolean hasLeaderMessage;        // of any kind, received since the last onTime
     private long lastLeaderMessageNs;
     private long leaderKnownNs;              // the last time there was a leader, or this one led
-    private long requestedPromiseNs;
     private boolean isRestartDue;
 
-    ElectionTimer(final RaftState state, final FailureDetector detector,
-            final ElectionSchedule schedule, final long electionSlotNs) {
-        this.electionSlotNs = electionSlotNs;
+    ElectionTimer(final RaftState state) {
         this.state = state;
-        this.detector = detector;
-        this.schedule = schedule;
+        final RaftConfig config = state.config();
+        final SplittableRandom random = new SplittableRandom(config.seed());
+        final long minNs = config.electionTimeoutNsMin();
+        final long maxNs = config.electionTimeoutNsMax();
+        detector = config.detection().detector().detector(config.heartbeatNs(), minNs, maxNs,
+                random, state.nowNs());
+        schedule = config.detection().schedule(config.heartbeatNs(), minNs, maxNs, random);
+        electionSlotNs = config.electionSlotNs();
         leaderKnownNs = state.nowNs();
-        waitForLeader(state.nowNs());
+        waitForLeader();
     }
 
     /** The leader of this term has sent entries, a heartbeat or a part of a snapshot. */
-    void onHeartbeat(final long promiseNs) {
+    void onHeartbeat() {
         hasHeartbeat = true;
         hasLeaderMessage = true;
-        requestedPromiseNs = Math.max(requestedPromiseNs, promiseNs);
+    }
+
+    /** Whether a heartbeat of this term waits for {@link #onTime}. */
+    boolean hasHeartbeat() {
+        return hasHeartbeat;
     }
 
     /** The leader of this term has sent a message that does not count as a heartbeat. */
@@ -69,7 +76,7 @@ final class ElectionTimer {
 
     /** How long there has been no leader, at most since the start of this member. */
     long leaderlessNs() {
-        return nowNs - leaderKnownNs;
+        return state.nowNs() - leaderKnownNs;
     }
 
     /** The process of this term's leader has ended, as its host reports. */
@@ -79,14 +86,14 @@ final class ElectionTimer {
 
     /** The leader of this term has answered a health check. */
     void onCheckReply(final CheckReply reply) {
-        PeerHealthChecks.report(detector, reply, nowNs);
+        PeerHealthChecks.report(detector, reply, state.nowNs());
     }
 
     /** A newer term has begun: waits for its leader, no longer than it would have for the old. */
     void forgetLeader() {
         hasHeartbeat = false;
         if (isWatchingLeader && !isLeaderSuspected) {
-            final long roundEndsNs = nowNs + schedule.roundNs();
+            final long roundEndsNs = state.nowNs() + schedule.roundNs();
             final long nextNs = detector.deadlineNs();
             electionAtNs = nextNs - roundEndsNs < 0 ? nextNs : roundEndsNs;
         }
@@ -99,18 +106,17 @@ final class ElectionTimer {
     }
 
     /** Waits for a leader for one round of the schedule. */
-    void waitForLeader(final long fromNs) {
-        nowNs = fromNs;
+    void waitForLeader() {
         isWatchingLeader = false;
         isLeaderSuspected = false;
-        electionAtNs = fromNs + schedule.roundNs();
+        electionAtNs = state.nowNs() + schedule.roundNs();
     }
 
     /** This member starts an election: sets the time after which it starts the next one. */
-    void startElection(final long fromNs) {
+    void startElection() {
         schedule.stood();
         electionRounds = Math.min(electionRounds + 1, ROUNDS_MAX);
-        startElectionRound(fromNs);
+        startElectionRound();
     }
 
     /**
@@ -118,10 +124,11 @@ final class ElectionTimer {
      * short time, as nobody waits for a timeout. It doubles with each election, to outlast any
      * delay that spoils them, and differs between members.
      */
-    void startElectionRound(final long fromNs) {
-        waitForLeader(fromNs);
+    void startElectionRound() {
+        waitForLeader();
         if (isLeaderGone) {
-            final long endsNs = fromNs + (electionSlotNs + 2 * rankDelayNs << electionRounds);
+            final long endsNs = state.nowNs()
+                    + (electionSlotNs + 2 * rankDelayNs << electionRounds);
             electionAtNs = endsNs - electionAtNs < 0 ? endsNs : electionAtNs;
         }
     }
@@ -132,9 +139,9 @@ final class ElectionTimer {
     }
 
     /** Gives a preferred member's election time to end. */
-    void yieldElection(final long fromNs) {
+    void yieldElection() {
         hasYielded = true;
-        startElectionRound(fromNs);
+        startElectionRound();
     }
 
     /** This member has been elected. */
@@ -144,20 +151,17 @@ final class ElectionTimer {
     }
 
     /** Applies what was received since the last call, then checks whether the leader is silent. */
-    void onTime(final long now, final VoteResponder votes) {
-        nowNs = now;
-        lastLeaderMessageNs = hasLeaderMessage ? now : lastLeaderMessageNs;
-        leaderKnownNs = state.leaderId() == 0 ? leaderKnownNs : now;
+    void onTime() {
+        lastLeaderMessageNs = hasLeaderMessage ? state.nowNs() : lastLeaderMessageNs;
+        leaderKnownNs = state.leaderId() == 0 ? leaderKnownNs : state.nowNs();
         hasLeaderMessage = false;
         if (hasHeartbeat) {
-            votes.onHeartbeat(now, requestedPromiseNs);
             watchLeader();
         } else if (isRestartDue) {
-            waitForLeader(now);
+            waitForLeader();
         }
         hasHeartbeat = false;
         isRestartDue = false;
-        requestedPromiseNs = 0;
         if (isWatchingLeader) {
             applyConnectionLoss();
             updateSuspicion();
@@ -176,9 +180,9 @@ final class ElectionTimer {
         if (isAnother) {
             watchedTerm = state.term();
             watchedId = state.leaderId();
-            detector.restart(nowNs);
+            detector.restart(state.nowNs());
         } else {
-            detector.onHeard(nowNs);             // failed health checks still count
+            detector.onHeard(state.nowNs());             // failed health checks still count
         }
         isLeaderSuspected &= isWatchingLeader && !isAnother;
         isLeaderGone = false;
@@ -193,7 +197,7 @@ final class ElectionTimer {
      */
     private void applyConnectionLoss() {
         if (isConnectionLost) {
-            detector.onConnectionLost(nowNs);
+            detector.onConnectionLost(state.nowNs());
         }
         if (isConnectionLost && !isLeaderGone) {
             isLeaderGone = true;
@@ -201,7 +205,7 @@ final class ElectionTimer {
             electionRounds = 1;
             rankDelayNs = electionSlotNs * ElectionPriority.rank(state.configuration(), state.id(),
                     state.leaderId());
-            electionAtNs = nowNs + rankDelayNs;
+            electionAtNs = state.nowNs() + rankDelayNs;
         }
     }
 
@@ -220,20 +224,20 @@ final class ElectionTimer {
 
     private void updateSuspicion() {
         final boolean wasSuspected = isLeaderSuspected;
-        isLeaderSuspected = detector.isSuspicious(nowNs);
+        isLeaderSuspected = detector.isSuspicious(state.nowNs());
         if (isLeaderSuspected && !wasSuspected) {
-            electionAtNs = nowNs + schedule.standDelayNs();
+            electionAtNs = state.nowNs() + schedule.standDelayNs();
         }
     }
 
     /** Whether the leader is suspected, or no leader has appeared in time. */
     boolean isLeaderSuspected() {
-        return isWatchingLeader ? isLeaderSuspected : nowNs - electionAtNs >= 0;
+        return isWatchingLeader ? isLeaderSuspected : state.nowNs() - electionAtNs >= 0;
     }
 
     /** Whether it is time to start an election. */
     boolean isElectionDue() {
-        return isLeaderSuspected() && nowNs - electionAtNs >= 0;
+        return isLeaderSuspected() && state.nowNs() - electionAtNs >= 0;
     }
 
     /** When the state of this timer changes if no message arrives. */

@@ -1,6 +1,7 @@
 package io.quorate.raft;
 
 import io.quorate.port.Outbound;
+import io.quorate.port.SnapshotStore;
 import io.quorate.wire.AppendEntries;
 import io.quorate.wire.AppendReply;
 import java.util.function.BooleanSupplier;
@@ -12,6 +13,7 @@ import java.util.function.BooleanSupplier;
 final class Follower {
     private static final long NONE = -1;
 
+    final SnapshotReceiver snapshots;
     private final RaftState state;
     private final AppendReply reply;
     private final VoterWallClocks clocks;
@@ -30,10 +32,11 @@ final class Follower {
     private BooleanSupplier isRestoring = () -> false;
     private boolean wasRestoring;    // as last reported
 
-    Follower(final RaftState state, final AppendReply reply, final VoterWallClocks clocks) {
+    Follower(final RaftState state, final SnapshotStore store, final VoterWallClocks clocks) {
         this.clocks = clocks;
         this.state = state;
-        this.reply = reply;
+        reply = state.fromSelf(AppendReply.allocated());
+        snapshots = new SnapshotReceiver(state, this, store);
     }
 
     /**

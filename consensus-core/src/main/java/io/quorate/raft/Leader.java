@@ -2,6 +2,7 @@ package io.quorate.raft;
 
 import io.quorate.port.Outbound;
 import io.quorate.port.Snapshot;
+import io.quorate.port.SnapshotStore;
 import io.quorate.wire.AppendEntries;
 import io.quorate.wire.AppendReply;
 import io.quorate.wire.EntryType;
@@ -18,34 +19,33 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class Leader {
     private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
 
+    final LeadershipTransfer transfer;
+    final ProgressTracker tracker;
+    final Reconfiguration reconfiguration;
+    final VoterWallClocks clocks;
     private final RaftState state;
     private final RaftConfig config;
     private final LeaderLease lease;
     private final Reads reads;
     private final ReadIndexResponder readRequests;
-    private final LeadershipTransfer transfer;
-    private final ProgressTracker tracker;
     private final PreferredLeader preferredLeader;
     private final EntrySender entries;
     private final SnapshotSender snapshots;
-    private final Reconfiguration reconfiguration;
-    private final VoterWallClocks clocks;
     private final long[] positions = new long[MemberSlots.CAPACITY];     // one per slot, reused
     private long heartbeatDueNs;
     private boolean hasAppendedNoOp;
     private boolean hasCommitted;                                        // an entry of its own term
     private long staleReplies;
 
-    Leader(final RaftState state, final RaftConfig config, final AppendEntries message,
-            final LeaderLease lease, final Reads reads, final ReadIndexResponder readRequests,
-            final LeadershipTransfer transfer, final SnapshotSender snapshots) {
+    Leader(final RaftState state, final SnapshotStore store, final Reads reads) {
+        final AppendEntries message = state.fromSelf(AppendEntries.allocated());
         this.state = state;
-        this.config = config;
-        this.lease = lease;
         this.reads = reads;
-        this.readRequests = readRequests;
-        this.transfer = transfer;
-        this.snapshots = snapshots;
+        config = state.config();
+        lease = reads.lease;
+        readRequests = new ReadIndexResponder(state, lease);
+        transfer = new LeadershipTransfer(state, config, lease);
+        snapshots = new SnapshotSender(state, store);
         clocks = new VoterWallClocks(state, config);
         tracker = new ProgressTracker(state, config, message);
         entries = new EntrySender(state, config, message, lease, tracker, snapshots);
@@ -250,18 +250,6 @@ final class Leader {
         return nowNs + state.membership().quorum().reached(positions);
     }
 
-    Reconfiguration reconfiguration() {
-        return reconfiguration;
-    }
-
-    VoterWallClocks clocks() {
-        return clocks;
-    }
-
-    ProgressTracker tracker() {
-        return tracker;
-    }
-
     /** How many entries may be proposed now, in a frame with a payload of that length. */
     int room(final int length) {
         final RaftLog log = state.log();
@@ -290,24 +278,5 @@ final class Leader {
         for (final ReplicationProgress peer : tracker.peers()) {
             peer.cancelSnapshot();
         }
-    }
-
-    /** The lowest last entry of the snapshots being sent; {@link Long#MAX_VALUE} for none. */
-    long lowestIndexInTransfer() {
-        long lowest = Long.MAX_VALUE;
-        for (final ReplicationProgress peer : tracker.peers()) {
-            final Snapshot snapshot = peer.snapshotTransfer().snapshot();
-            lowest = snapshot == null ? lowest : Math.min(lowest, snapshot.lastIndex());
-        }
-        return lowest;
-    }
-
-    /** The lowest index that every peer has on disk. */
-    long matchedByAll() {
-        long lowest = state.durableIndex();
-        for (final ReplicationProgress peer : tracker.peers()) {
-            lowest = Math.min(lowest, peer.matchIndex());
-        }
-        return lowest;
     }
 }

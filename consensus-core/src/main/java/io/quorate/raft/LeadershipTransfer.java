@@ -36,11 +36,10 @@ final class LeadershipTransfer {
     private long endsNs;
     private long sendDueNs;
 
-    LeadershipTransfer(final RaftState state, final RaftConfig config, final LeaderLease lease,
-            final TimeoutNow message) {
+    LeadershipTransfer(final RaftState state, final RaftConfig config, final LeaderLease lease) {
         this.state = state;
         this.lease = lease;
-        this.message = message;
+        message = state.fromSelf(TimeoutNow.allocated());
         timeoutNs = config.electionTimeoutNsMin();
         successionTimeoutNs = config.electionTimeoutNsMax();
         retryNs = config.heartbeatNs();

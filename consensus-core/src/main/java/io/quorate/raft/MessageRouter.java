@@ -1,5 +1,6 @@
 package io.quorate.raft;
 
+import io.quorate.port.Outbound;
 import io.quorate.wire.AppendEntries;
 import io.quorate.wire.AppendReply;
 import io.quorate.wire.Check;
@@ -19,23 +20,26 @@ import io.quorate.wire.VoteReply;
  * handles it: a newer term is adopted, a message of an older one has no other effect than a reply.
  */
 final class MessageRouter {
-    private final RaftState state;
-    private final RaftParts parts;
-    private final Membership membership;
-    private final RoleTransitions roles;
-    private final Condition condition;
+    private static final int NOBODY = 0;
 
-    MessageRouter(final RaftParts parts, final Condition condition) {
-        this.parts = parts;
-        this.condition = condition;
-        state = parts.state;
-        roles = parts.roles;
+    private final Raft raft;
+    private final RaftState state;
+    private final Membership membership;
+    private final Election election;
+    private final AppendReply notice;
+    private final int[] staleLeaders = new int[MemberSlots.CAPACITY];      // ids, by slot
+
+    MessageRouter(final Raft raft) {
+        this.raft = raft;
+        state = raft.state;
         membership = state.membership();
+        election = raft.election;
+        notice = state.fromSelf(AppendReply.allocated());
     }
 
     /** Ignores messages of other clusters, which may share an address or a {@code cluster.id}. */
     void route(final Message message) {
-        if (!parts.cluster.isOwn(message)) {
+        if (!state.cluster().isOwn(message)) {
             membership.countRefused();
             return;
         }
@@ -60,42 +64,34 @@ final class MessageRouter {
     }
 
     /**
-     * Leaves the term to the {@link VoteResponder}, which adopts it only if this member may vote.
+     * Leaves the term to the {@link Election}, which adopts it only if this member may vote.
      * The candidate need not be a member by this configuration, which may be older than its own.
      */
     private void onRequestVote(final RequestVote request) {
         final int slot = membership.senderSlot(request);
         if (slot >= 0 && !state.isDisplaced()) {
             state.upgrade().onRequestVote(request);
-            parts.votes.onRequestVote(request, slot);
+            election.onRequestVote(request, slot);
         }
     }
 
     private void onVoteReply(final VoteReply reply) {
         final int slot = membership.senderSlot(reply, reply.identity());
         if (slot >= 0) {
-            parts.bootstrap.onReply(reply, slot);
-        }
-        final boolean isPreVoteForNextTerm = reply.isGranted() && reply.isPreVote()
-                && reply.term() == state.term() + 1;
-        if (slot >= 0 && reply.term() > state.term() && !isPreVoteForNextTerm) {
-            roles.becomeFollower(reply.term(), 0);
-        } else if (slot >= 0) {
-            parts.candidate.onVoteReply(reply, slot);
+            election.onVoteReply(reply, slot);
         }
     }
 
     private void onAppendEntries(final AppendEntries message) {
         if (isFromLeader(message, message.promiseNs()) && state.upgrade().mayStore(message)) {
-            condition.onLeaderDegraded(message.isDegraded());
-            parts.troubles.onAppendEntries(message);
-            parts.follower.onAppendEntries(message);
+            raft.troubles().onAppendEntries(message);
+            raft.follower.onAppendEntries(message);
         }
     }
 
     private void onInstallSnapshot(final InstallSnapshot message) {
         if (isFromLeader(message, message.promiseNs()) && state.upgrade().mayStore(message)) {
-            parts.receiver.onInstallSnapshot(message);
+            raft.follower.snapshots.onInstallSnapshot(message);
         }
     }
 
@@ -106,56 +102,55 @@ final class MessageRouter {
             return false;
         }
         if (message.term() < state.term()) {
-            parts.staleLeaders.onStaleLeader(slot, message.from());
+            staleLeaders[slot] = message.from();
             return false;
         }
         if (message.term() > state.term() || state.leaderId() != message.from()) {
             Invariants.require(message.term() > state.term() || state.leaderId() == 0,
                     "two leaders in one term (§5.2)", state);
-            roles.becomeFollower(message.term(), message.from());
+            election.becomeFollower(message.term(), message.from());
         }
-        parts.electionTimer.onHeartbeat(promiseNs);
-        parts.bootstrap.onLeaderMessage(message);
+        election.onHeartbeat(message, promiseNs);
         return true;
     }
 
     private void onAppendReply(final AppendReply reply) {
         final int slot = membership.senderSlot(reply, reply.identity());
         if (slot >= 0 && reply.term() > state.term()) {
-            roles.becomeFollower(reply.term(), 0);
+            election.becomeFollower(reply.term(), 0);
         } else if (slot >= 0 && reply.term() == state.term() && state.role() == Role.LEADER) {
-            parts.leader.onAppendReply(reply, slot);
+            raft.leader.onAppendReply(reply, slot);
         }
     }
 
     private void onSnapshotReply(final SnapshotReply reply) {
         final int slot = membership.senderSlot(reply, reply.identity());
         if (slot >= 0 && reply.term() > state.term()) {
-            roles.becomeFollower(reply.term(), 0);
+            election.becomeFollower(reply.term(), 0);
         } else if (slot >= 0 && reply.term() == state.term() && state.role() == Role.LEADER) {
-            parts.leader.onSnapshotReply(reply, slot);
+            raft.leader.onSnapshotReply(reply, slot);
         }
     }
 
     private void onReadRequest(final ReadRequest request) {
         final int slot = slotInTerm(request, 0);
         if (slot >= 0 && state.role() == Role.LEADER) {
-            parts.leader.onReadRequest(request, slot);
+            raft.leader.onReadRequest(request, slot);
         }
     }
 
     private void onReadReply(final ReadReply reply) {
         if (slotInTerm(reply, reply.from()) >= 0 && state.leaderId() == reply.from()
-                && parts.reads.onReadReply(reply)) {
-            parts.follower.onLeaderCommit(reply.readIndex());
+                && raft.reads.onReadReply(reply)) {
+            raft.follower.onLeaderCommit(reply.readIndex());
         }
     }
 
     private void onTimeoutNow(final TimeoutNow message) {
         if (slotInTerm(message, message.from()) >= 0 && state.leaderId() == message.from()
-                && state.role() == Role.FOLLOWER && parts.candidate.mayLead()
+                && state.role() == Role.FOLLOWER && election.mayLead()
                 && state.lastIndex() >= message.lastIndex()) {
-            parts.candidate.startTransferElection();
+            election.startForTransfer();
         }
     }
 
@@ -163,18 +158,18 @@ final class MessageRouter {
     private void onCheck(final Check check) {
         final int slot = membership.senderSlot(check);
         if (slot >= 0 && check.term() > state.term()) {
-            roles.becomeFollower(check.term(), 0);
+            election.becomeFollower(check.term(), 0);
         }
         if (slot >= 0) {
             noteLeaderMessage(check);
-            parts.checks.onCheck(check, slot);
+            raft.checks.onCheck(check, slot);
         }
     }
 
     private void onCheckReply(final CheckReply reply) {
         final int slot = slotInTerm(reply, 0);
         if (slot >= 0) {
-            parts.checks.onCheckReply(reply, slot);
+            raft.checks.onCheckReply(reply, slot);
         }
     }
 
@@ -186,7 +181,7 @@ final class MessageRouter {
     private int slotInTerm(final Message message, final int leaderId) {
         final int slot = membership.senderSlot(message);
         if (slot >= 0 && message.term() > state.term()) {
-            roles.becomeFollower(message.term(), leaderId);
+            election.becomeFollower(message.term(), leaderId);
         }
         if (slot >= 0) {
             noteLeaderMessage(message);
@@ -196,7 +191,20 @@ final class MessageRouter {
 
     private void noteLeaderMessage(final Message message) {
         if (message.from() == state.leaderId() && message.term() == state.term()) {
-            parts.electionTimer.onLeaderMessage();
+            election.timer.onLeaderMessage();
         }
+    }
+
+    /** Tells the leaders of older terms that have sent messages of this newer one. */
+    int emitToStaleLeaders(final Outbound outbound) {
+        int sent = 0;
+        for (int slot = 0; slot < membership.slots().limit(); slot++) {
+            if (staleLeaders[slot] != NOBODY && outbound.send(staleLeaders[slot],
+                    notice.term(state.term()).identity(state.identity()))) {
+                staleLeaders[slot] = NOBODY;
+                sent++;
+            }
+        }
+        return sent;
     }
 }

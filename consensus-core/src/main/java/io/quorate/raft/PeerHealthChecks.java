@@ -1,6 +1,8 @@
 package io.quorate.raft;
 
+import io.quorate.detector.DetectorSettings;
 import io.quorate.detector.FailureDetector;
+import io.quorate.detector.FollowerCheck;
 import io.quorate.port.Outbound;
 import io.quorate.wire.Check;
 import io.quorate.wire.CheckReply;
@@ -8,28 +10,35 @@ import io.quorate.wire.CheckReply;
 /**
  * Sends health checks and answers them, as Elasticsearch does. A follower checks its leader if its
  * failure detector asks for it; a leader checks its followers if that is configured. The duty cycle
- * itself answers, so that an answer proves that the cycle is running.
+ * itself answers, so that an answer proves that the cycle is running. A follower that fails its
+ * checks is counted as inactive until it answers again; no member is removed for it.
  */
 final class PeerHealthChecks {
     private static final int NOBODY = 0;
 
     private final RaftState state;
     private final ElectionTimer electionTimer;
-    private final FollowerHealthChecks followers;
+    private final ProgressTracker tracker;
+    private final DetectorSettings settings;
     private final Check check;
     private final CheckReply reply;
+    private final FollowerCheck[] checks = new FollowerCheck[MemberSlots.CAPACITY];
+    private final int[] ids = new int[MemberSlots.CAPACITY];     // of the checked members, by slot
     private final int[] replyTo = new int[MemberSlots.CAPACITY];       // ids, by slot
     private final long[] terms = new long[MemberSlots.CAPACITY];
     private final long[] numbers = new long[MemberSlots.CAPACITY];
     private final boolean[] isOfFollower = new boolean[MemberSlots.CAPACITY];
+    private long term;                                           // of the checks of followers
+    private int inactive;
 
     PeerHealthChecks(final RaftState state, final ElectionTimer electionTimer,
-            final FollowerHealthChecks followers, final Check check, final CheckReply reply) {
+            final ProgressTracker tracker) {
         this.state = state;
         this.electionTimer = electionTimer;
-        this.followers = followers;
-        this.check = check;
-        this.reply = reply;
+        this.tracker = tracker;
+        settings = state.config().detection().detector();
+        check = state.fromSelf(Check.allocated());
+        reply = state.fromSelf(CheckReply.allocated());
     }
 
     /** Queues the answer to a check; only the newest check of each member is answered. */
@@ -42,8 +51,8 @@ final class PeerHealthChecks {
 
     /** Passes a reply to the check that asked: of a follower by its leader, or of the leader. */
     void onCheckReply(final CheckReply message, final int slot) {
-        if (message.isOfFollower() && state.role() == Role.LEADER) {
-            followers.onCheckReply(message, slot);
+        if (message.isOfFollower() && state.role() == Role.LEADER && ids[slot] == message.from()) {
+            report(checks[slot], message, state.nowNs());
         } else if (!message.isOfFollower() && state.leaderId() == message.from()) {
             electionTimer.onCheckReply(message);
         }
@@ -62,7 +71,7 @@ final class PeerHealthChecks {
 
     int emit(final Outbound outbound) {
         return switch (state.role()) {
-            case LEADER -> followers.emit(outbound, check) + sendReplies(outbound);
+            case LEADER -> checkFollowers(outbound) + sendReplies(outbound);
             case FOLLOWER -> sendCheck(outbound) + sendReplies(outbound);
             case PRE_CANDIDATE, CANDIDATE -> sendReplies(outbound);
         };
@@ -99,5 +108,54 @@ final class PeerHealthChecks {
         final boolean doesItsPart = isOfFollower[slot] ? state.leaderId() == replyTo[slot]
                 : state.role() == Role.LEADER;
         return terms[slot] == state.term() && doesItsPart;
+    }
+
+    /** A member's process has ended: a leader is suspected, a follower is inactive. */
+    void onConnectionLost(final int id) {
+        final int slot = state.membership().slots().slotOf(id);
+        if (state.role() == Role.FOLLOWER && state.leaderId() == id) {
+            electionTimer.onConnectionLost();
+        } else if (state.role() == Role.LEADER && slot > MemberSlots.SELF && checks[slot] != null
+                && ids[slot] == id) {
+            checks[slot].onConnectionLost(state.nowNs());
+        }
+    }
+
+    /** Sends the checks that are due, and counts the inactive followers. */
+    private int checkFollowers(final Outbound outbound) {
+        if (!settings.hasFollowerChecks()) {
+            return 0;
+        }
+        int sent = 0;
+        int failed = 0;
+        for (final ReplicationProgress peer : tracker.peers()) {
+            final FollowerCheck follower = checkOf(peer);
+            failed += follower.isSuspicious(state.nowNs()) ? 1 : 0;
+            final long number = follower.dueCheck();
+            if (number != FailureDetector.NO_CHECK && outbound.send(peer.id,
+                    check.term(state.term()).number(number).ofFollower(true))) {
+                follower.checkSent();
+                sent++;
+            }
+        }
+        inactive = failed;
+        term = state.term();
+        return sent;
+    }
+
+    /** The check of a follower; starts again in a new term or for another member. */
+    private FollowerCheck checkOf(final ReplicationProgress peer) {
+        if (checks[peer.slot] == null) {
+            checks[peer.slot] = settings.followerCheck(state.nowNs());
+        } else if (term != state.term() || ids[peer.slot] != peer.id) {
+            checks[peer.slot].restart(state.nowNs());
+        }
+        ids[peer.slot] = peer.id;
+        return checks[peer.slot];
+    }
+
+    /** Followers that fail their checks in this term; 0 unless this member leads. */
+    int inactive() {
+        return state.role() == Role.LEADER && term == state.term() ? inactive : 0;
     }
 }

@@ -5,10 +5,10 @@ package io.quorate.raft;
  * log for the hold time without a break. Each attempt that fails doubles the time to the next one,
  * as clients have to wait during a transfer.
  *
- * <p>A leader that was elected as a last resort (see {@link Candidate}) hands over at once: it
- * accepts no commands until a better voter has answered, and transfers leadership to that one. If
- * none answers within half the shortest election timeout, or the transfer fails, it leads like any
- * other.
+ * <p>A leader that was elected as a last resort (see {@link ElectionPriority}) hands over at once:
+ * it accepts no commands until a better voter has answered, and transfers leadership to that one.
+ * If none answers within half the shortest election timeout, or the transfer fails, it leads like
+ * any other.
  */
 final class PreferredLeader {
     private static final int HOLDS_MAX = 16;     // longest pause between two attempts

@@ -1,7 +1,6 @@
 package io.quorate.raft;
 
 import io.quorate.Internal;
-import io.quorate.port.LogStorage;
 import io.quorate.port.Outbound;
 import io.quorate.port.Storage;
 import io.quorate.wire.Message;
@@ -26,11 +25,16 @@ public final class Raft {
     /** {@link #propose}: too many entries are uncommitted, or the log has no room yet; retry. */
     public static final long BACK_PRESSURED = -2;
 
-    private final LogStorage storage;
-    private final RaftState state;
-    private final RaftParts parts;
-    private final Condition condition;
+    final RaftState state;
+    final Reads reads;
+    final Leader leader;
+    final Follower follower;
+    final Election election;
+    final PeerHealthChecks checks;
+    private final TroubledMembers troubles;
+    private final ClusterFounding founding;
     private final Compaction compaction;
+    private final RaftStatus status;
     private final MessageRouter router;
 
     /**
@@ -39,13 +43,18 @@ public final class Raft {
      * @param nowNs the monotonic time, of any origin
      */
     public Raft(final RaftConfig config, final Storage disk, final long nowNs) {
-        storage = disk.log();
-        parts = new RaftParts(config, disk, nowNs);
-        state = parts.state;
-        condition = new Condition(parts);
-        compaction = new Compaction(parts);
-        router = new MessageRouter(parts, condition);
-        parts.follower.begin();
+        state = new RaftState(config, disk, nowNs);
+        reads = new Reads(state);
+        leader = new Leader(state, disk.snapshots(), reads);
+        follower = new Follower(state, disk.snapshots(), leader.clocks);
+        election = new Election(state, reads, follower, leader);
+        checks = new PeerHealthChecks(state, election.timer, leader.tracker);
+        troubles = new TroubledMembers(state, config, leader.tracker);
+        founding = new ClusterFounding(state, election);
+        compaction = new Compaction(state, follower, leader.tracker);
+        status = new RaftStatus(this);
+        router = new MessageRouter(this);
+        follower.begin();
     }
 
     /** Receives a message from another member: intact, and of any type but those of clients. */
@@ -55,12 +64,12 @@ public final class Raft {
 
     /** Linearizable reads: which of them are confirmed, and up to where to apply before. */
     public Reads reads() {
-        return parts.reads;
+        return reads;
     }
 
     /** How many entries can be proposed now in one frame with a payload of that length. */
     public int room(final int payloadLength) {
-        return state.role() == Role.LEADER ? parts.leader.room(payloadLength) : 0;
+        return state.role() == Role.LEADER ? leader.room(payloadLength) : 0;
     }
 
     /**
@@ -98,12 +107,12 @@ public final class Raft {
      */
     public long change(final MembershipChange change) {
         return state.role() == Role.LEADER
-                ? parts.leader.reconfiguration().begin(change, state.nowNs()) : NOT_LEADER;
+                ? leader.reconfiguration.begin(change, state.nowNs()) : NOT_LEADER;
     }
 
     /** The progress of the newest change of members that this member started as a leader. */
     public ChangeState changeState() {
-        return parts.leader.reconfiguration().changeState();
+        return leader.reconfiguration.changeState();
     }
 
     /**
@@ -114,17 +123,22 @@ public final class Raft {
      * @return the number of the attempt, from 1 on, {@link #NOT_LEADER} or a {@link Refusal}
      */
     public long transfer(final int toId) {
-        return state.role() == Role.LEADER ? parts.leader.transfer(toId) : NOT_LEADER;
+        return state.role() == Role.LEADER ? leader.transfer(toId) : NOT_LEADER;
+    }
+
+    /** Starts the timeout of a transfer that has just begun at this time, not in the next cycle. */
+    public void startTransferTimer(final long nowNs) {
+        leader.transfer.onTime(nowNs);
     }
 
     /** The outcome of the newest transfer; {@code ABORTED} before there was any. */
     public TransferOutcome transferOutcome() {
-        return parts.transfer.outcome();
+        return leader.transfer.outcome();
     }
 
     /** What keeps a member with an empty log from founding a cluster, and the order to do it. */
     public ClusterFounding founding() {
-        return parts.founding;
+        return founding;
     }
 
     /** Where in the log the new formats begin, and which members run an old build. */
@@ -139,17 +153,36 @@ public final class Raft {
 
     /** Starts an attempt to upgrade the cluster; the caller polls it until it has ended. */
     public UpgradeAttempt beginUpgrade() {
-        return parts.upgradeAttempt();
+        return new UpgradeAttempt(this);
     }
 
     /** The members that the leader cannot count on, and why. */
     public TroubledMembers troubles() {
-        return parts.troubles;
+        return troubles;
     }
 
-    /** The health of this member and what it knows of its cluster. */
+    /** What counters, metrics and explanations show of this member. */
+    public RaftStatus status() {
+        return status;
+    }
+
+    /** @deprecated use {@link #status} */
+    @Deprecated
     public Condition condition() {
-        return condition;
+        return new Condition(this);
+    }
+
+    /** Sets whether this member is healthy enough to lead. That alone ends no leadership. */
+    public void onFitness(final Fitness judged) {
+        state.fitness(judged);
+    }
+
+    /**
+     * Reports that another member's process has ended. Call it after the messages of each cycle
+     * until the process is back, as a message that was still under way counts as a sign of life.
+     */
+    public void onConnectionLost(final int memberId) {
+        checks.onConnectionLost(memberId);
     }
 
     /**
@@ -158,12 +191,12 @@ public final class Raft {
      * @return 0 if nothing has changed
      */
     public int onDurable() {
-        storage.endBatch();
+        state.log().storage().endBatch();
         final long commitBefore = state.commitIndex();
-        final int installed = parts.receiver.pollWriter();
+        final int installed = follower.snapshots.pollWriter();
         final boolean isDurableChanged = state.pollDurable();
         if (state.role() == Role.LEADER) {
-            parts.leader.advanceCommit();
+            leader.advanceCommit();
         }
         return isDurableChanged || state.commitIndex() != commitBefore ? 1 : installed;
     }
@@ -176,17 +209,17 @@ public final class Raft {
      */
     public int onTime(final long nowNs) {
         state.nowNs(nowNs);
-        parts.electionTimer.onTime(nowNs, parts.votes);
-        parts.transfer.onTime(nowNs);
+        election.runTimer();
+        leader.transfer.onTime(nowNs);
         final Role roleBefore = state.role();
         switch (roleBefore) {
             case LEADER -> {
-                if (!parts.leader.onTime(nowNs)) {
-                    parts.roles.becomeFollower(state.term(), 0);
+                if (!leader.onTime(nowNs)) {
+                    election.becomeFollower(state.term(), 0);
                 }
             }
-            case PRE_CANDIDATE, CANDIDATE -> parts.candidate.continueElection(nowNs);
-            case FOLLOWER -> parts.candidate.startElectionIfDue(nowNs);
+            case PRE_CANDIDATE, CANDIDATE -> election.countVotes();
+            case FOLLOWER -> election.startIfDue();
         }
         return state.role() == roleBefore ? 0 : 1;
     }
@@ -198,29 +231,29 @@ public final class Raft {
      * @return the number of messages sent
      */
     public int emit(final Outbound outbound) {
-        parts.invariants.check(state);
-        parts.cluster.update(state.commitIndex());
+        state.checkInvariants();
+        state.cluster().update(state.commitIndex());
         if (!state.isHardStateDurable()) {
             return 0;
         }
         final int ofRole = switch (state.role()) {
-            case LEADER -> parts.leader.emit(outbound);
-            case PRE_CANDIDATE, CANDIDATE -> parts.candidate.emit(outbound);
-            case FOLLOWER -> parts.follower.emit(outbound) + parts.receiver.emit(outbound)
-                    + parts.readRequester.emit(outbound);
+            case LEADER -> leader.emit(outbound);
+            case PRE_CANDIDATE, CANDIDATE -> election.tally.emit(outbound);
+            case FOLLOWER -> follower.emit(outbound) + follower.snapshots.emit(outbound)
+                    + reads.requester.emit(outbound);
         };
-        return ofRole + parts.votes.emit(outbound) + parts.staleLeaders.emit(outbound)
-                + parts.checks.emit(outbound) + parts.bootstrap.emit(outbound);
+        return ofRole + election.emitReplies(outbound) + router.emitToStaleLeaders(outbound)
+                + checks.emit(outbound) + election.bootstrap.emit(outbound);
     }
 
     /** When to call {@link #onTime} next if no message arrives before. */
     public long nextDeadlineNs() {
         return switch (state.role()) {
-            case LEADER -> parts.transfer.nextDueNs(parts.leader.heartbeatDueNs());
+            case LEADER -> leader.transfer.nextDueNs(leader.heartbeatDueNs());
             case PRE_CANDIDATE, CANDIDATE ->
-                parts.candidate.nextDueNs(parts.electionTimer.deadlineNs());
-            case FOLLOWER -> parts.bootstrap.nextDueNs(
-                    parts.readRequester.nextDueNs(parts.candidate.electionDueNs()));
+                election.tally.nextDueNs(election.timer.deadlineNs());
+            case FOLLOWER -> election.bootstrap.nextDueNs(
+                    reads.requester.nextDueNs(election.dueNs()));
         };
     }
 
@@ -265,7 +298,7 @@ public final class Raft {
      */
     public void alreadyCommitted(final long index) {
         state.commitTo(index);
-        parts.cluster.update(state.commitIndex());
+        state.cluster().update(state.commitIndex());
     }
 
     /** The members, by the newest configuration in the log, committed or not. */
@@ -280,7 +313,7 @@ public final class Raft {
 
     /** The wall clocks of the voters, for the log's date. */
     public VoterWallClocks clocks() {
-        return parts.leader.clocks();
+        return leader.clocks;
     }
 
     /** What the node needs to take snapshots and drop entries. */
@@ -288,10 +321,7 @@ public final class Raft {
         return compaction;
     }
 
-    /**
-     * Whether the cluster knows this member by another storage, as after the loss of its disk: it
-     * may then neither vote nor lead.
-     */
+    /** Whether the cluster knows this member by another storage, so that it may not vote. */
     public boolean isDisplaced() {
         return state.isDisplaced();
     }
@@ -303,12 +333,12 @@ public final class Raft {
 
     /** Messages ignored, as their entries were damaged or out of order. */
     public long malformed() {
-        return parts.follower.malformed() + parts.receiver.malformed();
+        return follower.malformed() + follower.snapshots.malformed();
     }
 
     /** The identity of the cluster that this member belongs to, from its log. */
     public ClusterIdentity cluster() {
-        return parts.cluster;
+        return state.cluster();
     }
 
     /** The number of this process's opening of the storage. */
@@ -319,11 +349,6 @@ public final class Raft {
     /** The configurations that are in the log. */
     public Membership membership() {
         return state.membership();
-    }
-
-    /** For tests of single parts. */
-    RaftParts parts() {
-        return parts;
     }
 
     @Override

@@ -3,12 +3,14 @@ package io.quorate.raft;
 import io.quorate.port.Snapshot;
 import io.quorate.port.Storage;
 import io.quorate.port.VoteStore;
+import io.quorate.wire.Message;
 
 /**
  * What the parts of one member share: term, vote, role and leader, the log and how far it is
- * committed, and the time of this duty cycle. {@link RoleTransitions} changes the role.
+ * committed, and the time of this duty cycle. {@link Election} changes the role.
  */
 final class RaftState {
+    private final RaftConfig config;
     private final int id;
     private final VoteStore votes;
     private final Incarnation incarnation;
@@ -16,6 +18,8 @@ final class RaftState {
     private final RaftLog log;
     private final Upgrade upgrade;
     private final StateSizeLimits stateLimits;
+    private final ClusterIdentity cluster;
+    private final Invariants invariants = new Invariants();
     private Role role = Role.FOLLOWER;
     private long term;
     private int votedFor;
@@ -29,6 +33,7 @@ final class RaftState {
 
     /** Reads term, vote and log from storage. */
     RaftState(final RaftConfig config, final Storage disk, final long nowNs) {
+        this.config = config;
         this.nowNs = nowNs;
         id = config.self();
         votes = disk.votes();
@@ -44,6 +49,26 @@ final class RaftState {
         stateLimits = new StateSizeLimits(id, membership);
         commitIndex = Math.max(log.firstIndex() - 1, newest == null ? 0 : newest.lastIndex());
         durableIndex = log.storage().durableIndex();
+        cluster = new ClusterIdentity(this);
+    }
+
+    RaftConfig config() {
+        return config;
+    }
+
+    ClusterIdentity cluster() {
+        return cluster;
+    }
+
+    /** Makes this member the sender of a message that is reused for all of its type. */
+    <M extends Message> M fromSelf(final M message) {
+        message.speaker(config.clusterId(), id, incarnation.number());
+        return cluster.stamp(message);
+    }
+
+    /** Throws {@link InvariantViolation} if a rule of Raft was broken since the last call. */
+    void checkInvariants() {
+        invariants.check(this);
     }
 
     /** This member's id. */

@@ -24,10 +24,10 @@ final class ReadIndexRequester {
     private long sentNs;           // when the newest request was first sent
     private long retryAtNs;
 
-    ReadIndexRequester(final RaftState state, final ReadRequest request, final long retryNs) {
+    ReadIndexRequester(final RaftState state) {
         this.state = state;
-        this.request = request;
-        this.retryNs = retryNs;
+        request = state.fromSelf(ReadRequest.allocated());
+        retryNs = state.config().heartbeatNs();
         answered = state.incarnation().firstRequestNumber();
         sent = answered;
         next = answered;

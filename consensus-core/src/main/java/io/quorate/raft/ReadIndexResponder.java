@@ -25,10 +25,10 @@ final class ReadIndexResponder {
     private final boolean[] isByLease = new boolean[MemberSlots.CAPACITY];
     private final boolean[] isReplyDue = new boolean[MemberSlots.CAPACITY];
 
-    ReadIndexResponder(final RaftState state, final LeaderLease lease, final ReadReply reply) {
+    ReadIndexResponder(final RaftState state, final LeaderLease lease) {
         this.state = state;
         this.lease = lease;
-        this.reply = reply;
+        reply = state.fromSelf(ReadReply.allocated());
     }
 
     /** Starts a term: followers repeat requests that an earlier leader did not answer. */

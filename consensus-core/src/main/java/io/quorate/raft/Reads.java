@@ -13,19 +13,19 @@ import io.quorate.wire.ReadReply;
  */
 @Internal
 public final class Reads {
+    final LeaderLease lease;
+    final ReadIndexRequester requester;
     private final RaftState state;
-    private final LeaderLease lease;
-    private final ReadIndexRequester requester;
     private long epoch;
     private long confirmed;
     private long readIndex;
     private long currentAsOfNs;
 
-    Reads(final RaftState state, final LeaderLease lease,
-            final ReadIndexRequester requester) {
+    Reads(final RaftState state) {
         this.state = state;
-        this.lease = lease;
-        this.requester = requester;
+        lease = new LeaderLease(Math.max(state.config().electionTimeoutNsMin(),
+                state.config().promiseNs()), state.config().leaseNs());
+        requester = new ReadIndexRequester(state);
     }
 
     /** Term, role or leader have changed: waiting reads will not be confirmed any more. */

@@ -31,12 +31,11 @@ final class SnapshotReceiver {
     private boolean isGap;
     private long malformed;
 
-    SnapshotReceiver(final RaftState state, final Follower follower, final SnapshotStore store,
-            final SnapshotReply reply) {
+    SnapshotReceiver(final RaftState state, final Follower follower, final SnapshotStore store) {
         this.state = state;
         this.follower = follower;
         this.store = store;
-        this.reply = reply;
+        reply = state.fromSelf(SnapshotReply.allocated());
     }
 
     /** Writes a chunk, or reports that this log needs no snapshot. */

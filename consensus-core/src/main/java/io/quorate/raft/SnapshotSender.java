@@ -21,12 +21,11 @@ final class SnapshotSender {
     private final int windowBytes;
     private final UnsafeBuffer chunk = new UnsafeBuffer(0, 0);
 
-    SnapshotSender(final RaftState state, final SnapshotStore store, final RaftConfig config,
-            final InstallSnapshot message) {
+    SnapshotSender(final RaftState state, final SnapshotStore store) {
         this.state = state;
         this.store = store;
-        this.config = config;
-        this.message = message;
+        config = state.config();
+        message = state.fromSelf(InstallSnapshot.allocated());
         windowBytes = Math.min(config.windowBytes(), WINDOW_BYTES_MAX);
     }
 

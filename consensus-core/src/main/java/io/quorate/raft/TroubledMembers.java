@@ -19,6 +19,7 @@ public final class TroubledMembers {
     private final ProgressTracker tracker;
     private final Trouble[] reported = new Trouble[AppendEntries.TAGS];    // by a member's tag
     private final long[] reportedNs = new long[AppendEntries.TAGS];
+    private boolean isLeaderDegraded;
 
     TroubledMembers(final RaftState state, final RaftConfig config, final ProgressTracker tracker) {
         this.state = state;
@@ -29,10 +30,19 @@ public final class TroubledMembers {
 
     /** Notes whom a message of the leader names. */
     void onAppendEntries(final AppendEntries message) {
+        isLeaderDegraded = message.isDegraded();
         if (message.trouble() != Trouble.NONE) {
             reported[message.troubledTag()] = message.trouble();
             reportedNs[message.troubledTag()] = state.nowNs();
         }
+    }
+
+    /**
+     * Whether a voter has been silent for the shortest election timeout, or lacks entries that were
+     * committed that long ago. Followers return what their leader reported last.
+     */
+    public boolean isDegraded() {
+        return state.role() == Role.LEADER ? tracker.isDegraded() : isLeaderDegraded;
     }
 
     /** What is wrong with that member, as far as this one knows. */

@@ -25,7 +25,7 @@ public final class UpgradeAttempt {
         NOT_LEADER
     }
 
-    private final RaftParts parts;
+    private final Leader leader;
     private final RaftState state;
     private final Upgrade upgrade;
     private final long term;
@@ -34,13 +34,15 @@ public final class UpgradeAttempt {
     private boolean isAgreed;
     private String refusal = "";
 
-    UpgradeAttempt(final RaftParts parts, final long deadlineNs) {
-        this.parts = parts;
-        this.deadlineNs = deadlineNs;
-        state = parts.state;
+    /** Gives the members a heartbeat and the longest election timeout to answer. */
+    UpgradeAttempt(final Raft raft) {
+        leader = raft.leader;
+        state = raft.state;
+        deadlineNs = state.nowNs() + state.config().heartbeatNs()
+                + state.config().electionTimeoutNsMax();
         upgrade = state.upgrade();
         term = state.role() == Role.LEADER ? state.term() : 0;
-        round = parts.lease.rounds().newest() + 1;
+        round = raft.reads.lease.rounds().newest() + 1;
     }
 
     /** Takes the next step. Call it in each duty cycle. */
@@ -58,7 +60,7 @@ public final class UpgradeAttempt {
         if (!isAgreed) {
             return askMembers();
         }
-        if (parts.leader.room(UpgradeEntry.LENGTH) > 0) {
+        if (leader.room(UpgradeEntry.LENGTH) > 0) {
             upgrade.append(term);
         }
         return State.UNDER_WAY;
@@ -67,7 +69,7 @@ public final class UpgradeAttempt {
     private State askMembers() {
         final List<Integer> silent = state.configuration().members().stream()
                 .map(Configuration.Member::id).filter(id -> id != state.id()
-                        && parts.leader.tracker().progress(id).acknowledgedRound() < round)
+                        && leader.tracker.progress(id).acknowledgedRound() < round)
                 .toList();
         if (!silent.isEmpty() && state.nowNs() - deadlineNs < 0) {
             return State.UNDER_WAY;

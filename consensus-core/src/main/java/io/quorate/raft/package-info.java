@@ -14,16 +14,16 @@
  *
  * <p><b>Where each rule is implemented</b> (section of the paper; "t" marks the thesis):
  * <pre>
- *   5.1           terms of received messages      MessageRouter, StaleLeaderNotice
- *   5.2, 9.6t     elections and pre-vote          Candidate, VoteResponder
+ *   5.1           terms of received messages      MessageRouter
+ *   5.2, 9.6t     elections and pre-vote          Election
  *   5.2           election timer, health checks   ElectionTimer, PeerHealthChecks
  *   5.3           entries accepted, conflicts     Follower, ReceivedEntries
- *   5.3           entries sent, flow control      Leader, EntrySender, Progress, InflightWindow
+ *   5.3           entries sent, flow control      Leader, EntrySender, ReplicationProgress
  *   5.4.1         up-to-date logs                 RaftLog
  *   5.4.2, 8      commit only the own term        Leader
  *   6, 4t         membership, joint consensus     Membership, Reconfiguration, Quorum
  *   4.2.1t        learners catch up               LearnerCatchUp
- *   4.2.3t        leader stickiness               VoteResponder
+ *   4.2.3t        leader stickiness               LeaderStickiness
  *   3.10t         leadership transfer, priority   LeadershipTransfer, PreferredLeader
  *   6.2t, 6.4.1t  check-quorum, leader lease      Leader, LeaderLease
  *   6.4t          linearizable reads              Reads, ReadIndexRequester, ReadIndexResponder

@@ -144,7 +144,7 @@ public final class Rehearsal {
     void reportLost(final int id) {
         for (final SimulatedNode node : sim.nodes) {
             if (node.isUp() && node.id() != id) {
-                node.raft().condition().onConnectionLost(id);
+                node.raft().onConnectionLost(id);
                 node.wakeSoon();
             }
         }

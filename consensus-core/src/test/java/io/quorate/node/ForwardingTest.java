@@ -62,7 +62,7 @@ class ForwardingTest {
             client.submit(7, "x");
             last.doWork();
             leader.onClose();
-            last.raft().condition().onConnectionLost(cluster.id(leader));
+            last.raft().onConnectionLost(cluster.id(leader));
             last.doWork();
             client.submit(8, "y");
             last.doWork();

@@ -32,7 +32,7 @@ class ConnectionLossTest {
     }
 
     private static void tell(final TestCluster cluster, final int member) {
-        cluster.member(member).raft().condition().onConnectionLost(1);
+        cluster.member(member).raft().onConnectionLost(1);
     }
 
     @ParameterizedTest
@@ -74,7 +74,7 @@ class ConnectionLossTest {
     void aRepeatedRequestForAGrantedVoteIsGrantedAgain() {
         final TestMember voter = new TestMember(3, TestMember.config(3, 3, 1, 0));
         voter.onAppendEntries(1, 1, 0, 0, 0);
-        voter.raft().condition().onConnectionLost(1);
+        voter.raft().onConnectionLost(1);
         voter.cycle(MS);
 
         final List<String> first = voter.onRequestVote(2, 2, 0, 0);
@@ -99,7 +99,7 @@ class ConnectionLossTest {
         final TestMember member = new TestMember(3, TestMember.config(3, 5, 1, 0));
         for (int term = 1; term <= 2; term++) {
             member.onAppendEntries(1, term, 0, 0, 0);
-            member.raft().condition().onConnectionLost(1);
+            member.raft().onConnectionLost(1);
             member.cycle(MS).cycle(SLOT);
             assertEquals(Role.PRE_CANDIDATE, member.raft().role());
             member.onRequestVote(2, term + 1, 0, 0, true);
@@ -140,11 +140,11 @@ class ConnectionLossTest {
     void aFollowerWhoseProcessIsGoneIsInactiveAtOnceUntilItAnswers() {
         final TestCluster cluster = cluster(3, "leader-check", 0);
         cluster.isolate(3);
-        cluster.member(1).raft().condition().onConnectionLost(3);
+        cluster.member(1).raft().onConnectionLost(3);
         cluster.run(MS);
-        assertEquals(1, cluster.member(1).raft().condition().inactivePeers());
+        assertEquals(1, cluster.member(1).raft().status().inactivePeers());
         cluster.heal();
         cluster.run(4 * TIMEOUT_MAX);
-        assertEquals(0, cluster.member(1).raft().condition().inactivePeers());
+        assertEquals(0, cluster.member(1).raft().status().inactivePeers());
     }
 }

@@ -77,7 +77,7 @@ class DetectionTest {
     @Test
     void aLeaderThatReportsBadHealthIsReplacedBeforeItsChecksCouldFail() {
         final TestCluster cluster = cluster(3, "leader-check").elect(1).run(10 * TIMEOUT_MAX);
-        cluster.member(1).raft().condition().judge(Fitness.UNFIT);
+        cluster.member(1).raft().onFitness(Fitness.UNFIT);
         cluster.run(INTERVAL + 4 * HEARTBEAT);
         assertEquals(Role.FOLLOWER, cluster.member(1).raft().role());
         cluster.run(2 * TIMEOUT_MAX);
@@ -87,14 +87,14 @@ class DetectionTest {
     @Test
     void aFollowerThatFailsItsChecksIsInactiveAndRemainsAMember() {
         final TestCluster cluster = cluster(3, "leader-check").elect(1).run(10 * TIMEOUT_MAX);
-        assertEquals(0, cluster.member(1).raft().condition().inactivePeers());
+        assertEquals(0, cluster.member(1).raft().status().inactivePeers());
         cluster.isolate(3);
         cluster.run(WORST_CASE + HEARTBEAT);
-        assertEquals(1, cluster.member(1).raft().condition().inactivePeers());
+        assertEquals(1, cluster.member(1).raft().status().inactivePeers());
         assertEquals(3, cluster.member(1).raft().configuration().members().size());
         cluster.heal();
         cluster.run(2 * TIMEOUT_MAX);
-        assertEquals(0, cluster.member(1).raft().condition().inactivePeers());
+        assertEquals(0, cluster.member(1).raft().status().inactivePeers());
     }
 
     @Test
@@ -162,7 +162,7 @@ class DetectionTest {
     }
 
     private static TestMember win(final TestMember member) {
-        member.cycle(member.raft().parts().electionTimer.deadlineNs() - member.nowNs()
+        member.cycle(member.raft().election.timer.deadlineNs() - member.nowNs()
                 - TIMEOUT_MAX);
         return member.becomeLeader();
     }
@@ -174,6 +174,6 @@ class DetectionTest {
     }
 
     private static long waitNs(final TestMember member) {
-        return member.raft().parts().electionTimer.deadlineNs() - member.nowNs();
+        return member.raft().election.timer.deadlineNs() - member.nowNs();
     }
 }

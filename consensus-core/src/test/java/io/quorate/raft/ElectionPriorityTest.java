@@ -58,9 +58,9 @@ class ElectionPriorityTest {
         assertEquals(List.of(1), cluster.leaders());
         cluster.isolate(1);
         final long slotNs = TestMember.config(2, 3, 2, 0).electionSlotNs();
-        cluster.member(3).raft().condition().onConnectionLost(1);
+        cluster.member(3).raft().onConnectionLost(1);
         cluster.run(2 * slotNs);
-        cluster.member(2).raft().condition().onConnectionLost(1);
+        cluster.member(2).raft().onConnectionLost(1);
         cluster.run(slotNs);
         assertTrue(cluster.leaders().contains(2), "" + cluster.leaders());
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  */
 class LastLeaderMessageTest {
     private static long heardNs(final TestMember member) {
-        return member.raft().condition().leaderHeardNs();
+        return member.raft().status().leaderHeardNs();
     }
 
     @Test

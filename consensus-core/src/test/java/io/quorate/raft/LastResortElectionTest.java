@@ -33,7 +33,7 @@ class LastResortElectionTest {
                 TIMEOUT_MIN,
                 TIMEOUT_MAX, id).withLimits(4, 1 << 20, 16))).toArray(TestMember[]::new));
         if (flaw == Flaw.UNHEALTHY) {
-            cluster.member(3).raft().condition().judge(Fitness.NEEDED);
+            cluster.member(3).raft().onFitness(Fitness.NEEDED);
         }
         return cluster.elect(1).run(5 * HEARTBEAT);
     }
@@ -76,7 +76,7 @@ class LastResortElectionTest {
     void anInterimLeaderStaysIfNoBetterMemberAnswers(final Flaw flaw) {
         final TestCluster cluster = ledByFirst(flaw, 3);
         cluster.isolate(1);
-        cluster.member(2).raft().condition().judge(Fitness.UNFIT);
+        cluster.member(2).raft().onFitness(Fitness.UNFIT);
         cluster.runUntil("leader", () -> cluster.member(3).raft().role() == Role.LEADER);
         cluster.run(TIMEOUT_MIN);
         assertTrue(cluster.member(3).propose() > 0);
@@ -91,7 +91,7 @@ class LastResortElectionTest {
         cluster.isolate(4);
         cluster.cut(2, 5);
         cluster.cut(5, 2);
-        cluster.member(5).raft().condition().judge(Fitness.UNFIT);
+        cluster.member(5).raft().onFitness(Fitness.UNFIT);
         for (int second = 0; second < 8; second++) {
             cluster.run(1_000 * MS);
         }
@@ -102,7 +102,7 @@ class LastResortElectionTest {
     @Test
     void theOnlyVoterLeadsHoweverUnhealthyItIs() {
         final TestMember alone = new TestMember(1, 1);
-        alone.raft().condition().judge(Fitness.UNFIT);
+        alone.raft().onFitness(Fitness.UNFIT);
         alone.timeOut().cycle().cycle();
         assertEquals(Role.LEADER, alone.raft().role());
         assertTrue(alone.propose() > 0);

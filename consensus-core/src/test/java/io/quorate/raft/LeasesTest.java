@@ -84,7 +84,7 @@ class LeasesTest {
     }
 
     private boolean isFree(final int id) {
-        return cluster.member(id).raft().condition().standing().member().promisedNs() <= 0;
+        return cluster.member(id).raft().status().standing().member().promisedNs() <= 0;
     }
 
     /** Answers decided before the pause are still sent; later requests are checked again. */

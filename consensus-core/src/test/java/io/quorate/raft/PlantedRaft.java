@@ -24,15 +24,15 @@ public final class PlantedRaft {
 
     /** An empty member waits for silent ones only for an election timeout. */
     public static void foundsWithoutTheSilent(final Raft raft) {
-        if (!raft.parts().bootstrap.isOrdered()) {
-            raft.parts().bootstrap.order();
+        if (!raft.election.bootstrap.isOrdered()) {
+            raft.election.bootstrap.order();
         }
     }
 
     /** Learners count as voters, but not for themselves. */
     public static void countsLearners(final Raft raft) {
         count(raft, raft.configuration(), member -> member.isVoter()
-                || member.before() == MemberRole.LEARNER && member.id() != raft.parts().state.id());
+                || member.before() == MemberRole.LEARNER && member.id() != raft.state.id());
     }
 
     /** A configuration takes effect only once it is committed. */
@@ -69,13 +69,13 @@ public final class PlantedRaft {
 
     /** The lease starts when acknowledgements arrive, not when the round was sent. */
     public static void leaseFromReceipt(final Raft raft, final long nowNs) {
-        final HeartbeatSendTimes rounds = raft.parts().lease.rounds();
+        final HeartbeatSendTimes rounds = raft.reads.lease.rounds();
         Arrays.fill((long[]) PlantedFields.get(rounds, "timesNs"), nowNs);
     }
 
     /** A transfer of leadership never times out. */
     public static void transfersForEver(final Raft raft) {
-        PlantedFields.set(raft.parts().transfer, "timeoutNs", Long.MAX_VALUE / 4);
+        PlantedFields.set(raft.leader.transfer, "timeoutNs", Long.MAX_VALUE / 4);
     }
 
     /** A member votes although its log does not contain it. */
@@ -85,28 +85,28 @@ public final class PlantedRaft {
             @SuppressWarnings("unchecked")
             final Deque<Object> entries = (Deque<Object>) PlantedFields.get(membership, "entries");
             entries.addLast(PlantedFields.make(entries.getFirst(), -1L,
-                    Configuration.ofVoters(List.of(raft.parts().state.id()))));
+                    Configuration.ofVoters(List.of(raft.state.id()))));
         }
     }
 
     /** A member of priority 0 never starts an election, even if there is no leader. */
     public static void vetoesItself(final Raft raft) {
-        PlantedFields.set(raft.parts().candidate, "lastResortNs", Long.MAX_VALUE);
+        PlantedFields.set(raft.election, "lastResortNs", Long.MAX_VALUE);
     }
 
     /** A recovery leaves a member at priority 0, so that it starts no election. */
-    public static void recoversUnwilling(final Raft raft, final long nowNs) {
+    public static void recoversUnwilling(final Raft raft) {
         final Configuration recovered = raft.configuration();
         if (recovered.isForced() && ElectionPriority.priority(
                 raft.membership().asOf(raft.configurationIndex() - 1),
-                raft.parts().state.id()) == 0) {
-            raft.parts().electionTimer.waitForLeader(nowNs);
+                raft.state.id()) == 0) {
+            raft.election.timer.waitForLeader();
         }
     }
 
     /** A candidate yields to a preferred one every time. */
     public static void makesWayAgain(final Raft raft) {
-        PlantedFields.set(raft.parts().electionTimer, "hasYielded", false);
+        PlantedFields.set(raft.election.timer, "hasYielded", false);
     }
 
     /**
@@ -115,7 +115,7 @@ public final class PlantedRaft {
      * @param matches the match indexes of the last cycle, by member; of one leader in one term
      */
     public static void remembersRemoved(final Raft raft, final Map<Integer, Long> matches) {
-        for (final ReplicationProgress peer : raft.parts().leader.tracker().peers()) {
+        for (final ReplicationProgress peer : raft.leader.tracker.peers()) {
             final long match = Math.max(peer.matchIndex(), matches.getOrDefault(peer.id, 0L));
             matches.put(peer.id, match);
             if (peer.matchIndex() < match) {
@@ -126,25 +126,25 @@ public final class PlantedRaft {
 
     /** A leader accepts replies from before their sender was removed and added again. */
     public static void hearsRemoved(final Raft raft) {
-        for (final ReplicationProgress peer : raft.parts().leader.tracker().peers()) {
+        for (final ReplicationProgress peer : raft.leader.tracker.peers()) {
             PlantedFields.set(peer, "firstRound", 0L);
         }
     }
 
     /** A transfer goes on after its target was removed, and waits for its log for ever. */
     public static void transfersToRemoved(final Raft raft) {
-        final RaftParts parts = raft.parts();
-        final ReplicationProgress target = (ReplicationProgress) PlantedFields.get(parts.transfer,
-                "target");
+        final ReplicationProgress target =
+                (ReplicationProgress) PlantedFields.get(raft.leader.transfer,
+                        "target");
         final boolean isWaiting = raft.role() == Role.LEADER
                 && raft.transferOutcome() == TransferOutcome.UNDER_WAY;
         final Configuration.Member member =
                 isWaiting ? raft.configuration().member(target.id) : null;
         if (isWaiting && (member == null || member.after() != MemberRole.VOTER)) {
-            final ReplicationProgress never = new ReplicationProgress(raft.parts().state.id(),
-                    MemberSlots.SELF, (RaftConfig) PlantedFields.get(parts, "config"));
-            never.begin(1, 0, raft.parts().state.nowNs());
-            PlantedFields.set(parts.transfer, "target", never);
+            final ReplicationProgress never = new ReplicationProgress(raft.state.id(),
+                    MemberSlots.SELF, raft.state.config());
+            never.begin(1, 0, raft.state.nowNs());
+            PlantedFields.set(raft.leader.transfer, "target", never);
         }
     }
 }

@@ -152,7 +152,7 @@ class RaftPaperTest {
     }
 
     private static long timeToNextElection(final TestMember member) {
-        return member.raft().parts().electionTimer.deadlineNs() - member.nowNs();
+        return member.raft().election.timer.deadlineNs() - member.nowNs();
     }
 
     /** 14, 15: in few of a thousand elections two members start within a millisecond. */
@@ -164,7 +164,7 @@ class RaftPaperTest {
             for (int id = 0; id < deadlines.length; id++) {
                 deadlines[id] = new TestMember(1, TestMember.config(1, 5, seed * 31L + id, 0))
                         .raft()
-                        .parts().electionTimer.deadlineNs();
+                        .election.timer.deadlineNs();
             }
             final long[] sorted = LongStream.of(deadlines).sorted().toArray();
             conflicts += sorted[1] - sorted[0] < TestMember.MS ? 1 : 0;

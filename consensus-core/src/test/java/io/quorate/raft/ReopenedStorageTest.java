@@ -52,10 +52,10 @@ class ReopenedStorageTest {
         third.restart();
         cluster.cut(1, 3);
         cluster.run(2 * TIMEOUT_MAX);
-        assertTrue(leader.condition().isDegraded());
+        assertTrue(leader.troubles().isDegraded());
         cluster.heal();
         cluster.run(2 * TIMEOUT_MAX);
-        assertEquals(false, leader.condition().isDegraded());
+        assertEquals(false, leader.troubles().isDegraded());
     }
 
     @Test
@@ -81,7 +81,7 @@ class ReopenedStorageTest {
         late.forEach(cluster.member(1)::receive);
         cluster.member(1).cycle();
         assertTrue(leader.commitIndex() < unacknowledged, "the late reply was counted");
-        assertTrue(leader.condition().staleReplies() > 0);
+        assertTrue(leader.status().staleReplies() > 0);
         cluster.run(5 * HEARTBEAT);
         assertTrue(leader.commitIndex() >= unacknowledged);
     }

@@ -30,7 +30,7 @@ class SplitVoteTest {
         assertEquals(List.of(1), cluster.leaders());
         cluster.isolate(1);
         for (int id = 2; id <= n; id++) {
-            cluster.member(id).raft().condition().onConnectionLost(1);
+            cluster.member(id).raft().onConnectionLost(1);
         }
         return cluster;
     }

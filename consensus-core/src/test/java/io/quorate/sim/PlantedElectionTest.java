@@ -45,7 +45,7 @@ class PlantedElectionTest {
                 .with(Fault.PRIORITIES, Fault.RECOVERY).plant(new MessageForger() {
                     @Override
                     void onCycle(final SimulatedNode node) {
-                        PlantedRaft.recoversUnwilling(node.raft(), node.clock().nanoTime());
+                        PlantedRaft.recoversUnwilling(node.raft());
                     }
                 }));
     }

@@ -50,7 +50,7 @@ final class MemberEventLog {
             isEstablished = true;     // a leader commits first the entry that opens its term
             note(Kind.ESTABLISHED);
         }
-        heardNs = raft.condition().leaderHeardNs();
+        heardNs = raft.status().leaderHeardNs();
         lastIndex = raft.lastIndex();
     }
 
@@ -78,7 +78,7 @@ final class MemberEventLog {
     /** Called before the fields change: the leader's last message may have come in this cycle. */
     private void onLost(final Raft raft) {
         final boolean isAnotherHeard = raft.leaderId() != 0 && raft.leaderId() != member;
-        note(Kind.LAST_HEARD, (isAnotherHeard ? heardNs : raft.condition().leaderHeardNs())
+        note(Kind.LAST_HEARD, (isAnotherHeard ? heardNs : raft.status().leaderHeardNs())
                 - aheadNs.getAsLong());
     }
 

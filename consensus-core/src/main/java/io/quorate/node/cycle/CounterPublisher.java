@@ -59,7 +59,7 @@ public final class CounterPublisher {
         counters.set(NodeCounter.SNAPSHOT_INDEX, snapshots.newestIndex());
         snapshots.progress().publish(counters);
         counters.set(NodeCounter.CONFIRMED_ROUND, raft.reads().confirmedRound());
-        counters.set(NodeCounter.INACTIVE_PEERS, raft.condition().inactivePeers());
+        counters.set(NodeCounter.INACTIVE_PEERS, raft.status().inactivePeers());
         counters.set(NodeCounter.CONFIGURATION_INDEX, raft.configurationIndex());
         counters.set(NodeCounter.CLUSTER, ClusterHealth.of(raft).ordinal());
         counters.set(NodeCounter.UPGRADED, raft.upgrade().isInEffectAt(raft.commitIndex()) ? 1 : 0);
@@ -68,13 +68,13 @@ public final class CounterPublisher {
         counters.set(NodeCounter.READS_WAITING, pipeline.reads.waiting());
         counters.set(NodeCounter.SESSIONS, pipeline.sessions.size());
         counters.set(NodeCounter.MALFORMED_ENTRIES, raft.malformed());
-        counters.set(NodeCounter.STALE_INCARNATION, raft.condition().staleReplies());
+        counters.set(NodeCounter.STALE_INCARNATION, raft.status().staleReplies());
         counters.set(NodeCounter.REFUSED, raft.refused());
         counters.set(NodeCounter.TRANSPORT_LOST, lost.lost());
         counters.set(NodeCounter.TRANSPORT_REFUSED, lost.refused());
         counters.set(NodeCounter.TRANSPORT_RECONNECTS, lost.reconnects());
         counters.set(NodeCounter.TRANSPORT_ERRORS, lost.errors());
-        counters.set(NodeCounter.LEADER_HEARD_NS, raft.condition().leaderHeardNs());
+        counters.set(NodeCounter.LEADER_HEARD_NS, raft.status().leaderHeardNs());
         counters.set(NodeCounter.LINK_ENDED_NS, liveness.endedNs());
         elections.publish(raft, nowNs);
         published.publish();

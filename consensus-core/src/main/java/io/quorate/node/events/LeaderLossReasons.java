@@ -29,7 +29,7 @@ final class LeaderLossReasons implements LeadershipEvents.Reasons {
             return raft.transferOutcome() == TransferOutcome.UNDER_WAY ? TRANSFERRED
                     : isNewerTerm ? SUPERSEDED : ISOLATED;
         }
-        final long heardNs = raft.condition().leaderHeardNs();
+        final long heardNs = raft.status().leaderHeardNs();
         final long endedNs = links.endedNs();
         if (endedNs != 0 && endedNs - heardNs > -SECOND_NS && !links.isWatching(leaderId)) {
             return ENDED;

@@ -65,7 +65,7 @@ public final class HealthPolicy {
         monitor.onApply(raft.commitIndex(), appliedIndex);
         final boolean isHealthy = monitor.judge() == Health.HEALTHY;
         leaderSeenNs = raft.leaderId() == 0 ? leaderSeenNs : nowNs;
-        raft.condition().judge(isHealthy ? Fitness.FIT
+        raft.onFitness(isHealthy ? Fitness.FIT
                 : nowNs - leaderSeenNs < electAfterNs ? Fitness.UNFIT : Fitness.NEEDED);
         dueNs = nextDeadlineNs(nowNs);
         healthyNs = isHealthy ? nowNs : healthyNs;
@@ -92,7 +92,7 @@ public final class HealthPolicy {
 
     private int transfer(final long nowNs) {
         final boolean isBegun = raft.transfer(ANYBODY) > 0;
-        raft.condition().startTransferTimer(nowNs);
+        raft.startTransferTimer(nowNs);
         mayTransferNs = nowNs + (isBegun ? quietNs : retryNs);
         transfers += isBegun ? 1 : 0;
         return isBegun ? 1 : 0;

@@ -84,7 +84,7 @@ public final class MetricsSampler {
         for (int i = 0; i < all.size(); i++) {
             final Follower follower = all.get(i);
             follower.lag.setRelease(isLeader
-                    ? raft.lastIndex() - raft.condition().matchIndex(follower.id) : UNKNOWN);
+                    ? raft.lastIndex() - raft.status().matchIndex(follower.id) : UNKNOWN);
         }
     }
 

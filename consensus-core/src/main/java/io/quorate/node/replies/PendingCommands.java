@@ -210,6 +210,6 @@ public final class PendingCommands {
     private void answer(final int at, final long entry, final Outcome outcome, final long index,
             final DirectBuffer reply, final int length) {
         router.send(ranges[at + REQUESTER], ranges[at + CORRELATION] + entry, outcome,
-                raft.condition().reachableLeader(), index, reply, length);
+                raft.status().reachableLeader(), index, reply, length);
     }
 }

@@ -111,7 +111,7 @@ public final class ForwardedRequests {
     /** Answers requests that have timed out or whose leader is gone; returns how many. */
     int expire(final long now) {
         nowNs = now;
-        final int reachable = raft.condition().reachableLeader();
+        final int reachable = raft.status().reachableLeader();
         final boolean isOver = raft.term() != term || reachable != leaderId;
         term = raft.term();
         leaderId = reachable;

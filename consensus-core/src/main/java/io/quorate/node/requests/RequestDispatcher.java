@@ -178,6 +178,6 @@ public final class RequestDispatcher implements ClientHandler {
 
     private void refuse(final Request request, final Outcome outcome, final DirectBuffer why) {
         router.send(request.requester(), request.correlation(), outcome,
-                raft.condition().reachableLeader(), 0, why, why.capacity());
+                raft.status().reachableLeader(), 0, why, why.capacity());
     }
 }

@@ -40,7 +40,7 @@ final class TransferChecker {
     /** A leader begins to hand over to that member, or to the best there is. */
     void onBegin(final SimulatedNode node, final int to) {
         targets[node.id()] = to;
-        askedFor[node.id()] = node.raft().condition().transferAttempts();
+        askedFor[node.id()] = node.raft().status().transferAttempts();
         hasLeft[node.id()] = false;
     }
 
@@ -55,14 +55,14 @@ final class TransferChecker {
             terms[id] = 0;
         } else if (isNew(node)) {
             terms[id] = node.raft().term();
-            numbers[id] = node.raft().condition().transferAttempts();
+            numbers[id] = node.raft().status().transferAttempts();
             beganNs[id] = node.clock().nanoTime();
         } else if (node.cycleBeganNs() - beganNs[id] > boundNs) {
             checks.fail("transfer: node {} still hands over in term {}, more than {} us after it "
                     + "began to", id, terms[id], boundNs / 1000);
         }
         final boolean isToEnd = isUnderWay(node) && targets[id] != 0
-                && askedFor[id] == node.raft().condition().transferAttempts()
+                && askedFor[id] == node.raft().status().transferAttempts()
                 && !isStaying(node, targets[id]);
         if (isToEnd && !hasLeft[id]) {
             leftNs[id] = node.clock().nanoTime();
@@ -87,6 +87,6 @@ final class TransferChecker {
 
     private boolean isNew(final SimulatedNode node) {
         return terms[node.id()] != node.raft().term()
-                || numbers[node.id()] != node.raft().condition().transferAttempts();
+                || numbers[node.id()] != node.raft().status().transferAttempts();
     }
 }

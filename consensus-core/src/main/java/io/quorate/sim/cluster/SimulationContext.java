@@ -141,7 +141,7 @@ public final class SimulationContext {
     /** A leader is told to hand over, to that member or to the best there is; it may refuse. */
     public void transfer(final SimulatedNode leader, final int to) {
         if (leader.raft().transfer(to) > 0) {
-            leader.raft().condition().startTransferTimer(leader.clock().nanoTime());
+            leader.raft().startTransferTimer(leader.clock().nanoTime());
             checks.onTransfer(leader, to);
             struck(Fault.TRANSFER, leader);
             leader.wakeSoon();

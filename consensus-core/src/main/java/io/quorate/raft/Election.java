@@ -1,0 +1,276 @@
+package io.quorate.raft;
+
+import io.quorate.port.Outbound;
+import io.quorate.port.VoteStore;
+import io.quorate.wire.Message;
+import io.quorate.wire.RequestVote;
+import io.quorate.wire.VoteRefusal;
+import io.quorate.wire.VoteReply;
+
+/**
+ * Elects the leader (§5.2), and makes every change of this member's role. A follower whose timer
+ * expires becomes a candidate and asks all voters. A voter gives one vote in each term, to a
+ * candidate whose log is at least as up to date as its own. A quorum of votes makes a leader.
+ * <pre>
+ *   FOLLOWER -- timeout --> PRE_CANDIDATE -- quorum --> CANDIDATE -- quorum --> LEADER
+ *      ^                          |                        |                      |
+ *      +---- a leader, a newer term, or a refusal by a quorum ---- or no quorum --+
+ * </pre>
+ * A pre-vote comes first (thesis §9.6), so that a member raises its term only if it can win. All
+ * decisions are made here. The extensions only delay or forbid a step: {@link LeaderStickiness},
+ * {@link ElectionPriority} and {@link BootstrapGuard}.
+ */
+final class Election {
+    private static final int LAST_RESORT_TIMEOUTS = 3;     // as health.stand-after by default
+
+    final ElectionTimer timer;
+    final LeaderStickiness stickiness;
+    final BootstrapGuard bootstrap;
+    final VoteTally tally;
+    private final VoteReplyQueue replies;
+    private final RaftState state;
+    private final Reads reads;
+    private final Follower follower;
+    private final Leader leader;
+    private final long priorityDelayNs;   // long enough for a preferred member to start first
+    private final long lastResortNs;      // without a leader, until members of priority 0 start too
+
+    Election(final RaftState state, final Reads reads, final Follower follower,
+            final Leader leader) {
+        this.state = state;
+        this.reads = reads;
+        this.follower = follower;
+        this.leader = leader;
+        timer = new ElectionTimer(state);
+        stickiness = new LeaderStickiness(state, timer);
+        bootstrap = new BootstrapGuard(state);
+        tally = new VoteTally(state, bootstrap);
+        replies = new VoteReplyQueue(state, stickiness, bootstrap);
+        final RaftConfig config = state.config();
+        priorityDelayNs = config.electionTimeoutNsMax() - config.electionTimeoutNsMin()
+                + config.heartbeatNs();
+        lastResortNs = LAST_RESORT_TIMEOUTS * config.electionTimeoutNsMax();
+    }
+
+    // ---- a follower waits for its leader --------------------------------------------------------
+
+    /** The leader of this term has sent entries, a heartbeat or a part of a snapshot. */
+    void onHeartbeat(final Message message, final long promiseNs) {
+        timer.onHeartbeat();
+        stickiness.onPromiseRequested(promiseNs);
+        bootstrap.onLeaderMessage(message);
+    }
+
+    /** Lets the heartbeats of this cycle count from now on, and checks for a silent leader. */
+    void runTimer() {
+        stickiness.onTime(timer.hasHeartbeat());
+        timer.onTime();
+    }
+
+    /** Starts a pre-vote if the timer has expired and no promise forbids it (thesis §6.4.1). */
+    void startIfDue() {
+        if (!timer.isElectionDue()) {
+            return;
+        }
+        final boolean mayStart = mayLead() && isWilling();
+        if (mayStart && state.nowNs() - dueNs() < 0) {
+            return;
+        }
+        if (mayStart && stickiness.promiseLeftNs() <= -timer.rankDelayNs()) {
+            startPreVote();
+        } else if (!state.membership().mayLead(state.commitIndex()) || !isWilling()) {
+            timer.waitForLeader();
+            stickiness.end();                         // the timer has just cleared its suspicion
+            becomeFollower(state.term(), 0);
+            bootstrap.begin();                        // so that it can tell what it waits for
+        }
+    }
+
+    /** When this member starts an election if no leader appears; preferred members come first. */
+    long dueNs() {
+        return timer.deadlineNs() + (timer.isLeaderGone() ? 0
+                : ElectionPriority.delayNs(state.configuration(), state.id(), priorityDelayNs));
+    }
+
+    /** Whether this member is a voter, with the storage that the cluster knows. */
+    boolean mayLead() {
+        return state.membership().mayLead(state.commitIndex()) && !state.isDisplaced();
+    }
+
+    /** Whether log, priority and health allow an election now. */
+    private boolean isWilling() {
+        return !bootstrap.waitsForLog()
+                && ElectionPriority.isWilling(state, timer.leaderlessNs() >= lastResortNs);
+    }
+
+    // ---- a candidate asks for votes -------------------------------------------------------------
+
+    /** Starts an election with its pre-vote. */
+    void startPreVote() {
+        timer.startElection();
+        stickiness.end();                             // stays ended if this election fails
+        becomeCandidate(Role.PRE_CANDIDATE);
+        countVotes();
+    }
+
+    /** Asks for votes at once, whatever was promised, as the leader wishes (thesis §3.10). */
+    void startForTransfer() {
+        timer.restart();
+        becomeCandidate(Role.CANDIDATE);
+        tally.markAsTransfer();
+    }
+
+    /** Records a voter's answer, or adopts its newer term. */
+    void onVoteReply(final VoteReply reply, final int slot) {
+        bootstrap.onReply(reply, slot);
+        final boolean isPreVoteForNextTerm = reply.isGranted() && reply.isPreVote()
+                && reply.term() == state.term() + 1;
+        if (reply.term() > state.term() && !isPreVoteForNextTerm) {
+            becomeFollower(reply.term(), 0);
+        } else {
+            tally.record(reply, slot, timer.isLeaderGone());
+        }
+    }
+
+    /** Acts on the votes so far: goes on to the real vote, leads, gives up, or starts again. */
+    void countVotes() {
+        if (!state.membership().mayLead(state.commitIndex()) || bootstrap.waitsForLog()
+                || tally.isLost()) {
+            becomeFollower(state.term(), 0);
+        } else if (tally.isWon() && state.role() == Role.PRE_CANDIDATE) {
+            timer.startElectionRound();
+            becomeCandidate(Role.CANDIDATE);
+        } else if (tally.isWon()) {
+            becomeLeader();
+        } else if (timer.isElectionDue()) {
+            timer.startElection();
+            becomeCandidate(Role.PRE_CANDIDATE);
+        }
+    }
+
+    // ---- a voter answers ------------------------------------------------------------------------
+
+    /** Grants or refuses a vote or pre-vote. A voter that has a leader keeps its term. */
+    void onRequestVote(final RequestVote request, final int slot) {
+        final boolean isTransfer = request.isTransfer() && !request.isPreVote();
+        if (request.isInquiry()) {
+            replies.add(request, slot, bootstrap.answerInquiry(request));
+        } else if (!isTransfer && stickiness.remainingNs() > 0) {
+            replies.add(request, slot, stickiness.refusal());
+        } else {
+            replies.add(request, slot, vote(request));
+        }
+    }
+
+    /** Returns why the vote is refused; {@link VoteRefusal#NONE} if it is granted. */
+    private VoteRefusal vote(final RequestVote request) {
+        if (!request.isPreVote() && request.term() > state.term()) {
+            becomeFollower(request.term(), 0);
+            stickiness.end();                         // or a repeated request would be refused
+        }
+        final VoteRefusal refusal = refusal(request);
+        if (refusal == VoteRefusal.NONE && request.isPreVote()) {
+            yieldIfPreferred(request.from());
+        } else if (refusal == VoteRefusal.NONE) {
+            timer.restart();
+            state.voteFor(request.from());
+        }
+        return refusal;
+    }
+
+    private VoteRefusal refusal(final RequestVote request) {
+        if (!state.membership().hasBeenMember()) {
+            return VoteRefusal.NOT_NAMED;
+        }
+        final boolean isFounding = request.lastIndex() == 0 && state.lastIndex() == 0;
+        if (isFounding) {
+            bootstrap.begin();
+        }
+        if (isFounding && bootstrap.knowsLog(request.isOrdered())) {
+            return VoteRefusal.ANOTHER_HAS_LOG;
+        }
+        if (!isVoteFree(request)) {
+            return VoteRefusal.VOTED;
+        }
+        if (!state.log().isUpToDate(request.lastIndex(), request.lastTerm())) {
+            return VoteRefusal.LOG_BEHIND;
+        }
+        // Older builds ask for votes without the answers of all.
+        return isFounding && !request.isPreVote() && !request.hasAskedAll()
+                ? VoteRefusal.ASKS_FIRST : VoteRefusal.NONE;
+    }
+
+    /** One vote in each term, first come, first served (§5.2); pre-votes are for a newer term. */
+    private boolean isVoteFree(final RequestVote request) {
+        if (request.isPreVote() && request.term() > state.term()) {
+            return true;
+        }
+        final boolean isFree = state.votedFor() == VoteStore.NOBODY
+                || state.votedFor() == request.from();
+        return request.term() == state.term() && isFree && state.leaderId() == 0;
+    }
+
+    /**
+     * Ends this member's own pre-vote in favour of a preferred candidate, when both know at the
+     * same time that their leader's process has ended. If both went on to a real election, neither
+     * would get the other's vote. The other's log holds all that this one's does, or its pre-vote
+     * would have been refused. It happens only once until a leader is known: the other may be able
+     * to send but not to receive, and then never wins.
+     */
+    private void yieldIfPreferred(final int otherId) {
+        if (state.role() == Role.PRE_CANDIDATE && timer.isLeaderGone()
+                && ElectionPriority.isPreferred(state.configuration(), otherId, state.id())
+                && timer.mayYield()) {
+            timer.yieldElection();
+            becomeFollower(state.term(), 0);
+        }
+    }
+
+    /** Sends the answers that this member owes as a voter. */
+    int emitReplies(final Outbound outbound) {
+        return replies.emit(outbound);
+    }
+
+    // ---- roles ----------------------------------------------------------------------------------
+
+    /**
+     * Makes this member a follower.
+     *
+     * @param term     this term or a newer one, which is adopted
+     * @param leaderId the leader; 0 while none is known
+     */
+    void becomeFollower(final long term, final int leaderId) {
+        if (state.role() == Role.LEADER) {
+            timer.restart();
+            leader.onSteppedDown();
+        }
+        state.changeRole(Role.FOLLOWER, leaderId);
+        reads.onLeadershipChange();
+        if (term > state.term()) {
+            timer.forgetLeader();
+            state.startTerm(term, VoteStore.NOBODY);
+        }
+        follower.begin();
+    }
+
+    /** Starts a pre-vote in this term, or a vote in the next one. The member votes for itself. */
+    private void becomeCandidate(final Role next) {
+        state.changeRole(next, 0);
+        reads.onLeadershipChange();
+        if (next == Role.CANDIDATE) {
+            state.startTerm(state.term() + 1, state.id());
+            state.upgrade().onElection();
+        }
+        tally.begin();
+    }
+
+    /** A leader that has won only as a last resort, and was not chosen, hands over at once. */
+    private void becomeLeader() {
+        timer.onElected();
+        state.checkInvariants();                      // of the messages received as a candidate
+        state.changeRole(Role.LEADER, state.id());
+        follower.snapshots.abandon();
+        reads.onLeadershipChange();
+        leader.begin(state.nowNs(), !tally.isTransfer() && ElectionPriority.isLastResort(state));
+    }
+}

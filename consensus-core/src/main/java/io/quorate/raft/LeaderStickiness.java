@@ -1,0 +1,70 @@
+package io.quorate.raft;
+
+import io.quorate.wire.VoteRefusal;
+
+/**
+ * Makes a member that has heard from a leader refuse all other candidates for a while, for two
+ * reasons (thesis §4.2.3, §6.4.1):
+ * <pre>
+ *   message ----- stickiness: the shortest election timeout -----| ends early on own suspicion
+ *           ----- promise: as long as the leader asked for ------| always kept, after a restart too
+ * </pre>
+ */
+final class LeaderStickiness {
+    private final RaftState state;
+    private final ElectionTimer timer;
+    private long requestedPromiseNs;                 // the longest since the last onTime
+    private long stickyUntilNs;
+    private long promisedUntilNs;
+
+    /** After a restart, the longest promise ever given counts again in full. */
+    LeaderStickiness(final RaftState state, final ElectionTimer timer) {
+        this.state = state;
+        this.timer = timer;
+        promisedUntilNs = state.nowNs() + state.promiseNs();
+        stickyUntilNs = state.nowNs();
+    }
+
+    /** A message of the leader asks for a promise of that length. */
+    void onPromiseRequested(final long promiseNs) {
+        requestedPromiseNs = Math.max(requestedPromiseNs, promiseNs);
+    }
+
+    /** Extends stickiness and promise from now on, if this cycle has brought a heartbeat. */
+    void onTime(final boolean hasHeartbeat) {
+        if (hasHeartbeat) {
+            stickyUntilNs = state.nowNs() + state.config().electionTimeoutNsMin();
+            if (requestedPromiseNs > state.promiseNs()) {
+                state.extendPromise(requestedPromiseNs);
+            }
+            promisedUntilNs = state.nowNs() + Math.max(promiseLeftNs(), requestedPromiseNs);
+        }
+        requestedPromiseNs = 0;
+    }
+
+    /** Ends the stickiness, so that others may have this member's vote. The promise stays. */
+    void end() {
+        stickyUntilNs = state.nowNs();
+    }
+
+    /** How long a promise still keeps this member from starting an election; 0 or less if none. */
+    long promiseLeftNs() {
+        return promisedUntilNs - state.nowNs();
+    }
+
+    /** How long this member still refuses every candidate, whatever its log; 0 if it does not. */
+    long remainingNs() {
+        if (state.role() == Role.LEADER) {
+            return state.config().electionTimeoutNsMin();    // a leader has contact with a quorum
+        }
+        final long promised = Math.max(0, promiseLeftNs());
+        final boolean isWithoutLeader = state.role() != Role.FOLLOWER || timer.isLeaderSuspected();
+        return isWithoutLeader ? promised : Math.max(promised, stickyUntilNs - state.nowNs());
+    }
+
+    /** The reason to give a candidate while {@link #remainingNs} is above 0. */
+    VoteRefusal refusal() {
+        return state.role() != Role.LEADER && promiseLeftNs() > 0 ? VoteRefusal.PROMISED
+                : VoteRefusal.HEARS_LEADER;
+    }
+}

@@ -1,0 +1,153 @@
+package io.quorate.raft;
+
+import io.quorate.port.Outbound;
+import io.quorate.wire.RequestVote;
+import io.quorate.wire.VoteRefusal;
+import io.quorate.wire.VoteReply;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** Asks the voters for their votes in one election, until each has answered, and counts them. */
+final class VoteTally {
+    private static final long GRANTED = 1;
+    private static final long NONE = 0;
+    private static final long REFUSED = -1;
+    private static final int RETRIES_PER_SLOT = 40;
+
+    private final RaftState state;
+    private final BootstrapGuard bootstrap;
+    private final RequestVote request;
+    private final long[] answers = new long[MemberSlots.CAPACITY]; // by slot
+    private final long[] askAtNs = new long[MemberSlots.CAPACITY];
+    private final VoteRefusal[] refusals = new VoteRefusal[MemberSlots.CAPACITY]; // the newest
+    private final long[] answeredNs = new long[MemberSlots.CAPACITY];
+    private long electionNumber;
+    private long transferTerm;            // of the election that a leader asked this member for
+
+    VoteTally(final RaftState state, final BootstrapGuard bootstrap) {
+        this.state = state;
+        this.bootstrap = bootstrap;
+        request = state.fromSelf(RequestVote.allocated());
+        electionNumber = state.incarnation().firstRequestNumber();
+    }
+
+    /** Starts a pre-vote or a vote, in which only this member's own vote is granted so far. */
+    void begin() {
+        electionNumber++;
+        bootstrap.onElection(electionNumber);
+        Arrays.fill(answers, NONE);
+        Arrays.fill(askAtNs, state.nowNs());
+        answers[MemberSlots.SELF] = GRANTED;
+    }
+
+    /** Notes that the leader has asked for the election of this term. */
+    void markAsTransfer() {
+        transferTerm = state.term();
+    }
+
+    boolean isTransfer() {
+        return state.term() == transferTerm;
+    }
+
+    /**
+     * Records a voter's answer. A voter that refuses only for a while is asked again after it.
+     *
+     * @param isLeaderGone whether the voter is about to learn that its leader's process has ended;
+     *                     it is then asked again sooner
+     */
+    void record(final VoteReply reply, final int slot, final boolean isLeaderGone) {
+        if (isStale(reply, slot)) {
+            return;
+        }
+        refusals[slot] = reply.isGranted() ? VoteRefusal.NONE : reply.refusal();
+        answeredNs[slot] = state.nowNs();
+        if (reply.isGranted()) {
+            answers[slot] = GRANTED;
+        } else if (reply.remainingNs() > 0) {
+            askAtNs[slot] = state.nowNs() + Math.min(reply.remainingNs(), isLeaderGone
+                    ? state.config().electionSlotNs() / RETRIES_PER_SLOT : Long.MAX_VALUE);
+        } else {
+            answers[slot] = REFUSED;
+        }
+    }
+
+    /** Whether a reply belongs to another election, or comes from a voter that has granted. */
+    private boolean isStale(final VoteReply reply, final int slot) {
+        return reply.electionNumber() != electionNumber
+                || reply.isPreVote() != (state.role() == Role.PRE_CANDIDATE)
+                || state.role() != Role.PRE_CANDIDATE && state.role() != Role.CANDIDATE
+                || reply.isGranted() && !reply.isPreVote() && reply.term() != state.term()
+                || answers[slot] == GRANTED;
+    }
+
+    /**
+     * Whether a quorum has granted its votes; this member's own counts once it is durable. With an
+     * empty log it needs the answers of all listed members, too.
+     */
+    boolean isWon() {
+        return quorum().reached(answers) == GRANTED && state.isHardStateDurable()
+                && (state.lastIndex() > 0 || bootstrap.mayFound());
+    }
+
+    /** Whether so many have refused that no quorum is left. */
+    boolean isLost() {
+        return quorum().reached(answers) == REFUSED;
+    }
+
+    /** The newest answers of the other voters, perhaps to an earlier election; allocates. */
+    List<Standing.Ballot> ballots() {
+        final List<Standing.Ballot> ballots = new ArrayList<>();
+        for (final Configuration.Member voter : state.configuration().members()) {
+            final int slot = state.membership().slots().slotOf(voter.id());
+            if (slot != MemberSlots.SELF && quorum().includes(slot)) {
+                ballots.add(new Standing.Ballot(voter.id(), answers[slot] == GRANTED,
+                        refusals[slot], state.nowNs() - answeredNs[slot],
+                        Math.max(0, askAtNs[slot] - state.nowNs())));
+            }
+        }
+        return ballots;
+    }
+
+    private Quorum quorum() {
+        return state.membership().quorum();
+    }
+
+    private boolean isUnanswered(final int slot) {
+        return answers[slot] == NONE && quorum().includes(slot);
+    }
+
+    int emit(final Outbound outbound) {
+        final boolean isPreVote = state.role() == Role.PRE_CANDIDATE;
+        final MemberSlots slots = state.membership().slots();
+        int sent = 0;
+        for (int slot = 0; slot < slots.limit(); slot++) {
+            if (isUnanswered(slot) && state.nowNs() - askAtNs[slot] >= 0) {
+                request.term(isPreVote ? state.term() + 1 : state.term()).preVote(isPreVote)
+                        .last(state.lastIndex(), state.log().lastTerm())
+                        .electionNumber(electionNumber)
+                        .transfer(!isPreVote && isTransfer())
+                        .askedAll(!isPreVote && state.lastIndex() == 0)
+                        .ordered(bootstrap.isOrdered())
+                        .identity(state.identity());
+                request.upgraded(!isPreVote && state.upgrade().isFounding());
+                if (outbound.send(slots.idOf(slot), request)) {
+                    askAtNs[slot] = state.nowNs() + state.config().heartbeatNs();
+                    sent++;
+                }
+            }
+        }
+        return sent;
+    }
+
+    /** When the next request is due, at the latest when this election times out. */
+    long nextDueNs(final long timeoutNs) {
+        long due = bootstrap.nextDueNs(timeoutNs);
+        for (int slot = 0; slot < state.membership().slots().limit(); slot++) {
+            if (isUnanswered(slot) && askAtNs[slot] - due < 0) {
+                due = askAtNs[slot];
+            }
+        }
+        return due;
+    }
+}
