@@ -26,12 +26,6 @@
  * after a snapshot. An answer without room is still sent; only its repetition fails. Refusing the
  * command instead would let one dead client stop all others until its session expires.
  *
- * <p>Replies of more than 32 bytes are kept up to a limit for all sessions together. One that finds
- * no room is still sent to the client that waits for it; only a repetition goes without it. The
- * table needs 64 bytes for each session of its initial limit, and 64 bytes for each kept reply of
- * up to 32 bytes. It allocates only for more sessions or replies than ever before, and for the name
- * of a new session's owner.
- *
  * <p>The owner is in the entry that opens a session, and in no other. The leader checks the sender
  * of each request before it appends it, so the log has no command of a stranger for that session.
  */
