@@ -143,7 +143,7 @@ final class Call {
     static boolean isRefusal(final Outcome outcome) {
         return switch (outcome) {
             case NOT_LEADER, BACK_PRESSURED, OVERLOADED, TOO_LARGE, UNSUPPORTED, OUT_OF_SEQUENCE,
-                    SESSION_EXPIRED -> true;
+                    SESSION_EXPIRED, REFUSED -> true;
             default -> false;
         };
     }

@@ -2,6 +2,7 @@ package io.quorate.client;
 
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
+import io.quorate.security.Right;
 
 /**
  * Chooses the exception for a reply that is no success, and its words.
@@ -19,9 +20,7 @@ record CallExceptions(CallKind kind, Reply reply, AskedMembers asked, int target
             case OVERLOADED -> new OverloadedException(reply.overload(), where());
             case ANSWER_TOO_LONG ->
                 new ReplyTooLongException(reply.index(), reply.text(), where());
-            case REFUSED -> kind == CallKind.READ || kind == CallKind.CHECK
-                    ? new QueryFailedException(Outcome.REFUSED, reply.text() + where())
-                    : new NotAllowedException(reply.text() + where());
+            case REFUSED -> refused();
             case UNSUPPORTED -> unsupported();
             case STOPPED -> new ClientException(Outcome.STOPPED,
                     "the client is closed, and the " + kind + " was not executed");
@@ -38,6 +37,17 @@ record CallExceptions(CallKind kind, Reply reply, AskedMembers asked, int target
             return isClosed ? Outcome.STOPPED : Outcome.NOT_LEADER;
         }
         return reply.outcome();
+    }
+
+    /** A refusal for lack of a right has the code of that right as its index. */
+    private ClientException refused() {
+        final Right missing = Right.ofCode(reply.index());
+        if (missing != null) {
+            return new MissingRightException(missing, reply.text() + where());
+        }
+        return kind == CallKind.READ || kind == CallKind.CHECK
+                ? new QueryFailedException(Outcome.REFUSED, reply.text() + where())
+                : new NotAllowedException(reply.text() + where());
     }
 
     private ClientException unsupported() {

@@ -9,7 +9,7 @@ import io.quorate.node.Outcome;
  */
 public sealed class ClientException extends RuntimeException permits NoLeaderException,
         NobodyAnsweredException, OverloadedException, InDoubtException, QueryFailedException,
-        ReplyTooLongException, NotAllowedException {
+        ReplyTooLongException, NotAllowedException, MissingRightException {
     private static final long serialVersionUID = 1L;
 
     private final Outcome outcome;

@@ -176,6 +176,11 @@ final class ClusterConnection {
             onSessionEnded();
         } else if (outcome == Outcome.SESSIONS_FULL || outcome == Outcome.UNSUPPORTED) {
             refuseAll(outcome);
+        } else if (outcome == Outcome.REFUSED) {         // its key may not write
+            for (Call call = waiting.poll(); call != null; call = waiting.poll()) {
+                call.fail(outcome, reply);
+                call.release();
+            }
         } else if (outcome != Outcome.COMMITTED) {
             retryAfter(outcome, reply);
         }
@@ -211,6 +216,7 @@ final class ClusterConnection {
     private void onRefusal(final Call call, final long seq, final Outcome outcome,
             final ClientReply reply) {
         if (outcome == Outcome.TOO_LARGE || outcome == Outcome.UNSUPPORTED
+                || outcome == Outcome.REFUSED
                 || outcome == Outcome.OVERLOADED && !settings.retriesOverload()
                         && call.isNotExecuted()) {
             call.fail(outcome, reply);

@@ -4,7 +4,8 @@ import io.quorate.node.Outcome;
 
 /**
  * Thrown when no member answered until the call's timeout. Nothing was executed. The members are
- * down, or the client has other addresses, ids or another {@code cluster.id} than they have.
+ * down, or the client has other addresses, ids or another {@code cluster.id} than they have, or
+ * no key that they list.
  */
 public final class NobodyAnsweredException extends ClientException {
     private static final long serialVersionUID = 1L;
@@ -12,6 +13,7 @@ public final class NobodyAnsweredException extends ClientException {
     NobodyAnsweredException(final CallKind kind, final AskedMembers asked) {
         super(Outcome.NOT_LEADER, "nobody answered the " + kind + ", and nothing was executed; "
                 + asked + ". Look whether they run, and whether they have these ids and addresses"
-                + " and cluster.id = " + asked.clusterId());
+                + " and cluster.id = " + asked.clusterId() + "; with security, whether they"
+                + " and this client list each other's keys");
     }
 }

@@ -17,10 +17,12 @@ import io.quorate.node.RaftNode;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
 import io.quorate.node.UpgradeState;
+import io.quorate.node.access.SecurityStatusCodec;
 import io.quorate.node.health.ExplanationCodec;
 import io.quorate.node.health.ReportCodec;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MembershipChange;
+import io.quorate.security.SecurityStatus;
 import io.quorate.wire.ClientRequest;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -226,6 +228,12 @@ public final class QuorateClient implements AutoCloseable {
     public CompletableFuture<Map<String, Long>> counters() {
         return future(CallKind.STATUS, ReportCodec.COUNTERS_LEVEL, NOTHING)
                 .thenApply(reply -> ReportCodec.decodeCounters(reply.bytes()));
+    }
+
+    /** What the member that this client asks says of its security. */
+    public CompletableFuture<SecurityStatus> security() {
+        return future(CallKind.STATUS, SecurityStatusCodec.LEVEL, NOTHING)
+                .thenApply(reply -> SecurityStatusCodec.decode(reply.bytes()));
     }
 
     /** What a bug report needs of the process of the member that this client asks. */

@@ -1,6 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.Internal;
+import io.quorate.node.access.MemberSecurity;
 import io.quorate.node.admin.AdminRequests;
 import io.quorate.node.cycle.ApplyPipeline;
 import io.quorate.node.cycle.CounterPublisher;
@@ -147,6 +148,11 @@ public final class NodeAgent implements Agent {
         pipeline.admission.watch(gauge);
     }
 
+    /** Checks the rights of requests from the first cycle on; the node closes the argument. */
+    public void secure(final MemberSecurity security) {
+        pipeline.guard.turnOn(security);
+    }
+
     /** Sets {@code max-state}. Call it before the first cycle; without it there is no limit. */
     public void limitState(final long bytes) {
         pipeline.room.limit(bytes);
@@ -221,6 +227,10 @@ public final class NodeAgent implements Agent {
         pipeline.router.flush();                                 // replies to clients
         transport.flush();
         pipeline.updateBreakers(nowNs, apply.applier);           // bytes in use
+        if (pipeline.guard.isOn()) {
+            pipeline.guard.onCycle(nowNs,
+                    apply.snapshots.isRestoring() ? 0 : apply.applier.appliedIndex());
+        }
         counterPublisher.publish(health, liveness, nowNs);
         return work;
     }
@@ -265,7 +275,7 @@ public final class NodeAgent implements Agent {
         stop();
         final Liveness links = liveness;
         final DiskProbe probe = health.probe();
-        try (storage; counters; transport; links; probe) {
+        try (storage; counters; transport; links; pipeline.guard; probe) {
             apply.close();           // then the probe is closed first, and the storage last
         } catch (final RuntimeException e) {
             fail(e);

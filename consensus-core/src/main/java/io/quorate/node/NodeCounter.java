@@ -151,7 +151,13 @@ public enum NodeCounter {
     /** The bytes of that snapshot that it has. */
     SNAPSHOT_RECEIVED_BYTES("snapshot being loaded: received, bytes"),
     /** The bytes of that snapshot that are restored. */
-    SNAPSHOT_RESTORED_BYTES("snapshot being loaded: restored, bytes");
+    SNAPSHOT_RESTORED_BYTES("snapshot being loaded: restored, bytes"),
+    /** Requests that were refused, as their sender lacks the right. */
+    DENIED("security: denied requests"),
+    /** Members and clients that are connected in clear text although security is on. */
+    CLEAR_TEXT("security: connections in clear text"),
+    /** New lists of keys that were refused. */
+    KEY_LISTS_REFUSED("security: refused lists");
 
     private final String label;
 

@@ -3,12 +3,14 @@ package io.quorate.node;
 import io.quorate.Idle;
 import io.quorate.JvmFlags;
 import io.quorate.Uninterrupted;
+import io.quorate.node.access.MemberSecurity;
 import io.quorate.node.apply.StateMachineCloser;
 import io.quorate.node.config.HoldEntriesValue;
 import io.quorate.node.config.SecuritySettings;
 import io.quorate.node.config.ShardCountFile;
 import io.quorate.node.config.TransportNameFile;
 import io.quorate.node.events.NodeEventLogger;
+import io.quorate.node.events.SecurityLog;
 import io.quorate.node.events.StartAndCloseEvents;
 import io.quorate.node.launch.LeaseClockGuard;
 import io.quorate.node.launch.NodeRunner;
@@ -26,6 +28,7 @@ import io.quorate.raft.TransferOutcome;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.IdleStrategy;
@@ -174,6 +177,7 @@ public final class RaftNode implements AutoCloseable {
                     config.raft(), agent.raft(), links, counters::get, agent::membership,
                     agent::explain);
             agent.reportTo(events::log);
+            secure(agent, config, transport, counters, parts);
             final StartAndCloseEvents life = StartAndCloseEvents.started(parts.groupOf(config),
                     config);
             return new RaftNode(agent, counters, run(agent, events, config, parts, onFailure), life,
@@ -186,6 +190,17 @@ public final class RaftNode implements AutoCloseable {
                 throw new ConfigException(config.disk().directory() + ": " + e.getMessage(), e);
             }
             throw e;
+        }
+    }
+
+    private static void secure(final NodeAgent agent, final NodeConfig config,
+            final Transport transport, final NodeCounters counters, final NodeParts parts) {
+        final BiConsumer<Level, String> log =
+                SecurityLog.of(config.memberId(), parts.groupOf(config));
+        SecurityLog.warnIfOpen(config, log);
+        if (config.keyring().isOn()) {
+            agent.secure(new MemberSecurity(config.keyring(), config.memberId(), agent.raft(),
+                    transport, counters.values(), parts.clocks().monotonic(), log));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.security;
 
+import io.quorate.Internal;
 import java.util.Locale;
 
 /** What the holder of a key may do. Each right includes those before it. */
@@ -16,6 +17,19 @@ public enum Right {
     /** Whether this right allows all that the other one allows. */
     public boolean includes(final Right other) {
         return compareTo(other) >= 0;
+    }
+
+    /** Its number on the wire, from 1 on. */
+    @Internal
+    @SuppressWarnings("EnumOrdinal")
+    public int code() {
+        return ordinal() + 1;
+    }
+
+    /** The right with that number; null if there is none. */
+    @Internal
+    public static Right ofCode(final long code) {
+        return code >= 1 && code <= values().length ? values()[(int) code - 1] : null;
     }
 
     /** Its name in a list of keys. */

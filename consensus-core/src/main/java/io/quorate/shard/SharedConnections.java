@@ -12,8 +12,10 @@ import java.util.function.Supplier;
 abstract class SharedConnections implements Transport {
     final Transport shared;
     private final Lock sharedLock;
+    private final boolean isFirst;
 
-    SharedConnections(final Transport shared, final Lock lock) {
+    SharedConnections(final Transport shared, final Lock lock, final boolean isFirst) {
+        this.isFirst = isFirst;
         this.shared = shared;
         sharedLock = lock;
     }
@@ -43,9 +45,10 @@ abstract class SharedConnections implements Transport {
         return locked(() -> shared.memberKey(memberId));
     }
 
+    /** Only the first group tells, so that a member counts and warns once. */
     @Override
     public List<ClearText> clearText() {
-        return locked(shared::clearText);
+        return isFirst ? locked(shared::clearText) : List.of();
     }
 
     /** The counts of the whole node. */

@@ -222,7 +222,7 @@ final class SharedTransport implements TransportFactory, Wakeable {
                 (member, frame, offset, length) -> handler.onFrame(frame, offset, length);
 
         Group(final Transport shared) {
-            super(shared, lock);
+            super(shared, lock, groups.isEmpty());
         }
 
         boolean hasInput() {

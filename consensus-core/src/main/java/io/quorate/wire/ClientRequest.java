@@ -55,6 +55,8 @@ public final class ClientRequest extends Message {
     public static final int UPGRADE = 14;
     /** Founds the cluster without the listed members that do not answer. */
     public static final int FOUND = 20;
+    /** A write that a member forwards with its sender's name; {@link #level} is its own kind. */
+    public static final int ON_BEHALF = 21;
 
     static final int LENGTH_FIXED = 96;
     private static final int KIND = 48;
@@ -79,7 +81,8 @@ public final class ClientRequest extends Message {
 
     /** Whether the body is intact and all fields are possible. Check it before any other use. */
     public boolean isSound() {
-        return kind() >= OPEN_SESSION && (kind() <= UPGRADE || kind() == FOUND) && level() >= 0
+        return kind() >= OPEN_SESSION && (kind() <= UPGRADE || kind() == FOUND
+                || kind() == ON_BEHALF) && level() >= 0
                 && session() >= 0 && seq() >= 0 && firstOutstanding() >= 0
                 && buffer().getInt(BODY_CRC, LITTLE_ENDIAN)
                         == Crc32c.of(buffer(), LENGTH_FIXED, bodyLength())

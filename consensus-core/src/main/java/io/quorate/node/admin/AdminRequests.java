@@ -12,6 +12,7 @@ import io.quorate.node.NodeConfigBuilder;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.Outcome;
+import io.quorate.node.access.SecurityStatusCodec;
 import io.quorate.node.health.ExplanationCodec;
 import io.quorate.node.health.ProcessNotes;
 import io.quorate.node.health.ReportCodec;
@@ -159,6 +160,8 @@ public final class AdminRequests {
                 whole(request, 0, new UnsafeBuffer(ReportCodec.encodeCounters(counters::get)));
             case ReportCodec.REPORT_LEVEL ->
                 whole(request, 0, new UnsafeBuffer(ReportCodec.encode(ProcessNotes.report())));
+            case SecurityStatusCodec.LEVEL -> whole(request, 0,
+                    new UnsafeBuffer(SecurityStatusCodec.encode(pipeline.guard.status())));
             default -> status();
         };
     }

@@ -27,10 +27,17 @@ final class BackgroundLogger {
         WRITER.allowCoreThreadTimeOut(true);
     }
 
+    private final String logger;
     private final String name;
 
     /** Creates the logger of one node; its messages begin with its id and its group. */
     BackgroundLogger(final int member, final String group) {
+        this(NodeEventLogger.NAME, member, group);
+    }
+
+    /** The same for the logger of that name. */
+    BackgroundLogger(final String logger, final int member, final String group) {
+        this.logger = logger;
         name = "member " + member + " of " + group + " ";
     }
 
@@ -41,13 +48,13 @@ final class BackgroundLogger {
 
     /** Any thread; returns at once. */
     void log(final Level level, final LazyLogText message) {
-        WRITER.execute(new Task(name, level, message));
+        WRITER.execute(new Task(logger, name, level, message));
     }
 
     /** Any thread; waits {@value #WAIT_MS} ms at most until the message is written. */
     void logAndWait(final Level level, final LazyLogText message) {
         final CompletableFuture<Void> written = CompletableFuture
-                .runAsync(new Task(name, level, message), WRITER);
+                .runAsync(new Task(logger, name, level, message), WRITER);
         try {
             written.get(WAIT_MS, TimeUnit.MILLISECONDS);
         } catch (final InterruptedException e) {
@@ -57,10 +64,12 @@ final class BackgroundLogger {
         }
     }
 
-    private record Task(String name, Level level, LazyLogText message) implements Runnable {
+    private record Task(String logger, String name, Level level, LazyLogText message)
+            implements
+                Runnable {
         @Override
         public void run() {
-            System.getLogger(NodeEventLogger.NAME).log(level, name + message);
+            System.getLogger(logger).log(level, name + message);
         }
     }
 }

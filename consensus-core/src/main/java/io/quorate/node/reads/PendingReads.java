@@ -9,6 +9,7 @@ import io.quorate.node.counters.CounterValues;
 import io.quorate.node.replies.ReplyBuffer;
 import io.quorate.node.replies.ResponseRouter;
 import io.quorate.port.StateMachine;
+import io.quorate.port.Transport;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Reads;
 import io.quorate.raft.Role;
@@ -63,6 +64,7 @@ public final class PendingReads {
     private long waitingBytes;
     private long requester;                              // of the read that is being answered
     private long correlation;
+    private QuerySenders senders;                        // null unless the state machine asks
 
     public PendingReads(final Raft raft, final StateMachine stateMachine,
             final ResponseRouter router,
@@ -101,6 +103,11 @@ public final class PendingReads {
             answerTo(who, number);
             wait(level, query, offset, length);
         }
+    }
+
+    /** Tells a state machine that asks for it who sent each query, as that transport knows. */
+    public void announceSenders(final Transport transport) {
+        senders = QuerySenders.of(stateMachine, transport);
     }
 
     private void answerTo(final long who, final long number) {
@@ -216,6 +223,9 @@ public final class PendingReads {
         }
         final int replied;
         try {
+            if (senders != null) {
+                senders.announce(requester);
+            }
             replied = stateMachine.query(query, offset, length, reply);
         } catch (final InternalError e) {                // a page of a mapped file that is gone
             throw e;

@@ -30,6 +30,8 @@ public final class ForwardedRequests {
     private final Raft raft;
     private final Transport transport;
     private final CounterValues counters;
+    private final RequestGuard guard;
+    private final OnBehalfCodec onBehalf = new OnBehalfCodec();
     private final ClientRequest message;
     private final long timeoutNs;
     private final long[] requesters = new long[PLACES];
@@ -52,12 +54,13 @@ public final class ForwardedRequests {
      * @param timeoutNs the timeout, after which the outcome is {@link Outcome#INDETERMINATE}
      */
     public ForwardedRequests(final Raft raft, final Transport transport,
-            final CounterValues counters,
+            final CounterValues counters, final RequestGuard guard,
             final ClientRequest message, final ResponseRouter router, final long timeoutNs,
             final long nowNs) {
         this.raft = raft;
         this.transport = transport;
         this.counters = counters;
+        this.guard = guard;
         this.message = message;
         this.router = router;
         this.timeoutNs = timeoutNs;
@@ -75,11 +78,7 @@ public final class ForwardedRequests {
         if (next - first == PLACES) {
             return Outcome.BACK_PRESSURED;
         }
-        message.term(term).kind(request.kind(), request.level()).correlation(next)
-                .session(request.session()).seq(request.seq(), request.firstOutstanding())
-                .body(request.buffer(), request.offset(), request.length());
-        if (!transport.send(leaderId, message, request.buffer(), request.offset(),
-                request.length())) {
+        if (!send(request)) {
             return Outcome.BACK_PRESSURED;
         }
         requesters[(int) next & MASK] = request.requester();
@@ -90,6 +89,19 @@ public final class ForwardedRequests {
         next++;
         counters.increment(NodeCounter.FORWARDED);
         return Outcome.ACCEPTED;
+    }
+
+    private boolean send(final Request request) {
+        message.term(term).correlation(next).session(request.session())
+                .seq(request.seq(), request.firstOutstanding());
+        final String name = guard.nameFor(request, leaderId);
+        if (!name.isEmpty()) {
+            return onBehalf.send(transport, leaderId, message, name, request);
+        }
+        message.kind(request.kind(), request.level())
+                .body(request.buffer(), request.offset(), request.length());
+        return transport.send(leaderId, message, request.buffer(), request.offset(),
+                request.length());
     }
 
     /** Passes the leader's reply on to the client. */

@@ -43,22 +43,24 @@ public final class Proposer {
     private final TimeEntryProposer times;
     private final boolean areTimesNeeded;
     private final int runCapacity;
-    private final UnsafeBuffer openHead = new UnsafeBuffer(new byte[SessionEntry.OPEN_LENGTH]);
+    private final UnsafeBuffer openHead = new UnsafeBuffer(new byte[SessionEntry.OPEN_LENGTH_MAX]);
     private final UnsafeBuffer sessionHead =
             new UnsafeBuffer(openHead, 0, SessionEntry.HEAD_LENGTH);     // its first bytes
+    private final UnsafeBuffer ownedHead = new UnsafeBuffer(0, 0);       // up to the name's end
+    private final RequestGuard guard;
     private long stampMs;
     private boolean isStamped;                   // in this cycle
 
-    Proposer(final Raft raft, final PendingCommands pending, final IngressConfig limits,
-            final LogClock clock, final AdmissionControl admission, final TimeEntryProposer times,
-            final StateSizeLimiter room, final int maxPayloadLength) {
+    Proposer(final Raft raft, final RequestPipeline parts, final IngressConfig limits,
+            final LogClock clock, final int maxPayloadLength) {
         this.raft = raft;
-        this.pending = pending;
         this.limits = limits;
         this.clock = clock;
-        this.admission = admission;
-        this.times = times;
-        this.room = room;
+        pending = parts.pending;
+        admission = parts.admission;
+        times = parts.timeEntries;
+        room = parts.room;
+        guard = parts.guard;
         areTimesNeeded = times.areNeeded();
         runCapacity = Math.min(FRAME_BYTES_MAX, maxPayloadLength) - SessionEntry.HEAD_LENGTH;
     }
@@ -194,7 +196,8 @@ public final class Proposer {
                 sessions.timeoutMs());
         SessionEntry.writeMaxReply(openHead, 0, limits.maxCommandReply(isUpgraded));
         SessionEntry.writeKeptBytes(openHead, 0, isUpgraded ? sessions.replyBytes() : 0);
-        return openHead;
+        ownedHead.wrap(openHead, 0, SessionEntry.writeOwner(openHead, 0, guard.ownerFor(request)));
+        return ownedHead;
     }
 
     private long stampMs() {

@@ -10,6 +10,7 @@ import io.quorate.node.reads.PendingReads;
 import io.quorate.node.replies.Requester;
 import io.quorate.node.replies.ResponseRouter;
 import io.quorate.port.ClientHandler;
+import io.quorate.port.SenderListener;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
 import io.quorate.wire.ClientRequest;
@@ -34,6 +35,8 @@ public final class RequestDispatcher implements ClientHandler {
     private final PendingReads reads;
     private final ForwardedRequests forwarded;
     private final ResponseRouter router;
+    private final RequestGuard guard;
+    private final OnBehalfCodec onBehalf = new OnBehalfCodec();
     private final AdmissionControl admission;
     private final CounterValues counters;
     private final long clusterId;
@@ -55,6 +58,7 @@ public final class RequestDispatcher implements ClientHandler {
         reads = parts.reads;
         forwarded = parts.forwarded;
         router = parts.router;
+        guard = parts.guard;
         admission = parts.admission;
         isForwarding = limits.isForwarding();
         maxCommandLength = limits.maxCommandLength();
@@ -84,7 +88,12 @@ public final class RequestDispatcher implements ClientHandler {
             // The reply names this member's cluster, so the client notices.
             counters.increment(NodeCounter.WRONG_CLUSTER);
             refuse(received, Outcome.NOT_LEADER);
-        } else if (received.kind() == ClientRequest.COMMANDS) {
+            return;
+        }
+        if (guard.isOn() && !guard.admitsClient(received, message)) {
+            return;
+        }
+        if (received.kind() == ClientRequest.COMMANDS) {
             receivedRun.wrap(received);
             take(receivedRun);
         } else {
@@ -101,9 +110,13 @@ public final class RequestDispatcher implements ClientHandler {
             counters.increment(NodeCounter.MALFORMED);
         } else if (raft.role() == Role.LEADER && request.term() == raft.term() && isNew(request)) {
             received.wrap(Requester.ofMember(request.from()), request);
-            if (received.entryType() == 0) {
+            final String name = request.kind() == ClientRequest.ON_BEHALF
+                    ? onBehalf.unwrap(received) : SenderListener.UNKNOWN;
+            if (name == null) {
+                counters.increment(NodeCounter.MALFORMED);
+            } else if (received.entryType() == 0) {
                 refuse(received, Outcome.UNSUPPORTED);
-            } else {
+            } else if (!guard.isOn() || guard.admitsForwarded(received, request.from(), name)) {
                 take(received);
             }
         }

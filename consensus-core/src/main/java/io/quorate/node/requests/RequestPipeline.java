@@ -54,6 +54,7 @@ public final class RequestPipeline {
     public final DateKeeper date;
     public final TimeEntryProposer timeEntries;
     public final DutyCycleLogger notices = new DutyCycleLogger();
+    public final RequestGuard guard;
     public final RequestDispatcher requests;
     public final MessageReceiver receiver;
     public final LocalIngress ingress;
@@ -77,18 +78,19 @@ public final class RequestPipeline {
         router = new ResponseRouter(raft, transport, counters, submitters,
                 sentBy(config, ClientReply.allocated()), sentBy(config, ClientReplies.allocated()),
                 limits.replyCapacity());
-        forwarded = new ForwardedRequests(raft, transport, counters,
+        guard = new RequestGuard(raft, sessions, router);
+        forwarded = new ForwardedRequests(raft, transport, counters, guard,
                 sentBy(config, ClientRequest.allocated()), router,
                 FORWARD_TIMEOUT * config.electionTimeoutNsMax(), clocks.monotonic().nanoTime());
         pending = new PendingCommands(raft, router, config.maxUncommitted());
         reads = new PendingReads(raft, stateMachine, router, counters, clocks, limits,
                 config.electionTimeoutNsMin());
+        reads.announceSenders(transport);
         admission = new AdmissionControl(limits.admission(),
                 () -> pending.bytes() + forwarded.bytes() + reads.bytes(),
                 pending::uncommittedBytes, new UnappliedBytes(storage.log()), counters);
         room = new StateSizeLimiter(stateMachine, raft, storage.log());
-        proposer = new Proposer(raft, pending, limits, clock, admission, timeEntries, room,
-                storage.log().maxPayloadLength());
+        proposer = new Proposer(raft, this, limits, clock, storage.log().maxPayloadLength());
         requests = new RequestDispatcher(raft, config.clusterId(), this, counters, limits);
         receiver = new MessageReceiver(config, raft, requests, forwarded, counters);
         ingress = new LocalIngress(submitters, requests, proposer.runCapacity());

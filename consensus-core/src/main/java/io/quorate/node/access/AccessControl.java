@@ -1,0 +1,149 @@
+package io.quorate.node.access;
+
+import io.quorate.node.NodeCounter;
+import io.quorate.node.counters.CounterValues;
+import io.quorate.port.SenderListener;
+import io.quorate.port.Transport;
+import io.quorate.security.Keyring;
+import io.quorate.security.Right;
+import io.quorate.security.SecurityMode;
+import io.quorate.security.TrustedKey;
+import io.quorate.wire.ClientRequest;
+import java.lang.System.Logger.Level;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * Decides whether the sender of a request has the right to it, by this member's own list. It counts
+ * and logs refusals, and logs what operators ask for. It allocates only for those. For the node's
+ * thread.
+ */
+public final class AccessControl {
+    private static final long LOG_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Keyring keyring;
+    private final Transport transport;
+    private final CounterValues counters;
+    private final NanoClock clock;
+    private final BiConsumer<Level, String> log;
+    private final Right ofClearText;                     // null: none
+    private long refusalDueNs;
+    private long unloggedRefusals;
+    private String lastOrder = "";
+    private long lastOrderNs;
+
+    /**
+     * Why a request is refused.
+     *
+     * @param missing the right that it needs
+     * @param reason  a sentence for its sender
+     */
+    public record Denial(Right missing, String reason) {
+    }
+
+    AccessControl(final Keyring keyring, final Transport transport, final CounterValues counters,
+            final NanoClock clock, final BiConsumer<Level, String> log) {
+        this.keyring = keyring;
+        this.transport = transport;
+        this.counters = counters;
+        this.clock = clock;
+        this.log = log;
+        refusalDueNs = clock.nanoTime();
+        // While members are accepted in clear text, anybody could call itself one.
+        ofClearText = keyring.members() == SecurityMode.ACCEPTED ? Right.MEMBER
+                : keyring.clients() == SecurityMode.ACCEPTED ? Right.WRITE : null;
+    }
+
+    /** The key behind a client's connection; null for clear text. */
+    public TrustedKey keyOf(final long client) {
+        return transport.clientKey(client);
+    }
+
+    /** Whether that member has proved a key, and so is of a build that knows names. */
+    public boolean hasKey(final int memberId) {
+        return transport.memberKey(memberId) != null;
+    }
+
+    /**
+     * Checks a client's request. A key that was just withdrawn has no right, although its
+     * connection may last a moment longer.
+     *
+     * @param key what {@link #keyOf} has said
+     * @return null if the request is allowed
+     */
+    public Denial checkClient(final long client, final TrustedKey key,
+            final ClientRequest request) {
+        final Right held =
+                key == null ? ofClearText : keyring.list().contains(key) ? key.right() : null;
+        final Right needed = RequiredRights.of(request.kind(), request.level(), request.session());
+        final String name = key == null ? SenderListener.UNKNOWN : key.name();
+        if (held == null || !held.includes(needed)) {
+            return deny(name, place(client), held, needed,
+                    RequiredRights.describe(request.kind(), request.session()));
+        }
+        if (needed == Right.ADMIN) {
+            logOrder(who(name) + place(client), request);
+        }
+        return null;
+    }
+
+    /**
+     * Checks a write that a member has forwarded. Without a name it counts as clear text, never as
+     * that member's own.
+     *
+     * @return null if the request is allowed
+     */
+    public Denial checkForwarded(final int memberId, final String name, final int kind,
+            final long session) {
+        final Right held = name.equals(SenderListener.UNKNOWN) ? ofClearText
+                : name.equals(SenderListener.MEMBER) ? Right.MEMBER : keyring.list().rightOf(name);
+        final Right needed = RequiredRights.of(kind, 0, session);
+        return held != null && held.includes(needed) ? null
+                : deny(name, " through member " + memberId, held, needed,
+                        RequiredRights.describe(kind, session));
+    }
+
+    private String place(final long client) {
+        final String address = transport.clientAddress(client);
+        return address.isEmpty() ? "" : " at " + address;
+    }
+
+    private static String who(final String name) {
+        return name.equals(SenderListener.UNKNOWN) ? "a client without a key" : name;
+    }
+
+    private Denial deny(final String name, final String place, final Right held,
+            final Right needed, final String action) {
+        final String why = " needs the right " + needed.label() + " to " + action + ", and "
+                + (held != null ? "has " + held.label()
+                        : name.equals(SenderListener.UNKNOWN) ? "has none" : "is not listed");
+        counters.increment(NodeCounter.DENIED);
+        final long nowNs = clock.nanoTime();
+        if (nowNs - refusalDueNs >= 0) {
+            log.accept(Level.WARNING, "has refused a request: " + who(name) + place + why
+                    + (unloggedRefusals == 0 ? ""
+                            : "; " + unloggedRefusals + " more were refused since the last line"));
+            refusalDueNs = nowNs + LOG_INTERVAL_NS;
+            unloggedRefusals = 0;
+        } else {
+            unloggedRefusals++;
+        }
+        return new Denial(needed, who(name) + why
+                + "; use a key that has this right in the members' security.keys");
+    }
+
+    /** Logs each order, but the same one of the same client once a second at most. */
+    private void logOrder(final String sender, final ClientRequest request) {
+        final String order = "is asked by " + sender + " to "
+                + RequiredRights.describe(request.kind(), request.session())
+                + RequiredRights.argument(request.kind(), request.buffer(),
+                        ClientRequest.bodyOffset(), request.bodyLength());
+        final long nowNs = clock.nanoTime();
+        if (!order.equals(lastOrder) || nowNs - lastOrderNs >= LOG_INTERVAL_NS) {
+            lastOrder = order;
+            lastOrderNs = nowNs;
+            log.accept(Level.INFO, order);
+        }
+    }
+}

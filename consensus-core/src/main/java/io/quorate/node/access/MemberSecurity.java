@@ -1,0 +1,112 @@
+package io.quorate.node.access;
+
+import io.quorate.node.NodeCounter;
+import io.quorate.node.counters.CounterValues;
+import io.quorate.port.Transport;
+import io.quorate.raft.Configuration;
+import io.quorate.raft.Raft;
+import io.quorate.security.ClearText;
+import io.quorate.security.Keyring;
+import io.quorate.security.SecurityStatus;
+import java.lang.System.Logger.Level;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * The security of a member with keys while it runs. It keeps the list up to date, counts and warns
+ * of connections in clear text, and tells its {@link SecurityStatus}. For the node's thread.
+ */
+public final class MemberSecurity implements AutoCloseable {
+    private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long WARNING_INTERVAL_NS = TimeUnit.HOURS.toNanos(1);
+    /** Of so many connections in clear text, a status or a warning names each. */
+    private static final int NAMED_MAX = 16;
+
+    private final Keyring keyring;
+    private final int self;
+    private final Raft raft;
+    private final Transport transport;
+    private final CounterValues counters;
+    private final BiConsumer<Level, String> log;
+    private final AccessControl access;
+    private final MajorityGuard guard;
+    private final Runnable endWatch;
+    private long lookDueNs;
+    private long warningDueNs;
+
+    /**
+     * Begins to watch the list of keys.
+     *
+     * @param log must not block; a text continues the member's name
+     */
+    public MemberSecurity(final Keyring keyring, final int self, final Raft raft,
+            final Transport transport, final CounterValues counters, final NanoClock clock,
+            final BiConsumer<Level, String> log) {
+        this.keyring = keyring;
+        this.self = self;
+        this.raft = raft;
+        this.transport = transport;
+        this.counters = counters;
+        this.log = log;
+        access = new AccessControl(keyring, transport, counters, clock, log);
+        guard = new MajorityGuard(self, keyring.own().publicKey());
+        guard.update(raft.configuration(), transport);
+        lookDueNs = clock.nanoTime();
+        warningDueNs = lookDueNs;
+        endWatch = keyring.watch(guard);
+    }
+
+    /** What checks the rights of requests. */
+    public AccessControl access() {
+        return access;
+    }
+
+    /** Looks at the connections twice a second. Call it in each duty cycle. */
+    public void onTime(final long nowNs) {
+        if (nowNs - lookDueNs < 0) {
+            return;
+        }
+        lookDueNs = nowNs + LOOK_INTERVAL_NS;
+        guard.update(raft.configuration(), transport);
+        final List<ClearText> clear = transport.clearText();
+        counters.set(NodeCounter.CLEAR_TEXT, clear.size());
+        counters.set(NodeCounter.KEY_LISTS_REFUSED, keyring.refusals());
+        if (!clear.isEmpty() && nowNs - warningDueNs >= 0) {
+            warningDueNs = nowNs + WARNING_INTERVAL_NS;
+            log.accept(Level.WARNING, "talks in clear text, which anybody can read and forge, with "
+                    + firstOf(clear).stream().map(ClearText::toString)
+                            .collect(Collectors.joining(", "))
+                    + (clear.size() > NAMED_MAX ? " and " + (clear.size() - NAMED_MAX) + " more"
+                            : "") + "; see docs/SECURITY.md");
+        }
+    }
+
+    /** Members come before clients. */
+    private static List<ClearText> firstOf(final List<ClearText> clear) {
+        return clear.stream().sorted(Comparator.comparing(other -> other.memberId() == 0))
+                .limit(NAMED_MAX).toList();
+    }
+
+    /** The state of this moment. */
+    public SecurityStatus status() {
+        final List<ClearText> clear = transport.clearText();
+        final List<Integer> unproved = raft.configuration().members().stream()
+                .map(Configuration.Member::id)
+                .filter(id -> id != self && transport.memberKey(id) == null
+                        && clear.stream().noneMatch(other -> other.memberId() == id))
+                .toList();
+        return new SecurityStatus(keyring.members(), keyring.clients(),
+                keyring.own().publicKey().toString(), clear.size(), firstOf(clear), unproved,
+                keyring.refusal().orElse(""));
+    }
+
+    /** Ends the watch of the list. Idempotent. */
+    @Override
+    public void close() {
+        endWatch.run();
+    }
+}

@@ -1,0 +1,82 @@
+package io.quorate.node.access;
+
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+import io.quorate.node.health.ExplanationCodec;
+import io.quorate.node.health.ReportCodec;
+import io.quorate.raft.MembershipChange;
+import io.quorate.security.Right;
+import io.quorate.wire.ClientRequest;
+import org.agrona.DirectBuffer;
+
+/**
+ * The one rule that says which right a request needs. A kind that is not named here needs
+ * {@link Right#ADMIN}, so a new kind is closed until somebody opens it.
+ */
+final class RequiredRights {
+    private RequiredRights() {
+    }
+
+    /**
+     * The right that a request needs. A command without a session has no owner in the log, and
+     * state machines take it for a member's own. A report has the member's settings and log.
+     */
+    static Right of(final int kind, final int level, final long session) {
+        return switch (kind) {
+            case ClientRequest.READ, ClientRequest.MEMBERS, ClientRequest.CONNECT -> Right.READ;
+            case ClientRequest.STATUS -> switch (level) {
+                case 0, ExplanationCodec.LEVEL, ReportCodec.COUNTERS_LEVEL,
+                        SecurityStatusCodec.LEVEL -> Right.READ;
+                default -> Right.ADMIN;
+            };
+            case ClientRequest.OPEN_SESSION, ClientRequest.KEEP_ALIVE,
+                    ClientRequest.CLOSE_SESSION -> Right.WRITE;
+            case ClientRequest.COMMAND, ClientRequest.COMMANDS ->
+                session == 0 ? Right.MEMBER : Right.WRITE;
+            case ClientRequest.ON_BEHALF -> Right.MEMBER;
+            default -> Right.ADMIN;
+        };
+    }
+
+    /** What a request asks for, in words that follow "to". */
+    static String describe(final int kind, final long session) {
+        return switch (kind) {
+            case ClientRequest.READ -> "read";
+            case ClientRequest.MEMBERS -> "list the members";
+            case ClientRequest.STATUS -> "get a report";
+            case ClientRequest.OPEN_SESSION, ClientRequest.KEEP_ALIVE,
+                    ClientRequest.CLOSE_SESSION -> "write";
+            case ClientRequest.COMMAND, ClientRequest.COMMANDS ->
+                session == 0 ? "write without a session" : "write";
+            case ClientRequest.ON_BEHALF -> "speak for others";
+            case ClientRequest.CHANGE -> "change the members";
+            case ClientRequest.TRANSFER -> "transfer leadership";
+            case ClientRequest.SNAPSHOT -> "take a snapshot";
+            case ClientRequest.SKIP -> "skip an entry";
+            case ClientRequest.UPGRADE -> "upgrade the cluster";
+            case ClientRequest.FOUND -> "found the cluster";
+            default -> "make a request of kind " + kind;
+        };
+    }
+
+    /** The argument of an operator's request, in words; empty if it has none or a wrong one. */
+    static String argument(final int kind, final DirectBuffer body, final int at,
+            final int length) {
+        if (kind == ClientRequest.TRANSFER && length == Integer.BYTES) {
+            final int to = body.getInt(at, LITTLE_ENDIAN);
+            return to == 0 ? "" : " to member " + to;
+        } else if (kind == ClientRequest.SKIP && length >= Long.BYTES) {
+            return ": " + body.getLong(at, LITTLE_ENDIAN);
+        }
+        return kind == ClientRequest.CHANGE ? wantedMembers(body, at, length) : "";
+    }
+
+    private static String wantedMembers(final DirectBuffer body, final int at, final int length) {
+        try {
+            return " to " + MembershipChange.decode(body, at, length).members().stream()
+                    .map(MembershipChange.Wanted::id).toList();
+        } catch (final IllegalArgumentException | IllegalStateException malformed) {
+            return "";                                   // the request itself is refused for it
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package io.quorate.node.reads;
+
+import io.quorate.node.replies.Requester;
+import io.quorate.port.SenderListener;
+import io.quorate.port.StateMachine;
+import io.quorate.port.Transport;
+import io.quorate.security.TrustedKey;
+
+/**
+ * Tells a state machine who sent a query. It asks the transport when the query is answered, so a
+ * query that waits needs no room for a name.
+ */
+record QuerySenders(SenderListener listener, Transport transport) {
+    /** Null if the state machine does not ask for senders. */
+    static QuerySenders of(final StateMachine machine, final Transport transport) {
+        final SenderListener listener = machine.ability(SenderListener.class);
+        return listener == null ? null : new QuerySenders(listener, transport);
+    }
+
+    /** Call it before the query of a client or a submitter. */
+    void announce(final long requester) {
+        if (Requester.isSubmitter(requester)) {
+            listener.onSender(SenderListener.MEMBER);
+        } else {
+            final TrustedKey key = transport.clientKey(requester);
+            listener.onSender(key == null ? SenderListener.UNKNOWN : key.name());
+        }
+    }
+}

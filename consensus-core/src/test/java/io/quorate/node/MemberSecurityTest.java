@@ -1,0 +1,103 @@
+package io.quorate.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.client.QuorateClient;
+import io.quorate.security.ClearText;
+import io.quorate.security.KeyException;
+import io.quorate.security.KeyList;
+import io.quorate.security.Keyring;
+import io.quorate.security.SecurityMode;
+import io.quorate.security.SecurityStatus;
+import io.quorate.security.TrustedKey;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** New lists of keys at a running member, and what it says of clear text. */
+class MemberSecurityTest {
+    private final SecurityLines log = new SecurityLines();
+    private final KeyedCluster cluster = new KeyedCluster((id, keys) -> keys);
+    private final Keyring keys = cluster.keyrings.get(1);
+
+    @AfterEach
+    void close() {
+        cluster.close();
+        log.close();
+    }
+
+    private static KeyList without(final int... members) {
+        KeyList list = KeyedCluster.LIST;
+        for (final int id : members) {
+            list = list.without(KeyedCluster.member(id).key());
+        }
+        return list;
+    }
+
+    private static TrustedKey nextKey(final int id) {
+        return TrustedKey.member(KeyedCluster.key("next" + id).publicKey(), "m" + id, id);
+    }
+
+    @Test
+    void aListThatWouldCostTheMajorityIsRefusedAndTheOldOneStays() {
+        for (final KeyList next : List.of(without(2, 3),
+                without(2, 3).with(nextKey(2)).with(nextKey(3)))) {
+            final String reason =
+                    assertThrows(KeyException.class, () -> keys.replace(next)).getMessage();
+            assertTrue(reason.contains("would cost member 1 its majority, as it lacks the keys"
+                    + " that members [2, 3] use"), reason);
+            assertEquals(KeyedCluster.LIST.keys(), keys.list().keys());
+        }
+        cluster.runUntil(() -> cluster.count(1, NodeCounter.KEY_LISTS_REFUSED) == 2);
+    }
+
+    @Test
+    void theKeyOfOneMemberOfThreeCanBeWithdrawnButNotASecondOne() {
+        keys.replace(without(3));
+
+        assertThrows(KeyException.class, () -> keys.replace(without(3, 1)));
+        assertEquals(List.of(), keys.list().ofMember(3));
+    }
+
+    @Test
+    void aMemberThatIsClosedObjectsToNoList() {
+        cluster.nodes.get(1).close();
+        keys.replace(without(2, 3));
+
+        assertEquals(List.of(), keys.list().ofMember(2));
+    }
+
+    @Test
+    void aMemberWhoseListHasItsKeyAsAnothersIsRefusedAtItsStart() {
+        cluster.nodes.get(3).close();
+        final NodeConfig config = cluster.config(3).security(Keyring.of(SecurityMode.REQUIRED,
+                KeyedCluster.key("shop"), KeyedCluster.LIST)).build();
+
+        final String reason = assertThrows(ConfigException.class, () -> RaftNode.launch(config,
+                InlineCluster.ECHO, NodeParts.standard().transport(cluster))).getMessage();
+        assertTrue(reason.contains("does not have this member's key as member 3"), reason);
+    }
+
+    @Test
+    void clearTextIsNamedInTheStatusCountedAndWarnedOfOnce() {
+        final QuorateClient viewer = cluster.connect("viewer", 1);
+        assertTrue(cluster.join(viewer.security()).hasAllMembersSealed());
+        final ClearText client = new ClearText(0, "host:9", "it has no key");
+        final ClearText member = new ClearText(3, "", "its key is not listed");
+
+        cluster.clearText = List.of(client, member);
+        cluster.run(Duration.ofSeconds(5));
+
+        assertEquals(new SecurityStatus(SecurityMode.REQUIRED, SecurityMode.REQUIRED,
+                KeyedCluster.member(1).key().toString(), 2, List.of(member, client), List.of(), ""),
+                cluster.join(viewer.security()));
+        assertEquals(2, cluster.count(1, NodeCounter.CLEAR_TEXT));
+        assertEquals(List.of("member 1 talks in clear text, which anybody can read and forge, with"
+                + " member 3 (its key is not listed), a client at host:9 (it has no key); see"
+                + " docs/SECURITY.md"), log.of(cluster.clusterId).stream()
+                        .filter(line -> line.startsWith("member 1")).toList());
+    }
+}
