@@ -24,8 +24,10 @@ record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
         }
         out.set("shards", IntStream.range(0, shards).mapToObj(this::shardJson).toList());
         out.set("members", answers.stream().map(StatusJson::of).toList());
+        out.set("requiredCutsOffNobody", SecurityNotes.couldRequire(answers));
         StatusReasons.print(answers, shards, out);
         answers.forEach(answer -> noteLoading(answer, out));
+        SecurityNotes.of(answers).forEach(out::note);
         UpgradeCommand.advice(shards, answers).ifPresent(out::note);
         answers.stream().map(MemberShardStatuses::problem).filter(Objects::nonNull)
                 .forEach(problem -> out.note("quorate: " + problem));

@@ -19,7 +19,9 @@ enum Failure {
     /** The value is not the expected one. */
     MISMATCH(7),
     /** The request may or may not have taken effect. */
-    IN_DOUBT(8);
+    IN_DOUBT(8),
+    /** The key of the file lacks the right; nothing was done. */
+    MISSING_RIGHT(10);
 
     private final int code;
 

@@ -5,6 +5,7 @@ import io.quorate.node.Explanation;
 import io.quorate.node.MemberStatus;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
+import io.quorate.security.SecurityStatus;
 import io.quorate.shard.ShardedClient;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -28,9 +29,10 @@ import java.util.stream.IntStream;
  * @param problem why it could not be asked; null if it was
  * @param why     its explanation of the first shard that is not green, or else of a clone, by
  *                shard; empty if there is neither
+ * @param security what it says of its keys and connections; null if it did not answer
  */
 record MemberShardStatuses(Peer member, List<MemberStatus> shards, String problem,
-        Map<Integer, Explanation> why) {
+        Map<Integer, Explanation> why, SecurityStatus security) {
     /** A host that needs no name server: none, or an address of IPv4 or IPv6. */
     private static final Pattern NO_NAME = Pattern.compile("[\\d.]*|.*:.*");
     /** A name server may block its caller for many seconds, so each task has a thread. */
@@ -39,6 +41,12 @@ record MemberShardStatuses(Peer member, List<MemberStatus> shards, String proble
         thread.setDaemon(true);
         thread.start();
     };
+
+    /** The same of a member that has said nothing of its security. */
+    MemberShardStatuses(final Peer member, final List<MemberStatus> shards, final String problem,
+            final Map<Integer, Explanation> why) {
+        this(member, shards, problem, why, null);
+    }
 
     /** Finds the addresses of a host. */
     @FunctionalInterface
@@ -88,8 +96,11 @@ record MemberShardStatuses(Peer member, List<MemberStatus> shards, String proble
             final List<CompletableFuture<MemberStatus>> asked = IntStream.range(0, cluster.shards())
                     .mapToObj(shard -> client.shard(shard).status().exceptionally(silence -> null))
                     .toList();
+            final CompletableFuture<SecurityStatus> security =
+                    client.shard(0).security().exceptionally(silence -> null);
             final List<MemberStatus> shards = asked.stream().map(CompletableFuture::join).toList();
-            return new MemberShardStatuses(member, shards, null, why(client, shards));
+            return new MemberShardStatuses(member, shards, null, why(client, shards),
+                    security.join());
         } catch (final TransportException e) {
             return new MemberShardStatuses(member, List.of(), e.getMessage(), Map.of());
         }

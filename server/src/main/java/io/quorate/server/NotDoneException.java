@@ -1,6 +1,7 @@
 package io.quorate.server;
 
 import io.quorate.client.ClientException;
+import io.quorate.client.MissingRightException;
 
 /** A client verb was not done. The message is one sentence: why, and what to do. */
 final class NotDoneException extends IllegalStateException {
@@ -18,7 +19,8 @@ final class NotDoneException extends IllegalStateException {
         return new NotDoneException(switch (refusal.outcome()) {
             case NOT_LEADER -> Failure.NO_LEADER;
             case INDETERMINATE -> Failure.IN_DOUBT;
-            default -> Failure.FAILED;
+            default -> refusal instanceof MissingRightException ? Failure.MISSING_RIGHT
+                    : Failure.FAILED;
         }, refusal.getMessage());
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.server;
 
 import io.quorate.node.MemberStatus;
+import io.quorate.security.SecurityStatus;
 import java.util.stream.IntStream;
 
 /** A member in {@code status --json}. The form is the same with and without shards. */
@@ -12,6 +13,7 @@ final class StatusJson {
         return new Json().with("id", answer.member().id())
                 .with("address", answer.member().address()).with("up", !answer.isSilent())
                 .with("version", answer.version().orElse(null))
+                .with("security", answer.security() == null ? null : of(answer.security()))
                 .with("shards", IntStream.range(0, answer.shards().size())
                         .filter(shard -> answer.of(shard) != null)
                         .mapToObj(shard -> of(shard, answer.of(shard))).toList());
@@ -30,6 +32,17 @@ final class StatusJson {
                 .with("bytes", tellsSize ? status.state().bytes() : null)
                 .with("health", status.health()).with("cluster", status.cluster())
                 .with("upgrade", status.upgrade()).with("loading", of(status.loading()));
+    }
+
+    private static Json of(final SecurityStatus security) {
+        return new Json().with("members", security.members()).with("clients", security.clients())
+                .with("key", security.key().isEmpty() ? null : security.key())
+                .with("clearTextCount", security.clearTextCount())
+                .with("clearText", security.clearText().stream().map(other -> new Json()
+                        .with("member", other.memberId() == 0 ? null : other.memberId())
+                        .with("address", other.address()).with("reason", other.reason())).toList())
+                .with("unproved", security.unproved())
+                .with("listRefused", security.refusal().isEmpty() ? null : security.refusal());
     }
 
     private static Json of(final MemberStatus.Loading loading) {
