@@ -37,8 +37,7 @@ public final class Counter extends TypedStateMachine {
     }
 
     public static void main(String[] args) throws InterruptedException {
-        ClusterConfig cluster = ClusterConfig.of(1, Arrays.copyOfRange(args, 1, args.length))
-                .storage("mapped");
+        ClusterConfig cluster = ClusterConfig.of(1, Arrays.copyOfRange(args, 1, args.length));
         NodeConfig config = cluster.node(Integer.parseInt(args[0]))
                 .directory(Path.of("data", args[0])).bootstrap(true).build();
         try (RaftNode node = RaftNode.launch(config, new Counter());

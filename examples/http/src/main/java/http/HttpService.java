@@ -70,7 +70,8 @@ public final class HttpService {
     }
 
     public static void main(String[] args) throws IOException {
-        ClusterConfig cluster = ClusterConfig.of(2, Arrays.copyOfRange(args, 2, args.length));
+        ClusterConfig cluster = ClusterConfig.of(2, Arrays.copyOfRange(args, 2, args.length))
+                .storage("chronicle");
         NodeConfig config = cluster.node(Integer.parseInt(args[0]))
                 .directory(Path.of("data", args[0])).bootstrap(true).build();
         RaftNode node = RaftNode.launch(config, new KeyValueMachine());

@@ -28,8 +28,7 @@ public final class Main {
             System.err.println("arguments: member ID, put TEXT or work NAME; then all addresses");
             System.exit(2);
         }
-        ClusterConfig cluster = ClusterConfig.of(5, Arrays.copyOfRange(args, 2, args.length))
-                .storage("mapped");
+        ClusterConfig cluster = ClusterConfig.of(5, Arrays.copyOfRange(args, 2, args.length));
         if (args[0].equals("member")) {
             runMember(cluster, Integer.parseInt(args[1]));
             return;

@@ -20,7 +20,7 @@ import org.springframework.context.annotation.DependsOn;
 public class StockApplication {
     @Bean
     ClusterConfig cluster(@Value("${quorate.addresses}") String[] addresses) {
-        return ClusterConfig.of(6, addresses).storage("mapped");
+        return ClusterConfig.of(6, addresses);
     }
 
     @Bean

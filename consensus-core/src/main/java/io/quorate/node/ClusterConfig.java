@@ -81,7 +81,7 @@ public final class ClusterConfig {
         return with(copy -> copy.transport(name));
     }
 
-    /** Sets {@code storage}: {@code chronicle} by default, or {@code mapped} or {@code memory}. */
+    /** Sets {@code storage}: {@code mapped} by default, or {@code chronicle} or {@code memory}. */
     public ClusterConfig storage(final String name) {
         return with(copy -> copy.storage(name));
     }

@@ -1,12 +1,13 @@
 package io.quorate.node;
 
 import io.quorate.Internal;
+import io.quorate.node.config.DefaultStorage;
 import io.quorate.node.config.DetectionSettings;
 import io.quorate.node.config.DirectoryParser;
 import io.quorate.node.config.SecuritySettings;
 import io.quorate.node.config.Setting;
-import io.quorate.node.config.Settings.Range;
 import io.quorate.node.config.Settings;
+import io.quorate.node.config.Settings.Range;
 import io.quorate.port.Durability;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.security.Keyring;
@@ -277,9 +278,10 @@ public final class NodeConfigBuilder {
     private NodeConfig.Disk disk() {
         final boolean isUnspoken = get(Settings.STORAGE).equals(NodeConfig.Disk.MEMORY)
                 && !settings.containsKey(Settings.DURABILITY.key());
-        return new NodeConfig.Disk(get(Settings.STORAGE),
-                settings.containsKey(Settings.DIRECTORY.key())
-                        ? DirectoryParser.toPath(get(Settings.DIRECTORY)) : null,
+        final Path directory = settings.containsKey(Settings.DIRECTORY.key())
+                ? DirectoryParser.toPath(get(Settings.DIRECTORY)) : null;
+        return new NodeConfig.Disk(settings.containsKey(Settings.STORAGE.key())
+                ? get(Settings.STORAGE) : DefaultStorage.of(directory), directory,
                 isUnspoken ? Durability.MEMORY : get(Settings.DURABILITY),
                 get(Settings.BOOTSTRAP), get(Settings.SEGMENT).intValue(),
                 get(Settings.HEALTH_PROBE));

@@ -8,6 +8,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.Roles;
 import io.quorate.node.Threading;
 import io.quorate.node.config.HoldEntriesValue;
+import io.quorate.node.config.ShardCountFile;
 import io.quorate.port.StorageFactory;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
@@ -100,7 +101,7 @@ public final class ShardConfig {
     }
 
     private static Path directory(final Path ofNode, final int shard) {
-        return ofNode == null ? null : ofNode.resolve("shard-" + shard);
+        return ofNode == null ? null : ShardCountFile.directoryOf(ofNode, shard);
     }
 
     /** The groups share the links of their node. */

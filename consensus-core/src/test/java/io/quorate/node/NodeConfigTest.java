@@ -96,7 +96,7 @@ class NodeConfigTest {
         assertEquals(new NodeConfig.Timing(50_000_000, 500_000_000, 1_000_000_000, 0,
                 new NodeConfig.Leading(90, 1_000_000_000, 10_000_000_000L),
                 Detection.OF_THE_PAPER), config.timing());
-        assertEquals(new NodeConfig.Disk("chronicle", Path.of("data"), Durability.FSYNC, false,
+        assertEquals(new NodeConfig.Disk("mapped", Path.of("data"), Durability.FSYNC, false,
                 64 << 20, 1_000_000_000), config.disk());
         assertEquals(new NodeConfig.Wire("aeron-udp", Map.of(), 256, 4 << 20,
                 "none"), config.wire());

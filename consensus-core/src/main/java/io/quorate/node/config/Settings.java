@@ -85,7 +85,8 @@ public final class Settings {
                     + " transfers leadership to it, and the shortest time between two attempts."
                     + " Each failed attempt doubles that time, up to 16 times.");
     public static final Setting<String> STORAGE = Setting.text("storage",
-            "memory or mapped or chronicle", "chronicle", "Where the log is stored.");
+            "memory or mapped or chronicle", DefaultStorage.NAME,
+            "Where the log is stored. Without this key, a directory keeps the storage it has.");
     public static final Setting<Durability> DURABILITY = Setting.choice("durability",
             Durability.values(), Durability::label, "fsync",
             "What an acknowledged entry survives: nothing, the end of the process, or a power"

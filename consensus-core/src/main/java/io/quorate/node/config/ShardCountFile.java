@@ -59,6 +59,11 @@ public final class ShardCountFile {
         }
     }
 
+    /** The directory of a shard, within that of its member. */
+    public static Path directoryOf(final Path directory, final int shard) {
+        return directory.resolve("shard-" + shard);
+    }
+
     /** Whether a member with shards was founded there. */
     static boolean isStored(final Path directory) {
         return Files.exists(directory.resolve(FILE));
