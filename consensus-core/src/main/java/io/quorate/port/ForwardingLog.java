@@ -2,10 +2,7 @@ package io.quorate.port;
 
 import org.agrona.DirectBuffer;
 
-/**
- * Passes calls on to another log. Extend it to change some of the calls. {@link #wakeBy} is not
- * passed on, as a subclass may let {@link #durableIndex} rise at other moments.
- */
+/** Passes every call on to another log. Extend it to change some of the calls. */
 public abstract class ForwardingLog implements LogStorage {
     /** The log that gets the calls. */
     protected final LogStorage log;
@@ -33,6 +30,16 @@ public abstract class ForwardingLog implements LogStorage {
     @Override
     public long durableIndex() {
         return log.durableIndex();
+    }
+
+    /**
+     * Passes the waker on, and has the owner poll all the same: a subclass may let
+     * {@link #durableIndex} rise at other moments. One that does not can return the log's answer.
+     */
+    @Override
+    public boolean wakeBy(final Runnable waker) {
+        log.wakeBy(waker);
+        return false;
     }
 
     @Override

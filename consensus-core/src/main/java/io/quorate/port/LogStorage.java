@@ -35,8 +35,8 @@ public interface LogStorage extends AutoCloseable {
      * Sets what wakes the log's thread. Another thread runs it whenever {@link #durableIndex} has
      * risen in the background, or has begun to throw. It must not block.
      *
-     * @return false if this log never runs it; its owner must then poll while entries are not
-     *         durable
+     * @return false if this log does not always run it; its owner must then poll while entries
+     *         are not durable
      */
     default boolean wakeBy(final Runnable waker) {
         return false;

@@ -105,7 +105,7 @@ class SyncWakeUpTest {
     }
 
     @Test
-    void aLogThatWakesNobodyIsPolled() throws Exception {
+    void aLogThatPromisesNoWakeUpIsPolled() throws Exception {
         awaitHeldSync(log -> new ForwardingLog(log) {});
 
         assertEquals(0, node.idleNs());
