@@ -2,7 +2,6 @@ package io.quorate.benchmarks.process;
 
 import io.quorate.node.NodeCounter;
 import io.quorate.raft.Role;
-import io.quorate.server.Main;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,8 +20,7 @@ public final class MemberProcess extends ChildProcess {
     /** A member that has not started; {@link #configure} it first. */
     MemberProcess(final int id, final Path parent, final ProcessPlan plan,
             final List<String> flags) {
-        super("member " + id, java(flags, Main.class,
-                List.of("node", beside(parent, id, ".properties").toString())),
+        super("member " + id, plan.command(flags, beside(parent, id, ".properties")),
                 beside(parent, id, ".log"));
         directory = beside(parent, id, "");
         file = beside(parent, id, ".properties");

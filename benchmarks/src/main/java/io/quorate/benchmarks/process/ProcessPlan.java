@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.process;
 
+import io.quorate.server.Main;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Describes a {@link ProcessCluster}: its members, the keys of their files and of their clients'
@@ -31,6 +33,7 @@ public final class ProcessPlan {
     private boolean hasSmallHeap = true;
     private boolean isRelayed;
     private boolean hasFakedClocks;
+    private List<String> launcher = List.of();
     private Path directory;
     private Duration timeout = Duration.ofMinutes(3);    // a busy host needs more than one
 
@@ -89,6 +92,12 @@ public final class ProcessPlan {
     /** Adds flags of the members' JVMs, which replace those that they have otherwise. */
     public ProcessPlan jvm(final List<String> more) {
         flags.addAll(more);
+        return this;
+    }
+
+    /** Starts members by this command and its JVM flags, as users do, instead of by this JVM's. */
+    public ProcessPlan launcher(final List<String> command) {
+        launcher = command;
         return this;
     }
 
@@ -182,6 +191,13 @@ public final class ProcessPlan {
         }
         all.addAll(flags);
         return all;
+    }
+
+    /** The command line of the member with that file of settings. */
+    List<String> command(final List<String> jvmFlags, final Path file) {
+        final List<String> words = List.of("node", file.toString());
+        return launcher.isEmpty() ? ChildProcess.java(jvmFlags, Main.class, words)
+                : Stream.concat(launcher.stream(), words.stream()).toList();
     }
 
     /** As {@code ./quorate node} has it: the kernel frees a killed process sooner. */
