@@ -24,6 +24,7 @@ import io.quorate.raft.Raft;
 import io.quorate.raft.RaftConfig;
 import io.quorate.raft.TransferOutcome;
 import io.quorate.session.SessionTable;
+import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -60,7 +61,7 @@ public final class NodeAgent implements Agent {
     private final IdleWait idleWait;
     private Liveness liveness = Liveness.NONE;
     private HealthPolicy health;
-    private long nowNs;
+    private long nowNs;                                  // other threads: see lastCycleNs()
     private long seenIndex;
     private volatile boolean isAskedToStop;
     private volatile Throwable failure;
@@ -366,6 +367,12 @@ public final class NodeAgent implements Agent {
     /** The last entry that was applied to the state machine. */
     public long appliedIndex() {
         return apply.applier.appliedIndex();
+    }
+
+    /** Any thread: see {@link RaftNode#lastCycleNs}. The cycle does nothing for it. */
+    long lastCycleNs() {
+        VarHandle.acquireFence();                        // so that each call reads anew
+        return nowNs;
     }
 
     /** Any thread: why the node stopped; null while it runs, or if it was closed normally. */

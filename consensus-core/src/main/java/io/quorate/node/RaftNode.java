@@ -381,6 +381,14 @@ public final class RaftNode implements AutoCloseable {
         return !agent.isStopped();
     }
 
+    /**
+     * When the newest duty cycle began, by {@link System#nanoTime} unless the node was given other
+     * {@link Clocks}. An idle node runs many cycles a second, so an old value means that it hangs.
+     */
+    public long lastCycleNs() {
+        return agent.lastCycleNs();
+    }
+
     /** Why the node stopped; null while it runs, or if it was closed normally. */
     public Throwable failure() {
         return agent.failure();

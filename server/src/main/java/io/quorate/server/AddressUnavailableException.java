@@ -15,6 +15,10 @@ import java.nio.channels.DatagramChannel;
 final class AddressUnavailableException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    AddressUnavailableException(final String sentence, final IOException cause) {
+        super(sentence, cause);
+    }
+
     AddressUnavailableException(final TransportException failure) {
         super(failure.getMessage());
     }

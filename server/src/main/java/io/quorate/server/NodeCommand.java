@@ -7,19 +7,20 @@ import io.quorate.node.ClusterConfig;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.Threading;
+import io.quorate.node.config.ConfigFileReader;
+import io.quorate.node.config.Settings;
 import io.quorate.node.health.ProcessNotes;
 import io.quorate.port.StorageException;
 import io.quorate.port.TransportException;
+import io.quorate.server.monitoring.MonitoringServer;
 import io.quorate.sim.Drill;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.time.LocalTime;
 import java.time.ZoneId;
-import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -30,8 +31,9 @@ import picocli.CommandLine.Parameters;
         synopsisHeading = "%nUsage: ",
         description = """
 
-        A store of keys and values ("quorate client" puts and gets them). Prints where its files
-        are, whether it found them there or began anew, and its changes of role. With one
+        A store of keys and values ("quorate client" puts and gets them). Logs where its files
+        are, whether it found them there or began anew, elections, and members that come, go and
+        change. With metrics.address in FILE it answers /metrics, /live and /ready. With one
         member listed it stands alone, with several it is one of a cluster. SIGTERM or Ctrl-C stops
         it cleanly: a leader transfers leadership first, and no accepted command is lost.
         SIGHUP is ignored.
@@ -50,8 +52,6 @@ import picocli.CommandLine.Parameters;
           directory  = /var/lib/quorate/1
           bootstrap  = true""")
 public final class NodeCommand extends Verb {
-    /** Held here, as the log manager forgets the level of a logger that nobody holds. */
-    private static final Logger LOGGER = Logger.getLogger("io.quorate.node");
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long IDLE_NS = TimeUnit.MICROSECONDS.toNanos(50);
     private static final int ELECTIONS_FOR_PRACTICE = 2;
@@ -60,13 +60,15 @@ public final class NodeCommand extends Verb {
     @Parameters(index = "0", paramLabel = "FILE", description = "The member's configuration.")
     private Path file;
 
+    private NodeLog log;
     private String shown = "";
     private boolean hasPractised;
 
     @Override
     public Integer call() {
-        logWarningsOnly();
-        final StopSignal signal = StopSignal.install(this::say);
+        log = new NodeLog(out(), spec.commandLine().getErr(), ZoneId.systemDefault());
+        log.takeLibraries();
+        final StopSignal signal = StopSignal.install(log::info);
         int code = ExitCode.FAILED;
         try {
             run(signal);
@@ -89,14 +91,35 @@ public final class NodeCommand extends Verb {
         }
         ProcessNotes.keepSettings(PublicSettings.of(file));
         final boolean isMemberThere = config.disk().holdsMember();
-        final RunningMember node = launch(config);
-        try (node) {
-            introduce(config, isMemberThere);
-            watch(node, config.shards() == 1 && config.threading() == Threading.INLINE, signal);
+        introduce(config);
+        final Optional<MonitoringServer> monitoring =
+                ConfigFileReader.value(file, Settings.METRICS_ADDRESS).map(this::listen);
+        final RunningMember node;
+        try {
+            node = launch(config);
+            try (node) {
+                monitoring.ifPresent(server -> server.watch(config, node.groups()));
+                tellDirectory(config, isMemberThere);
+                watch(node, config.shards() == 1 && config.threading() == Threading.INLINE, signal);
+            }
+        } finally {
+            monitoring.ifPresent(MonitoringServer::close);
         }
         if (node.failure() != null) {
             throw new IllegalStateException("the node has stopped: " + node.failure().getMessage(),
                     node.failure());
+        }
+    }
+
+    private MonitoringServer listen(final String address) {
+        try {
+            final MonitoringServer server = new MonitoringServer(address);
+            log.info("answers /metrics, /live and /ready at http://" + address);
+            return server;
+        } catch (final IOException e) {
+            throw new AddressUnavailableException("metrics.address = " + address + " cannot be"
+                    + " used (" + e.getMessage() + "); name a free port at an address of this host",
+                    e);
         }
     }
 
@@ -112,26 +135,22 @@ public final class NodeCommand extends Verb {
         }
     }
 
-    /** This command prints elections itself. A logging configuration overrides this. */
-    private static void logWarningsOnly() {
-        if (System.getProperty("java.util.logging.config.file") == null) {
-            LOGGER.setLevel(Level.WARNING);
-        }
-    }
-
-    private void introduce(final NodeConfig config, final boolean isMemberThere) {
+    private void introduce(final NodeConfig config) {
         final String members = config.members().stream()
                 .map(member -> member.id() + (member.address().isEmpty() ? ""
                         : " at " + member.address()))
                 .collect(Collectors.joining(", "));
-        say("Quorate " + Quorate.version() + ", member " + config.memberId() + " of cluster "
+        log.info("Quorate " + Quorate.version() + ", member " + config.memberId() + " of cluster "
                 + config.clusterId() + ": "
                 + (config.members().size() == 1 ? "standalone" : "members " + members) + "; "
                 + config.wire().transport() + ", " + config.disk().storage() + ", "
                 + config.disk().durability().label()
                 + (config.shards() == 1 ? "" : "; " + config.shards() + " shards"));
+    }
+
+    private void tellDirectory(final NodeConfig config, final boolean isMemberThere) {
         if (!config.disk().storage().equals("memory")) {
-            say("directory " + config.disk().directory().toAbsolutePath().normalize() + ": "
+            log.info("directory " + config.disk().directory().toAbsolutePath().normalize() + ": "
                     + (isMemberThere ? "found this member's files"
                             : "no member's files were there, so a new member has begun"));
         }
@@ -170,14 +189,7 @@ public final class NodeCommand extends Verb {
         final String role = node.role();
         if (!role.equals(shown)) {
             shown = role;
-            say(role);
+            log.info(role);
         }
-    }
-
-    private void say(final String what) {
-        final LocalTime now = LocalTime.now(ZoneId.systemDefault());
-        ProcessNotes.keepLogLine(now + "  " + what);
-        out().println(now.truncatedTo(ChronoUnit.MILLIS) + "  " + what);
-        out().flush();
     }
 }

@@ -13,6 +13,9 @@ interface RunningMember extends AutoCloseable {
     /** Runs a cycle of a member that has no thread of its own. */
     int doWork();
 
+    /** Its only group, or one for each shard. */
+    List<RaftNode> groups();
+
     boolean isRunning();
 
     /** Whether it follows a leader; with shards, whether each of them has a leader. */
@@ -35,6 +38,11 @@ interface RunningMember extends AutoCloseable {
             @Override
             public int doWork() {
                 return node.doWork();
+            }
+
+            @Override
+            public List<RaftNode> groups() {
+                return List.of(node);
             }
 
             @Override
@@ -78,6 +86,11 @@ interface RunningMember extends AutoCloseable {
             @Override
             public int doWork() {
                 return 0;                                // its groups have threads
+            }
+
+            @Override
+            public List<RaftNode> groups() {
+                return node.shards();
             }
 
             @Override

@@ -129,6 +129,24 @@ class NodeCommandTest {
         }
     }
 
+    @Test
+    void aMetricsPortInUseEndsWithTheSameCodeBeforeTheMemberStarts() throws Exception {
+        try (NetworkChannel other = ServerSocketChannel.open()) {
+            final int port = FreePorts.find(1).get(0);
+            other.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            final Process node = start(STANDALONE + "metrics.address = 127.0.0.1:" + port);
+            try {
+                assertTrue(node.waitFor(120, TimeUnit.SECONDS));
+                final List<String> said = node.inputReader().lines().toList();
+                assertEquals(3, node.exitValue(), said.toString());
+                assertTrue(said.get(0).matches("\\d{4}-\\S+ INFO  Quorate \\d.*"), said.get(0));
+                assertTrue(said.get(1).startsWith("quorate: metrics.address = "), said.get(1));
+            } finally {
+                node.destroyForcibly();
+            }
+        }
+    }
+
     private static boolean readUntil(final BufferedReader out, final String end)
             throws IOException {
         String line = out.readLine();

@@ -207,6 +207,10 @@ public final class Settings {
             1000,
             "3", "Election timeouts without a leader after which an unhealthy node starts an"
                     + " election all the same.");
+    public static final Setting<String> METRICS_ADDRESS = new Setting<>("metrics.address",
+            "host:port", null, "Where `quorate node` answers /metrics, /live and /ready over HTTP,"
+                    + " to anybody who reaches it; off unless given. 0.0.0.0 is all addresses.",
+            Settings::address);
     public static final Setting<Long> SEED = Setting.number("seed", Long.MIN_VALUE, Long.MAX_VALUE,
             null, "The seed of all random numbers; drawn at each start unless it is given.");
 
@@ -218,9 +222,19 @@ public final class Settings {
             MAX_REPLY, MAX_STATE, IN_FLIGHT, UNCOMMITTED, BACKLOG, TOTAL, HEAP, WRITES,
             SESSIONS, SESSION_TIMEOUT, SESSION_WINDOW, SESSION_REPLIES, SNAPSHOT_ENTRIES,
             SNAPSHOT_BYTES, SNAPSHOT_INTERVAL, SNAPSHOT_KEEP, HOLD, HEALTH_DISK,
-            HEALTH_PROBE, HEALTH_APPLY, HEALTH_LOOP, HEALTH_QUIET, HEALTH_STAND_AFTER, SEED);
+            HEALTH_PROBE, HEALTH_APPLY, HEALTH_LOOP, HEALTH_QUIET, HEALTH_STAND_AFTER,
+            METRICS_ADDRESS, SEED);
 
     private Settings() {
+    }
+
+    private static String address(final String text) {
+        final String port = text.substring(text.lastIndexOf(':') + 1);
+        if (!text.matches("[^\\s/]+:[1-9]\\d{0,4}") || Integer.parseInt(port) > 65_535) {
+            throw new IllegalArgumentException("must be host:port with a port from 1 to 65535, such"
+                    + " as 127.0.0.1:8001");
+        }
+        return text;
     }
 
     private static List<Long> entries(final String text) {

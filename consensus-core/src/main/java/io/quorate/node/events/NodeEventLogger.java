@@ -32,6 +32,7 @@ public final class NodeEventLogger {
     private final LeadershipEvents leadership;
     private final CounterEvents counterEvents;
     private final MemberEvents members;
+    private final PeerEvents peers;
     private final TroubleEvents troubles;
     private final UpgradeEvents upgrade;
     private long nextNs;
@@ -61,6 +62,7 @@ public final class NodeEventLogger {
                 log);
         counterEvents = new CounterEvents(counters, nowNs, explanation, log);
         members = new MemberEvents(membership.get(), log);
+        peers = new PeerEvents(links, log);
         troubles = new TroubleEvents(config.self(), raft, log);
         upgrade = new UpgradeEvents(raft, log);
         nextNs = nowNs;
@@ -97,6 +99,7 @@ public final class NodeEventLogger {
     }
 
     private void report(final long nowNs) {
+        peers.report(raft.configuration().members());
         leadership.report(nowNs);
         troubles.report(nowNs);
         upgrade.report();

@@ -97,7 +97,7 @@ class MixedSettingsTest {
     /** What a member does for itself, or what the log says once there is one. */
     private static final Set<String> CONCERN_NO_OTHER = Set.of("member.id", "member.N",
             "priority.N", "directory", "bootstrap", "join", "threading", "idle", "hold-entries",
-            "seed");
+            "metrics.address", "seed");
     /** They differ while security is turned on, as docs/SECURITY.md tells. */
     private static final Set<String> OF_SECURITY =
             Set.of("security", "security.clients", "security.key", "security.keys");

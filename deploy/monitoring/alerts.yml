@@ -1,0 +1,93 @@
+# Alert rules for Prometheus; prometheus.yml beside it loads them. They expect the job "quorate".
+groups:
+  - name: quorate
+    rules:
+      - alert: QuorateMemberDown
+        expr: up{job="quorate"} == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.instance }} does not answer'
+          description: 'Start the member; the end of its log says why it ended.'
+
+      - alert: QuorateNoLeader
+        expr: max by (job, group) (quorate_leader) == 0
+        for: 30s
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.group }} has no leader and takes no writes'
+          description: 'Bring a majority of the voters back. "quorate client FILE explain" says who is missed.'
+
+      - alert: QuorateMemberHangs
+        expr: quorate_cycle_age_seconds > 10
+        for: 30s
+        labels:
+          severity: critical
+        annotations:
+          summary: 'The loop of member {{ $labels.member }} of {{ $labels.group }} does not run'
+          description: 'Take a thread dump (kill -QUIT), then restart the member.'
+
+      - alert: QuorateVoterMissing
+        expr: max by (job, group) (quorate_cluster_health) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'A voter of {{ $labels.group }} is missing or behind'
+          description: '"quorate client FILE status" names it and says why. Stop no other member.'
+
+      - alert: QuorateMemberUnhealthy
+        expr: quorate_member_health > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Member {{ $labels.member }} of {{ $labels.group }} is too slow to lead'
+          description: 'The value tells what is slow: 1 its disk, 2 its state machine, 3 its loop.'
+
+      - alert: QuorateFrequentElections
+        expr: max by (job, group) (increase(quorate_elections_total[15m])) > 10
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.group }} keeps electing leaders'
+          description: 'The logs say why each leader was lost. After long pauses, raise election-timeout.'
+
+      - alert: QuorateOverloaded
+        expr: rate(quorate_breaker_trips_total[5m]) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Member {{ $labels.member }} of {{ $labels.group }} refuses requests by breaker.{{ $labels.breaker }}'
+          description: 'See "Requests are refused as OVERLOADED" in OPERATIONS.md.'
+
+      - alert: QuorateDiskNearlyFull
+        expr: quorate_disk_free_bytes / quorate_disk_size_bytes < 0.1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The disk of member {{ $labels.member }} of {{ $labels.group }} has less than 10 % left'
+          description: 'Make room. A member without room for its log stops.'
+
+      - alert: QuorateStoreNearlyFull
+        expr: quorate_store_used_bytes / quorate_store_limit_bytes > 0.9
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The store of {{ $labels.group }} has 90 % of max-state on member {{ $labels.member }}'
+          description: 'Delete keys, or raise max-state and -Xmx on every voter.'
+
+      - alert: QuorateVersionsDiffer
+        expr: count by (job, group) (count by (job, group, version) (quorate_build_info)) > 1
+        for: 1d
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The members of {{ $labels.group }} have run different versions for a day'
+          description: 'Finish the rolling upgrade.'

@@ -1,0 +1,29 @@
+package io.quorate.server;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The files in {@code deploy/monitoring}. */
+final class Monitoring {
+    static final Path DIRECTORY = Path.of("..", "deploy", "monitoring");
+
+    private Monitoring() {
+    }
+
+    /** The queries of the dashboard, without Grafana's variables. */
+    static List<String> panels() throws IOException {
+        return new ObjectMapper().readTree(DIRECTORY.resolve("dashboard.json").toFile())
+                .findValuesAsText("expr").stream()
+                .map(query -> query.replace("$job", "quorate").replace("$__rate_interval", "1m"))
+                .toList();
+    }
+
+    /** The conditions of the alerts. */
+    static List<String> alerts() throws IOException {
+        return new YAMLMapper().readTree(DIRECTORY.resolve("alerts.yml").toFile())
+                .findValuesAsText("expr");
+    }
+}
