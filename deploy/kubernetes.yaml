@@ -6,6 +6,13 @@
 # A client is given cluster.properties too. It speaks to each member at port 9001, and is answered
 # at a UDP port of its own: members must reach it as it reaches them, so it runs in a pod as well.
 #
+# A ROLLING RESTART, as after a change of the settings below; a new image is rolled out alike:
+#
+#   kubectl rollout restart statefulset/quorate && kubectl rollout status statefulset/quorate
+#
+# Each pod waits until the one before is ready: it has a leader, and has caught up. Without a
+# leader no pod is ready, and nothing is rolled out; delete the pods then, to start them anew.
+#
 # AFTER THE FIRST START, once status shows three healthy members: set bootstrap = false below, and
 # apply again. Members that run need not be told; it counts when one starts. From then on a member
 # whose volume was lost does not start in an empty one. To let it come back:
@@ -51,6 +58,9 @@ data:
 
     # A killed process is missed at once. One TCP port more, of the same number.
     detector.link = tcp
+
+    # The probes, and /metrics for Prometheus.
+    metrics.address = 0.0.0.0:8001
 
     # A datagram fits the networks of pods, which have room for less than an Ethernet.
     transport.aeron.mtu = 1344B
@@ -150,10 +160,12 @@ metadata:
 spec:
   serviceName: quorate
   replicas: 3
-  # One alone is no majority: nobody waits for the one before. An update still goes one by one.
+  # Not OrderedReady: the first pod is not ready without a leader, so the second would never start.
+  # An update still goes one by one.
   podManagementPolicy: Parallel
-  # A member that was replaced catches up before the next one goes. Nothing asks it whether it has.
-  minReadySeconds: 30
+  updateStrategy:
+    type: RollingUpdate
+  minReadySeconds: 5
   selector:
     matchLabels:
       app.kubernetes.io/name: quorate
@@ -161,6 +173,9 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: quorate
+      annotations:
+        prometheus.io/scrape: "true"
+        prometheus.io/port: "8001"
     spec:
       # A node that is asked to stop transfers leadership and syncs its files, for up to this long.
       terminationGracePeriodSeconds: 120
@@ -207,12 +222,29 @@ spec:
             - name: link
               containerPort: 9001
               protocol: TCP
-          # Says that a process has opened its port, and no more: neither that it has a leader nor
-          # that it has caught up. Nothing restarts a node that hangs: the others elect without it.
+            - name: metrics
+              containerPort: 8001
+              protocol: TCP
+          # Up to half an hour to read its log.
+          startupProbe:
+            httpGet:
+              path: /live
+              port: metrics
+            periodSeconds: 2
+            failureThreshold: 900
+          # Restarts a member that hangs for a minute. It does not ask for a leader: a restart
+          # brings back no majority.
+          livenessProbe:
+            httpGet:
+              path: /live
+              port: metrics
+            periodSeconds: 10
+            failureThreshold: 6
           readinessProbe:
-            tcpSocket:
-              port: link
-            periodSeconds: 5
+            httpGet:
+              path: /ready
+              port: metrics
+            periodSeconds: 2
           # A quarter of the memory is heap, another may be used in /dev/shm; the rest is memory off
           # the heap, and cache for the log. No limit of CPU: who is throttled is suspected.
           resources:

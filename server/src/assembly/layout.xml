@@ -41,6 +41,19 @@
         <include>*.properties</include>
       </includes>
     </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../deploy</directory>
+      <outputDirectory>deploy</outputDirectory>
+      <includes>
+        <include>quorate.service</include>
+        <include>kubernetes.yaml</include>
+        <include>monitoring/*</include>
+      </includes>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../docs</directory>
+      <outputDirectory>docs</outputDirectory>
+    </fileSet>
   </fileSets>
   <dependencySets>
     <dependencySet>

@@ -27,12 +27,12 @@ import picocli.CommandLine.ScopeType;
         footer = """
 
             Examples:
-              quorate client examples/cluster-1.properties put greeting hello
-              quorate client examples/cluster-1.properties get greeting --level local
-              quorate client examples/cluster-1.properties cas greeting hello goodbye
-              quorate client examples/cluster-1.properties list greet
-              quorate client examples/cluster-1.properties status
-              quorate client examples/cluster-1.properties members add 4 127.0.0.1:9004
+              quorate client member.properties put greeting hello
+              quorate client member.properties get greeting --level local
+              quorate client member.properties cas greeting hello goodbye
+              quorate client member.properties list greet
+              quorate client member.properties status
+              quorate client member.properties members add 4 127.0.0.1:9004
 
             Answers go to standard output; reasons, warnings and progress to standard error.
             Exit codes: 0 done; 1 not done; 2 what was typed, or FILE, is wrong. With --json or

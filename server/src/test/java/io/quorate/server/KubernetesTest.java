@@ -21,6 +21,8 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.quorate.node.NodeConfig;
+import io.quorate.node.config.ConfigFileReader;
+import io.quorate.node.config.Settings;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
@@ -147,13 +149,25 @@ class KubernetesTest {
                 + portOfMembers());
 
         assertEquals(ports, node.getPorts().stream().map(KubernetesTest::describe)
-                .collect(toSet()));
+                .filter(port -> !port.startsWith("metrics ")).collect(toSet()));
         for (final Service service : manifest.all(Service.class)) {
             assertEquals(ports, service.getSpec().getPorts().stream()
                     .map(port -> port.getName() + " " + port.getProtocol() + " " + port.getPort())
                     .collect(toSet()));
         }
-        assertEquals("link", node.getReadinessProbe().getTcpSocket().getPort().getStrVal());
+    }
+
+    @Test
+    void onlyReadinessAsksForALeaderAndAllProbesAskWhereTheMemberListens() throws Exception {
+        final ContainerPort port = node.getPorts().get(2);
+
+        assertEquals("0.0.0.0:" + port.getContainerPort(),
+                ConfigFileReader.value(started(0).file(), Settings.METRICS_ADDRESS).orElseThrow());
+        assertEquals(List.of("metrics/live", "metrics/live", port.getName() + "/ready"),
+                Stream.of(node.getStartupProbe(), node.getLivenessProbe(), node.getReadinessProbe())
+                        .map(probe -> probe.getHttpGet().getPort().getStrVal()
+                                + probe.getHttpGet().getPath())
+                        .toList());
     }
 
     @Test
