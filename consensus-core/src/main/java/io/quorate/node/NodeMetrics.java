@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The metrics of a member, for any monitoring system; docs/METRICS.md lists them. Reading them
- * never waits for the node. Any thread may call.
+ * The metrics of a member, for any monitoring system; docs/OPERATIONS.md lists them. Reading
+ * them never waits for the node. Any thread may call.
  */
 public final class NodeMetrics {
     private final String group;

@@ -6,10 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.Await;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.metrics.DurationMetric;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -71,21 +67,5 @@ class NodeMetricsTest {
 
         assertEquals(1, time.count());
         assertEquals(70, time.totalNs());
-    }
-
-    @Test
-    void thePageListsEachMetricAsItIs() throws IOException {
-        final String page = Files.readString(Path.of("..", "docs", "METRICS.md"));
-        try (LocalCluster cluster = launch(2)) {
-            assertEquals("", String.join("\n", cluster.node(1).metrics().list().stream()
-                    .map(NodeMetricsTest::row).distinct().filter(row -> !page.contains(row))
-                    .toList()), "rows that docs/METRICS.md lacks");
-        }
-    }
-
-    private static String row(final Metric metric) {
-        return "| `" + metric.name() + "` | " + metric.kind().name().toLowerCase(Locale.ROOT)
-                + " | " + metric.unit() + " | " + String.join("", metric.tags().keySet()) + " | "
-                + metric.description() + " |";
     }
 }

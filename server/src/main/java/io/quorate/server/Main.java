@@ -50,13 +50,18 @@ public final class Main {
             out.println(Version.line());
             return ExitCode.OK;
         }
-        final CommandLine commands = new CommandLine(new Main());
+        final CommandLine commands = commands();
         if (arguments.length == 0 || HELP.contains(arguments[0])) {
             commands.usage(out);
             return ExitCode.OK;
         }
         return new CommandRunner(out, err, UnaryOperator.identity())
                 .run(commands, inFull(arguments));
+    }
+
+    /** All verbs, ready to parse one command. */
+    static CommandLine commands() {
+        return new CommandLine(new Main());
     }
 
     /** Writes {@code status FILE ...} as {@code client FILE status ...}; {@code members} too. */

@@ -19,6 +19,7 @@ import io.quorate.server.monitoring.MonitoringServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -157,6 +158,19 @@ class MonitoringServerTest {
         assertTrue(metric("quorate_disk_free_bytes") < metric("quorate_disk_size_bytes"));
         assertTrue(Http.get(port, "/metrics").body().contains("quorate_build_info{group=\"cluster "
                 + cluster + "\",member=\"2\",version=\"" + Quorate.version() + "\"} 1\n"));
+    }
+
+    @Test
+    void thePageListsEachMetric() throws IOException {
+        launch(2);
+        final String page = Files.readString(OperationsPage.FILE);
+        final List<String> names = Pattern.compile("# TYPE quorate_(\\w+) (counter)?")
+                .matcher(Http.get(port, "/metrics").body()).results()
+                .map(type -> type.group(1) + (type.group(2) == null ? "" : "_total")).toList();
+
+        assertTrue(names.size() > 20, names.toString());
+        assertEquals(List.of(),
+                names.stream().filter(name -> !page.contains("`" + name + "`")).toList());
     }
 
     @Test

@@ -125,14 +125,19 @@ final class OperatedCluster implements AutoCloseable {
     }
 
     private void launch(final int id, final Path file) {
+        running.put(id, launch(file, log(id)));
+    }
+
+    /** Starts {@code quorate node}, which appends what it prints to the log. */
+    static Process launch(final Path file, final Path log) {
         final List<String> command = new ArrayList<>(JvmFlags.list());
         command.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-cp",
                 System.getProperty("java.class.path"), Main.class.getName(), "node",
                 file.toString()));
         try {
-            running.put(id, new ProcessBuilder(command).redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log(id).toFile())).start());
+            return new ProcessBuilder(command).redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())).start();
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -148,7 +153,7 @@ final class OperatedCluster implements AutoCloseable {
         awaitEnd(running.remove(id).destroyForcibly());
     }
 
-    private static int awaitEnd(final Process process) {
+    static int awaitEnd(final Process process) {
         return process.onExit().orTimeout(2, TimeUnit.MINUTES).join().exitValue();
     }
 
@@ -162,6 +167,10 @@ final class OperatedCluster implements AutoCloseable {
 
     /** The end of what each member has printed. */
     String logs() throws IOException {
+        return logsIn(home);
+    }
+
+    static String logsIn(final Path home) throws IOException {
         final StringBuilder all = new StringBuilder();
         try (Stream<Path> files = Files.list(home)) {
             for (final Path log : files.filter(file -> file.toString().endsWith(".log")).sorted()

@@ -200,8 +200,11 @@ public final class AdminRequests {
         if (request.length() != Long.BYTES && request.length() != Long.BYTES + 1) {
             return now(Outcome.UNSUPPORTED);
         }
-        return mailbox.post(new SkipTask(raft, log, pipeline.pending,
-                request.buffer().getLong(request.offset(), LITTLE_ENDIAN),
+        final long index = request.buffer().getLong(request.offset(), LITTLE_ENDIAN);
+        if (pipeline.sessions.hasSkipped(index)) {       // so a request may be given again
+            return CompletableFuture.completedFuture(AdminReply.answered(0, "agreed before"));
+        }
+        return mailbox.post(new SkipTask(raft, log, pipeline.pending, index,
                 request.length() > Long.BYTES));
     }
 

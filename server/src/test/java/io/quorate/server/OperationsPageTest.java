@@ -1,0 +1,223 @@
+package io.quorate.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.client.QuorateClient;
+import io.quorate.kv.KeyValue;
+import io.quorate.server.OperationsPage.Step;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Types the sessions of docs/OPERATIONS.md into real processes, task after task on one cluster, and
+ * under a load that notices a write which is lost or runs twice.
+ */
+@Timeout(1200)
+class OperationsPageTest {
+    private static final String FOUND = "Start without a member";
+    private static final String FIRST_START = "The first start";
+    /** The commands during which a member is killed. */
+    private static final Pattern CHANGE = Pattern.compile(".*quorate (recover|client \\S+ "
+            + "(put|transfer|snapshot|upgrade|skip|report|backup save|members \\w+)) ?.*");
+    private static final int KILL_WITHIN_MS = 120;
+    private static final int STEPS = 12;
+
+    private final Random random = new Random(1);
+    private PageHosts hosts;
+    private CheckedLoad load;
+    private boolean isKilling;
+    private long poisonIndex;
+
+    @TempDir
+    private Path home;
+
+    @Test
+    void eachCommandOfThePageIsUnderstood() throws IOException {
+        final List<String> commands = OperationsPage.tasks().values().stream().flatMap(List::stream)
+                .map(step -> step.command().replaceAll("^sudo -u quorate | \\|\\| true$", ""))
+                .filter(command -> command.startsWith("quorate ")).toList();
+
+        assertTrue(commands.size() > 15, commands.toString());
+        commands.forEach(command -> Main.commands()
+                .parseArgs(command.substring("quorate ".length()).split(" ")));
+    }
+
+    @Test
+    void otherWordsOrMoreRowsThanThePageShowsAreNoticed() {
+        final Step step = new Step("alpha", "", List.of("1  leader  7  green", "ok ..."));
+
+        assertTrue(step.shows("1 follower - green\nok then\n", "a warning\n"));
+        assertFalse(step.shows("1 follower - red\nok then\n", ""));
+        assertFalse(step.shows("2 follower - green\nok then\n", ""));
+        assertFalse(step.shows("1 follower - green\nok then\nmore\n", ""));
+    }
+
+    @Test
+    @Tag("long")
+    void eachTaskPrintsWhatThePageShows() throws IOException {
+        final Map<String, List<Step>> tasks = OperationsPage.tasks();
+        tasks.remove(FOUND);
+        run(tasks);
+    }
+
+    @Test
+    @Tag("long")
+    void eachTaskIsEndedByTheSameCommandAfterAMemberWasKilledInIt() throws IOException {
+        final Map<String, List<Step>> tasks = new LinkedHashMap<>();
+        tasks.put(FOUND, null);                          // comes first, as it needs empty members
+        tasks.putAll(OperationsPage.tasks());
+        isKilling = true;
+        run(tasks);
+    }
+
+    private void run(final Map<String, List<Step>> tasks) throws IOException {
+        hosts = new PageHosts(home);
+        String current = "";
+        try {
+            for (final Map.Entry<String, List<Step>> task : tasks.entrySet()) {
+                current = task.getKey();
+                prepare(current);
+                perform(current, task.getValue());
+                hosts.awaitReady();
+                if (current.equals(FIRST_START)) {
+                    load = new CheckedLoad(hosts.file("alpha"), 0);
+                }
+                if (load != null) {
+                    load.awaitSteps(STEPS);
+                }
+            }
+            load.end();
+            assertEquals("hello\n", client("get greeting").out());
+            assertEquals(4, client("get poison --exit-codes").code());
+        } catch (final AssertionError | RuntimeException e) {
+            throw new AssertionError(current + ": " + e + OperatedCluster.logsIn(home), e);
+        } finally {
+            CloseHelper.closeAll(load, hosts);
+        }
+    }
+
+    private Run client(final String words) {
+        return Run.client(hosts.file("alpha"), words + " --timeout 1m");
+    }
+
+    /** Brings about what the task is there for. */
+    private void prepare(final String task) {
+        switch (task) {
+            case "Prepare a host for maintenance" -> lead("1");
+            case "A command that stops every member" -> {
+                poisonIndex = putPoison();
+                hosts.running().forEach(hosts::kill);
+            }
+            case "A member refuses its directory" -> damage("beta");
+            case "A majority is lost" -> {
+                lead("1");                               // so the survivor has all that was written
+                hosts.running().stream().skip(1).forEach(hosts::kill);
+            }
+            default -> {
+            }
+        }
+    }
+
+    private void lead(final String id) {
+        Eventually.until("member " + id + " to lead", () -> client("transfer " + id).code() == 0);
+    }
+
+    /** The store never throws; to members that are killed and replay this entry it is the same. */
+    private long putPoison() {
+        final RemoteCluster cluster = RemoteCluster.of(hosts.file("alpha"));
+        try (QuorateClient client = RemoteCluster
+                .connect(cluster.client().callTimeout(Duration.ofMinutes(1)), cluster.members())) {
+            return client.submit(KeyValue.put("poison", "x")).join().index();
+        }
+    }
+
+    /** Takes the log of a member once the others have written more, and sees it refused. */
+    private void damage(final String host) {
+        hosts.type(host, "systemctl stop quorate");
+        load.awaitSteps(STEPS);
+        assertEquals(0, hosts.type(host, "rm /var/lib/quorate/member/log/*").code());
+        hosts.start(host);
+        assertEquals(ExitCode.BAD_INPUT, hosts.awaitEnd(host));
+    }
+
+    private void perform(final String task, final List<Step> steps) {
+        final boolean hasChange = steps.stream().anyMatch(OperationsPageTest::isChange);
+        for (int i = 0; i < steps.size(); i++) {
+            final Step step = steps.get(i);
+            final List<String> on =
+                    step.host().equals("each") ? hosts.each() : List.of(step.host());
+            for (final String host : on) {
+                type(host, step);
+                final boolean isMiddle = on.size() > 1 ? host.equals(on.get(1)) : i == 0;
+                if (isKilling && !hasChange && isMiddle && !task.equals(FOUND)) {
+                    hosts.awaitReady();
+                    crash(hosts.leader());
+                }
+            }
+        }
+    }
+
+    private static boolean isChange(final Step step) {
+        return CHANGE.matcher(step.command()).matches();
+    }
+
+    private void type(final String host, final Step step) {
+        final String line = step.command().replace("1204", Long.toString(poisonIndex));
+        if (isKilling && isChange(step)) {
+            final Optional<String> victim = hosts.leader();
+            final CompletableFuture<Run> first =
+                    CompletableFuture.supplyAsync(() -> hosts.type(host, line));
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(random.nextInt(KILL_WITHIN_MS)));
+            crash(victim);
+            final Run before = first.join();
+            hosts.awaitAnswers();
+            final Run again = hosts.type(host, line);
+            assertEquals(0, again.code(), line + ": " + before + ", then " + again);
+        } else if (isChange(step) || step.shown().isEmpty() || line.contains("systemctl")) {
+            assertShown(step, line, hosts.type(host, line));
+        } else {
+            lookUntilShown(host, step, line);
+        }
+    }
+
+    /** What only looks may meet an election, or a member that is still starting. */
+    private void lookUntilShown(final String host, final Step step, final String line) {
+        final long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+        Run run = hosts.type(host, line);
+        while (!isShown(step, run) && System.nanoTime() - deadlineNs < 0) {
+            run = hosts.type(host, line);
+        }
+        assertShown(step, line, run);
+    }
+
+    private static boolean isShown(final Step step, final Run run) {
+        return run.code() == 0 && step.shows(run.out(), run.err());
+    }
+
+    private static void assertShown(final Step step, final String line, final Run run) {
+        assertTrue(isShown(step, run), line + ": " + run);
+    }
+
+    /** Kills a member, and starts it again as systemd would. */
+    private void crash(final Optional<String> victim) {
+        victim.ifPresent(hosts::kill);
+        victim.ifPresent(hosts::start);
+    }
+}
