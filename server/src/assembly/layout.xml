@@ -11,6 +11,10 @@
       <source>${project.build.directory}/quorate-server.jar</source>
       <outputDirectory>lib</outputDirectory>
     </file>
+    <file>
+      <source>${project.build.directory}/core/consensus-core-${project.version}.jar</source>
+      <outputDirectory>lib</outputDirectory>
+    </file>
     <!-- The parent's jvm.flags, as the core's jar has them too. -->
     <file>
       <source>${project.basedir}/../consensus-core/src/main/resources/io/quorate/jvm.flags</source>
@@ -59,6 +63,9 @@
     <dependencySet>
       <outputDirectory>lib</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>
+      <excludes>
+        <exclude>io.quorate:consensus-core</exclude>
+      </excludes>
     </dependencySet>
   </dependencySets>
 </assembly>

@@ -40,15 +40,6 @@ public final class Rehearsal {
      */
     public Rehearsal(final long seed, final NodeConfig config,
             final Supplier<StateMachine> machines, final String replay) {
-        this(seed, config, machines, replay, WINDOW, PlantedBug.NONE);
-    }
-
-    /**
-     * A cluster with something between each node and its parts, whose submitters each have room for
-     * so many unanswered commands.
-     */
-    Rehearsal(final long seed, final NodeConfig config, final Supplier<StateMachine> machines,
-            final String replay, final int window, final PlantedBug between) {
         this.seed = seed;
         this.replay = replay;
         final ScriptedCluster cluster = new ScriptedCluster(seed,
@@ -57,13 +48,13 @@ public final class Rehearsal {
                         config.snapshots()),
                 config.raft(), config.health(), config.ingress());
         sim = cluster.sim;
-        sim.submitterWindow = window;
+        sim.submitterWindow = WINDOW;
         sim.links = new SimulatedLiveness(sim, new SeededRandom(seed),
                 config.wire().hasLinks() ? 1 : 0);
         sim.probes = new SimulatedDiskProbes(sim, new SeededRandom(~seed),
                 config.isDiskAsked() ? config.disk().probeNs() : 0);
         way = new RehearsalClientChannel(sim, DELAY_NS);
-        cluster.create(machines, way, between);
+        cluster.create(machines, way, PlantedBug.NONE);
         sim.nodes.forEach(SimulatedNode::start);
     }
 
@@ -137,16 +128,6 @@ public final class Rehearsal {
     public void crash(final int id, final boolean isPowerLost) {
         if (isUp(id)) {
             sim.node(id).crash(isPowerLost);
-        }
-    }
-
-    /** Tells the others that its process has ended, though it runs on: they elect another. */
-    void reportLost(final int id) {
-        for (final SimulatedNode node : sim.nodes) {
-            if (node.isUp() && node.id() != id) {
-                node.raft().onConnectionLost(id);
-                node.wakeSoon();
-            }
         }
     }
 

@@ -13,7 +13,7 @@ import io.quorate.node.health.ProcessNotes;
 import io.quorate.port.StorageException;
 import io.quorate.port.TransportException;
 import io.quorate.server.monitoring.MonitoringServer;
-import io.quorate.sim.Drill;
+import io.quorate.warmup.ElectionWarmup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneId;
@@ -54,15 +54,14 @@ import picocli.CommandLine.Parameters;
 public final class NodeCommand extends Verb {
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long IDLE_NS = TimeUnit.MICROSECONDS.toNanos(50);
-    private static final int ELECTIONS_FOR_PRACTICE = 2;
-    private static final int LOSSES_FOR_PRACTICE = 250;  // the compiler takes code after 200 calls
+    private static final int WARMUP_LOSSES = 280;        // the compiler takes code after 256 calls
 
     @Parameters(index = "0", paramLabel = "FILE", description = "The member's configuration.")
     private Path file;
 
     private NodeLog log;
     private String shown = "";
-    private boolean hasPractised;
+    private boolean isWarmedUp;
 
     @Override
     public Integer call() {
@@ -162,8 +161,8 @@ public final class NodeCommand extends Verb {
             final int work = isInline ? node.doWork() : 0;
             if (System.nanoTime() - lookAtNs >= 0) {
                 show(node);
-                if (!hasPractised && node.isFollowing()) {
-                    practise();
+                if (!isWarmedUp && node.isFollowing()) {
+                    warmUp();
                 }
                 lookAtNs = System.nanoTime() + LOOK_NS;
             }
@@ -174,15 +173,15 @@ public final class NodeCommand extends Verb {
     }
 
     /** Loads the code of a failover in the background, once this member follows a leader. */
-    private void practise() {
-        hasPractised = true;
-        final Thread practice = new Thread(() -> {
+    private void warmUp() {
+        isWarmedUp = true;
+        final Thread warmup = new Thread(() -> {
             CompilerThreads.yieldToOthers();             // now that what a start needs is compiled
-            LinkRehearsal.run(LOSSES_FOR_PRACTICE);
-            Drill.run(ELECTIONS_FOR_PRACTICE);
-        }, "quorate-practice");
-        practice.setDaemon(true);
-        practice.start();
+            LinkRehearsal.run(WARMUP_LOSSES);
+            ElectionWarmup.run(ElectionWarmup.ELECTIONS);
+        }, "quorate-warmup");
+        warmup.setDaemon(true);
+        warmup.start();
     }
 
     private void show(final RunningMember node) {
