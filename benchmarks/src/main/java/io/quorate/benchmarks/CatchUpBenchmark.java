@@ -3,7 +3,7 @@ package io.quorate.benchmarks;
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.load.RecordedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.LeaderPipe;
+import io.quorate.benchmarks.rig.LeaderTarget;
 import io.quorate.benchmarks.rig.Member;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -71,8 +71,8 @@ public class CatchUpBenchmark extends ClusterParams {
     public String threading;
 
     private ClusterRig rig;
-    private LeaderPipe livePipe;
-    private LeaderPipe fastPipe;
+    private LeaderTarget liveTarget;
+    private LeaderTarget fastTarget;
     private RecordedLoop live;
     private ClosedLoop fast;
     private Member leader;
@@ -86,11 +86,12 @@ public class CatchUpBenchmark extends ClusterParams {
                     + " follower is away: set nodes=3 or more");
         }
         rig = launch(params);
-        livePipe = new LeaderPipe(rig, window);
-        fastPipe = new LeaderPipe(rig, FAST);
-        fast = new ClosedLoop(fastPipe, FAST, payload);
+        liveTarget = new LeaderTarget(rig, window);
+        fastTarget = new LeaderTarget(rig, FAST);
+        fast = new ClosedLoop(fastTarget, FAST, payload);
         isCatchUp = params.getBenchmark().endsWith(".catchUp");
-        live = new RecordedLoop(isCatchUp ? "catch-up" : "catch-up-none", params, livePipe, window,
+        live = new RecordedLoop(isCatchUp ? "catch-up" : "catch-up-none", params, liveTarget,
+                window,
                 payload);
     }
 
@@ -101,7 +102,7 @@ public class CatchUpBenchmark extends ClusterParams {
     public void prepare() {
         if (isCatchUp) {
             rig.prepareRestarts(() -> {});
-            leader = livePipe.leader();
+            leader = liveTarget.leader();
             away = rig.members().stream().filter(member -> member != leader).findFirst()
                     .orElseThrow();
             rig.crash(away);
@@ -133,8 +134,8 @@ public class CatchUpBenchmark extends ClusterParams {
     @TearDown(Level.Trial)
     public void stop() {
         live.close();
-        livePipe.close();
-        fastPipe.close();
+        liveTarget.close();
+        fastTarget.close();
         rig.close();
     }
 }

@@ -1,9 +1,9 @@
 package io.quorate.benchmarks;
 
+import io.quorate.benchmarks.load.LatencyLoop;
 import io.quorate.benchmarks.load.LoopRecorder;
-import io.quorate.benchmarks.load.OpenLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.LeaderPipe;
+import io.quorate.benchmarks.rig.LeaderTarget;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -49,15 +49,15 @@ public class CommitLatencyBenchmark extends LoadParams {
     public int roundTripMs;
 
     private ClusterRig rig;
-    private LeaderPipe pipe;
-    private OpenLoop client;
+    private LeaderTarget target;
+    private LatencyLoop client;
     private LoopRecorder recorder;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
         rig = launch(params);
-        pipe = new LeaderPipe(rig, OUTSTANDING);
-        client = new OpenLoop(pipe, rate, OUTSTANDING, payload);
+        target = new LeaderTarget(rig, OUTSTANDING);
+        client = new LatencyLoop(target, rate, OUTSTANDING, payload);
         recorder = new LoopRecorder("open", params);
     }
 
@@ -82,13 +82,13 @@ public class CommitLatencyBenchmark extends LoadParams {
         client.endInterval();
         recorder.record(client, iteration);
         rig.verify();
-        pipe.requireApplied(client.offered());
+        target.requireApplied(client.offered());
     }
 
     @TearDown(Level.Trial)
     public void stop() {
         recorder.close();
-        pipe.close();
+        target.close();
         rig.close();
     }
 }

@@ -2,7 +2,7 @@ package io.quorate.benchmarks;
 
 import io.quorate.benchmarks.load.RecordedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.CommandPipe;
+import io.quorate.benchmarks.rig.CommandTarget;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -65,14 +65,14 @@ public class CommitThroughputBenchmark extends LoadParams {
     public String driver;
 
     private ClusterRig rig;
-    private CommandPipe pipe;
+    private CommandTarget target;
     private RecordedLoop loop;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
         rig = launch(params);
-        pipe = CommandPipe.of(client, rig, window);
-        loop = new RecordedLoop("commit", params, pipe, window, payload);
+        target = CommandTarget.of(client, rig, window);
+        loop = new RecordedLoop("commit", params, target, window, payload);
     }
 
     @Setup(Level.Iteration)
@@ -90,13 +90,13 @@ public class CommitThroughputBenchmark extends LoadParams {
     public void end(final IterationParams iteration) {
         loop.end(iteration);
         rig.verify();
-        pipe.requireApplied(loop.offered());
+        target.requireApplied(loop.offered());
     }
 
     @TearDown(Level.Trial)
     public void stop() {
         loop.close();
-        pipe.close();
+        target.close();
         rig.close();
     }
 }

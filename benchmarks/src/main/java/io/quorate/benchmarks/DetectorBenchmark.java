@@ -1,8 +1,8 @@
 package io.quorate.benchmarks;
 
 import io.quorate.benchmarks.detect.DetectorEntry;
-import io.quorate.benchmarks.detect.Disturbance;
 import io.quorate.benchmarks.detect.LiveLeaderWatch;
+import io.quorate.benchmarks.detect.PathCondition;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -49,7 +49,7 @@ public class DetectorBenchmark {
 
     @Setup(Level.Trial)
     public void begin() {
-        hour = new LiveLeaderWatch(DetectorEntry.ofLabel(contender), Disturbance.ofLabel(weather),
+        hour = new LiveLeaderWatch(DetectorEntry.ofLabel(contender), PathCondition.ofLabel(weather),
                 seed);
     }
 

@@ -3,7 +3,7 @@ package io.quorate.benchmarks;
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.load.Params;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.FaultyRig;
+import io.quorate.benchmarks.rig.InjectedFaults;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.benchmarks.trial.FailoverTrial;
 import io.quorate.benchmarks.trial.TrialRunner;
@@ -82,10 +82,9 @@ public class FailoverTimeBenchmark extends DetectionParams {
         FailoverTrial.requireMajorityWithoutOne(nodes);
         final Warm path = Warm.ofLabel(warm);
         final Fault struck = FailoverTrial.faultOf(fault);
-        final FaultyRig faulty =
-                FaultyRig.launch(RigConfig.of(Params.of(params)), struck);
-        rig = faulty.rig();
-        final FailoverTrial failover = new FailoverTrial(faulty, struck, rate, seed);
+        final RigConfig config = RigConfig.of(Params.of(params));
+        rig = ClusterRig.launch(config, InjectedFaults.of(config, struck));
+        final FailoverTrial failover = new FailoverTrial(rig, struck, rate, seed);
         path.warm(rig, failover);
         trials = new TrialRunner(failover, params.getBenchmark(), Params.of(params), seed);
     }

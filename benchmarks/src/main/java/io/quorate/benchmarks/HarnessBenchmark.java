@@ -1,7 +1,7 @@
 package io.quorate.benchmarks;
 
 import io.quorate.benchmarks.load.ClosedLoop;
-import io.quorate.benchmarks.load.Pipe;
+import io.quorate.benchmarks.load.LoadTarget;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
@@ -42,14 +42,14 @@ public class HarnessBenchmark {
     @Param({"1", "64", "1024"})
     public int window;
 
-    private final Immediate pipe = new Immediate();
+    private final Immediate target = new Immediate();
     private UnsafeBuffer command;
     private ClosedLoop client;
     private long offered;
     private long goal;
 
     /** Completes in each cycle all that it has accepted. */
-    private static final class Immediate implements Pipe {
+    private static final class Immediate implements LoadTarget {
         private long taken;
         private long completed;
 
@@ -73,7 +73,7 @@ public class HarnessBenchmark {
     @Setup(Level.Trial)
     public void start() {
         command = new UnsafeBuffer(ByteBuffer.allocateDirect(payload));
-        client = new ClosedLoop(pipe, window, payload);
+        client = new ClosedLoop(target, window, payload);
     }
 
     /** Discards the latencies of the previous iteration. */
@@ -86,14 +86,14 @@ public class HarnessBenchmark {
     @OperationsPerInvocation(COMMANDS)
     public long bare() {
         goal += COMMANDS;
-        while (pipe.completed() < goal) {
-            offered = pipe.completed();
-            while (offered - pipe.completed() < window) {
+        while (target.completed() < goal) {
+            offered = target.completed();
+            while (offered - target.completed() < window) {
                 command.putLong(0, offered);
-                pipe.offer(command, 0, command.capacity());
+                target.offer(command, 0, command.capacity());
                 offered++;
             }
-            pipe.turn();
+            target.turn();
         }
         return offered;
     }

@@ -3,7 +3,7 @@ package io.quorate.benchmarks;
 import io.quorate.benchmarks.load.Params;
 import io.quorate.benchmarks.load.RecordedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.ReadPipe;
+import io.quorate.benchmarks.rig.ReadTarget;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.benchmarks.rig.RigCustomizer;
 import io.quorate.node.ReadLevel;
@@ -59,17 +59,17 @@ public class ReadBenchmark extends LoadParams {
     public int window;
 
     private ClusterRig rig;
-    private ReadPipe pipe;
+    private ReadTarget target;
     private RecordedLoop client;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        final ReadPipe.At at = ReadPipe.At.valueOf(member.toUpperCase(Locale.ROOT));
+        final ReadTarget.At at = ReadTarget.At.valueOf(member.toUpperCase(Locale.ROOT));
         final Map<String, String> words = new TreeMap<>(Params.of(params));
-        words.put("observers", at == ReadPipe.At.OBSERVER ? "1" : "0");
+        words.put("observers", at == ReadTarget.At.OBSERVER ? "1" : "0");
         rig = ClusterRig.launch(RigConfig.of(words), new WithLease());
-        pipe = new ReadPipe(rig, ReadLevel.valueOf(level.toUpperCase(Locale.ROOT)), at, window);
-        client = new RecordedLoop("read", params, pipe, window, payload);
+        target = new ReadTarget(rig, ReadLevel.valueOf(level.toUpperCase(Locale.ROOT)), at, window);
+        client = new RecordedLoop("read", params, target, window, payload);
     }
 
     /**
@@ -102,7 +102,7 @@ public class ReadBenchmark extends LoadParams {
     @TearDown(Level.Trial)
     public void stop() {
         client.close();
-        pipe.close();
+        target.close();
         rig.close();
     }
 }

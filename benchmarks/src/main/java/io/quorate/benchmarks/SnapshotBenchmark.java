@@ -3,7 +3,7 @@ package io.quorate.benchmarks;
 import io.quorate.benchmarks.load.Params;
 import io.quorate.benchmarks.load.RecordedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.LeaderPipe;
+import io.quorate.benchmarks.rig.LeaderTarget;
 import io.quorate.benchmarks.rig.Member;
 import io.quorate.benchmarks.rig.RigConfig;
 import java.util.concurrent.TimeUnit;
@@ -54,7 +54,7 @@ public class SnapshotBenchmark extends LoadParams {
     public int megabytes;
 
     private ClusterRig rig;
-    private LeaderPipe pipe;
+    private LeaderTarget target;
     private RecordedLoop client;
     private Member leader;
     private Member away;
@@ -64,11 +64,11 @@ public class SnapshotBenchmark extends LoadParams {
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
         rig = ClusterRig.launch(RigConfig.of(Params.of(params)), (long) megabytes << 20);
-        pipe = new LeaderPipe(rig, window);
+        target = new LeaderTarget(rig, window);
         isInstall = params.getBenchmark().endsWith(".installed");
         client = new RecordedLoop(isInstall ? "snapshot-installed"
                 : params.getBenchmark().endsWith(".taken") ? "snapshot-taken" : "snapshot-none",
-                params, pipe, window, payload);
+                params, target, window, payload);
         if (isInstall && nodes < 3) {
             throw new IllegalArgumentException("nodes=" + nodes + " leaves no majority while a"
                     + " member is away: set nodes=3 or more");
@@ -79,7 +79,7 @@ public class SnapshotBenchmark extends LoadParams {
     @Setup(Level.Iteration)
     public void prepare() {
         client.complete(NEARLY);
-        leader = pipe.leader();
+        leader = target.leader();
         if (isInstall) {
             away = rig.members().stream().filter(member -> member != leader).findFirst()
                     .orElseThrow();
@@ -129,7 +129,7 @@ public class SnapshotBenchmark extends LoadParams {
     @TearDown(Level.Trial)
     public void stop() {
         client.close();
-        pipe.close();
+        target.close();
         rig.close();
     }
 }

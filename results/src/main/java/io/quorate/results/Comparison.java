@@ -169,19 +169,20 @@ public record Comparison(
     }
 
     /** How many headlines have that verdict. */
-    public long count(final Verdict verdict) {
+    public long count(final ComparisonVerdict verdict) {
         return rows.stream().filter(row -> isHeadline(row) && row.verdict() == verdict).count();
     }
 
     /** Whether there are headlines, and each is different or equivalent. */
     public boolean isSettled() {
-        return rows.stream().anyMatch(this::isHeadline) && count(Verdict.INCONCLUSIVE) == 0;
+        return rows.stream().anyMatch(this::isHeadline)
+                && count(ComparisonVerdict.INCONCLUSIVE) == 0;
     }
 
     /** How many headlines are different to B's disadvantage. */
     public long slower() {
         return rows.stream().filter(row -> isHeadline(row)
-                && row.verdict() == Verdict.DIFFERENT && !row.isBetter()).count();
+                && row.verdict() == ComparisonVerdict.DIFFERENT && !row.isBetter()).count();
     }
 
     /** What differs is a benchmark's parameter or a setting of the whole run. */

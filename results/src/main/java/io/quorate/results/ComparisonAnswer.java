@@ -53,7 +53,7 @@ public final class ComparisonAnswer {
                     : row.moreForks() >= ComparisonRow.MANY
                             ? ", nor would " + ComparisonRow.MANY + " more forks settle it."
                     : ", " + row.moreForks() + " more forks of each would.");
-        } + (row.verdict() == Verdict.DIFFERENT && row.hasFewForks()
+        } + (row.verdict() == ComparisonVerdict.DIFFERENT && row.hasFewForks()
                 ? " So few forks call equal things different up to one time in seven: run "
                         + ComparisonRow.ENOUGH_FORKS + " or more." : "");
     }
@@ -82,7 +82,7 @@ public final class ComparisonAnswer {
         data.put("b", data(row.b().figure()));
         data.put("ratio", data(row.ratio()));
         data.put("forks", Math.min(row.a().forks(), row.b().forks()));
-        data.put("verdict", row.verdict() != Verdict.DIFFERENT
+        data.put("verdict", row.verdict() != ComparisonVerdict.DIFFERENT
                 ? row.verdict().name().toLowerCase(Locale.ROOT)
                 : row.isBetter() ? "faster" : "slower");
         data.put("more_forks", row.moreForks());

@@ -30,7 +30,7 @@ public record ComparisonRow(
         Side a,
         Side b,
         Interval ratio,
-        Verdict verdict,
+        ComparisonVerdict verdict,
         int moreForks) {
     /**
      * The statistic in one of the runs.
@@ -92,7 +92,7 @@ public record ComparisonRow(
             final Metric metric, final double q, final Side a, final Side b,
             final ForkEstimate ratio) {
         return new Unjudged(new ComparisonRow(title, key, metric, q, a, b, ratio.interval(),
-                Verdict.INCONCLUSIVE, 0), ratio.chance());
+                ComparisonVerdict.INCONCLUSIVE, 0), ratio.chance());
     }
 
     private static Unjudged bootstrapped(final SortedMap<String, String> key, final Series a,
@@ -103,7 +103,7 @@ public record ComparisonRow(
         final Interval ratio = ofB.ratioTo(ofA);
         return new Unjudged(new ComparisonRow(a.title(), key, a.metric(), q,
                 Side.of(a, ofA.interval()), Side.of(b, ofB.interval()), ratio,
-                Verdict.INCONCLUSIVE, 0),
+                ComparisonVerdict.INCONCLUSIVE, 0),
                 chance(ratio, a.observations().forks() + b.observations().forks() - 2));
     }
 
@@ -158,12 +158,13 @@ public record ComparisonRow(
      */
     ComparisonRow judged(final double chance, final int divisor, final double effect) {
         final int forks = Math.min(a.forks(), b.forks());
-        Verdict judged = Verdict.of(ratio, effect, forks);
-        if (judged == Verdict.DIFFERENT && !HolmCorrection.isDifferent(chance, divisor)) {
-            judged = Verdict.INCONCLUSIVE;
+        ComparisonVerdict judged = ComparisonVerdict.of(ratio, effect, forks);
+        if (judged == ComparisonVerdict.DIFFERENT && !HolmCorrection.isDifferent(chance, divisor)) {
+            judged = ComparisonVerdict.INCONCLUSIVE;
         }
         return new ComparisonRow(benchmark, key, metric, q, a, b, ratio, judged,
-                judged == Verdict.INCONCLUSIVE ? moreForks(ratio, forks, effect, divisor) : 0);
+                judged == ComparisonVerdict.INCONCLUSIVE
+                        ? moreForks(ratio, forks, effect, divisor) : 0);
     }
 
     /** Whether the median of what a benchmark is about, and not of a phase of it. */

@@ -142,7 +142,7 @@ public final class Sweep {
                 + " were given disturb them.", "Needless elections are shown, and ranked, by the"
                         + " most that what was seen allows (95 %): 3 in the time watched where"
                         + " there was none."));
-        Report.write(file, page);
+        HtmlReport.write(file, page);
         return file;
     }
 }

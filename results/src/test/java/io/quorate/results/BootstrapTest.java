@@ -61,7 +61,8 @@ class BootstrapTest {
         for (int i = 0; i < EXPERIMENTS; i++) {
             final Interval ratio =
                     ratio(median(forks, trials, between), median(forks, trials, between));
-            different += Verdict.of(ratio, 0.05, forks) == Verdict.DIFFERENT ? 1 : 0;
+            different += ComparisonVerdict.of(ratio, 0.05, forks) == ComparisonVerdict.DIFFERENT
+                    ? 1 : 0;
         }
         assertTrue(different <= 0.07 * EXPERIMENTS, different + " of " + EXPERIMENTS);
     }
@@ -72,7 +73,8 @@ class BootstrapTest {
         for (int i = 0; i < 100; i++) {
             final Resampler slower = new ValueResampler(scaled(sample(8, 25, 0.02), 1.1), 0.5);
             final Interval ratio = ratio(slower, median(8, 25, 0.02));
-            found += Verdict.of(ratio, 0.05, 8) == Verdict.DIFFERENT && ratio.contains(1.1) ? 1 : 0;
+            found += ComparisonVerdict.of(ratio, 0.05, 8) == ComparisonVerdict.DIFFERENT
+                    && ratio.contains(1.1) ? 1 : 0;
         }
         assertTrue(found >= 90, found + " of 100");
     }
@@ -82,7 +84,8 @@ class BootstrapTest {
         int equivalent = 0;
         for (int i = 0; i < 100; i++) {
             final Interval ratio = ratio(median(12, 50, 0.01), median(12, 50, 0.01));
-            equivalent += Verdict.of(ratio, 0.05, 12) == Verdict.EQUIVALENT ? 1 : 0;
+            equivalent += ComparisonVerdict.of(ratio, 0.05, 12) == ComparisonVerdict.EQUIVALENT
+                    ? 1 : 0;
         }
         assertTrue(equivalent >= 95, equivalent + " of 100");
     }

@@ -85,7 +85,7 @@ class BrowserTest {
 
     private Path report(final Path... runs) {
         final Path file = temp.resolve("report.html");
-        Report.of(List.of(runs)).write(file);
+        HtmlReport.of(List.of(runs)).write(file);
         return file;
     }
 
@@ -149,7 +149,7 @@ class BrowserTest {
         for (final Page page : Page.values()) {
             shown.addAll(all("\"kind\":\"(\\w+)\"", Files.readString(write(page))));
         }
-        try (var script = Report.class.getResourceAsStream("report.js")) {
+        try (var script = HtmlReport.class.getResourceAsStream("report.js")) {
             assertEquals(all("(?m)^    (\\w+)\\(\\{", new String(script.readAllBytes(),
                     StandardCharsets.UTF_8)), shown);
         }

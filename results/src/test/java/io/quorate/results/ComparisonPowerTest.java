@@ -53,7 +53,7 @@ class ComparisonPowerTest {
 
     private static boolean isAnyDifferent(final List<ComparisonRow.Unjudged> rows) {
         return Comparison.judge(rows, Comparison.Options.DEFAULT).stream()
-                .anyMatch(row -> row.verdict() == Verdict.DIFFERENT);
+                .anyMatch(row -> row.verdict() == ComparisonVerdict.DIFFERENT);
     }
 
     @ParameterizedTest
@@ -105,7 +105,7 @@ class ComparisonPowerTest {
                 table.add(compared(forks, spread, 0, row == 0 ? 1 + difference : 1));
             }
             found += Comparison.judge(table, Comparison.Options.DEFAULT).get(0)
-                    .verdict() == Verdict.DIFFERENT ? 1 : 0;
+                    .verdict() == ComparisonVerdict.DIFFERENT ? 1 : 0;
         }
         assertTrue(found >= 0.87 * EXPERIMENTS, found + " of " + EXPERIMENTS);
     }

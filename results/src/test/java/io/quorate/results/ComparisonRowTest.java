@@ -29,8 +29,8 @@ class ComparisonRowTest {
             final double low,
             final double high,
             final int forks,
-            final Verdict verdict) {
-        assertEquals(verdict, Verdict.of(new Interval(estimate, low, high), 0.05, forks));
+            final ComparisonVerdict verdict) {
+        assertEquals(verdict, ComparisonVerdict.of(new Interval(estimate, low, high), 0.05, forks));
     }
 
     @ParameterizedTest
@@ -63,7 +63,7 @@ class ComparisonRowTest {
     void aRowIsFoundByWordsOfIt() {
         final ComparisonRow row = new ComparisonRow("FailoverTime.failover",
                 new TreeMap<>(Map.of("nodes", "5")), Metric.headline("failover"), 0.99, null, null,
-                new Interval(1, 0.9, 1.1), Verdict.INCONCLUSIVE, 0);
+                new Interval(1, 0.9, 1.1), ComparisonVerdict.INCONCLUSIVE, 0);
         assertTrue(row.isCalled("failover p99") && row.isCalled("nodes=5"));
         assertFalse(row.isCalled("failover p50"));
     }

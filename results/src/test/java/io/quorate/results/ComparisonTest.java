@@ -46,7 +46,7 @@ class ComparisonTest {
         final Comparison comparison = compare(
                 runs.failoverRun("slow", 50, 170), runs.failoverRun("fast", 10, 40));
         final ComparisonRow row = row(comparison, "failover", 0.5);
-        assertEquals(Verdict.DIFFERENT, row.verdict());
+        assertEquals(ComparisonVerdict.DIFFERENT, row.verdict());
         assertTrue(row.isBetter());
         assertEquals(40.0 / 170, row.ratio().estimate(), 0.01);
         assertTrue(row.ratio().contains(40.0 / 170));
@@ -62,7 +62,7 @@ class ComparisonTest {
         final Path run = runs.failoverRun("same", 10, 40);
         for (final ComparisonRow row : compare(run, run).rows()) {
             assertEquals(1, row.ratio().estimate());
-            assertNotEquals(Verdict.DIFFERENT, row.verdict());
+            assertNotEquals(ComparisonVerdict.DIFFERENT, row.verdict());
         }
     }
 
@@ -72,7 +72,7 @@ class ComparisonTest {
             runs.seed(100 + i);
             final Comparison comparison = compare(
                     runs.failoverRun("a", 10, 40), runs.failoverRun("b", 10, 40));
-            assertEquals(0, comparison.count(Verdict.DIFFERENT));
+            assertEquals(0, comparison.count(ComparisonVerdict.DIFFERENT));
         }
     }
 
@@ -80,7 +80,7 @@ class ComparisonTest {
     void latenciesAreComparedByTheirTail() {
         final ComparisonRow row = row(compare(latencyRun("a", 20_000), latencyRun("b", 30_000)),
                 "latency", 0.999);
-        assertEquals(Verdict.DIFFERENT, row.verdict());
+        assertEquals(ComparisonVerdict.DIFFERENT, row.verdict());
         assertEquals(1.5, row.ratio().estimate(), 0.01);
         assertEquals(4, row.a().forks());
         assertEquals("commit", row.benchmark());
@@ -106,7 +106,7 @@ class ComparisonTest {
     void moreThroughputIsBetter() {
         final ComparisonRow row = row(
                 compare(commitRun("a", 6, 100_000), commitRun("b", 6, 130_000)), "throughput", 0.5);
-        assertEquals(Verdict.DIFFERENT, row.verdict());
+        assertEquals(ComparisonVerdict.DIFFERENT, row.verdict());
         assertTrue(row.isBetter());
         assertEquals("median", row.statistic());
     }
@@ -115,18 +115,18 @@ class ComparisonTest {
     void aDifferenceTooSmallToCareForIsEquivalence() {
         final ComparisonRow row = row(
                 compare(commitRun("a", 6, 100_000), commitRun("b", 6, 102_000)), "throughput", 0.5);
-        assertEquals(Verdict.EQUIVALENT, row.verdict());
+        assertEquals(ComparisonVerdict.EQUIVALENT, row.verdict());
         final Comparison strict = Comparison.of(
                 commitRun("a", 6, 100_000), commitRun("b", 6, 102_000),
                 Comparison.Options.DEFAULT.withEffect(0.005));
-        assertEquals(Verdict.DIFFERENT, row(strict, "throughput", 0.5).verdict());
+        assertEquals(ComparisonVerdict.DIFFERENT, row(strict, "throughput", 0.5).verdict());
     }
 
     @Test
     void oneForkIsNeverEnough() {
         final ComparisonRow row = row(
                 compare(commitRun("a", 1, 100_000), commitRun("b", 1, 300_000)), "throughput", 0.5);
-        assertEquals(Verdict.INCONCLUSIVE, row.verdict());
+        assertEquals(ComparisonVerdict.INCONCLUSIVE, row.verdict());
         assertEquals(3, row.moreForks());
     }
 
@@ -209,7 +209,7 @@ class ComparisonTest {
         runs.failovers(run, Runs.params(10), 4, 10, 0);
         run.finish();
         final ComparisonRow row = row(compare(run.path(), run.path()), "failover", 0.5);
-        assertEquals(Verdict.INCONCLUSIVE, row.verdict());
+        assertEquals(ComparisonVerdict.INCONCLUSIVE, row.verdict());
         assertEquals(0, row.moreForks());
     }
 

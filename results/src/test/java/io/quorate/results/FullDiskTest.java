@@ -139,7 +139,7 @@ class FullDiskTest {
         final Path page = Files.writeString(run.resolve("report.html"), "the old one");
         fill(next(page));
 
-        assertSaysSo(page, () -> Report.of(List.of(run)).write(page));
+        assertSaysSo(page, () -> HtmlReport.of(List.of(run)).write(page));
         assertEquals("the old one", Files.readString(page));
         assertFalse(Files.exists(next(page)));
     }
@@ -174,7 +174,7 @@ class FullDiskTest {
         Files.createDirectories(to.getParent());
 
         assertThrows(ResultsException.class,
-                () -> Publication.copy(finished, to, results));
+                () -> PublicCopy.copy(finished, to, results));
         try (Stream<Path> left = Files.list(to.getParent())) {
             assertEquals(List.of(), left.toList());
         }

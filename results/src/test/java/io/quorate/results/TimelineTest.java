@@ -84,11 +84,11 @@ class TimelineTest {
     @Test
     void aReportDrawsLanesWhereThereAreTimeLinesAndMomentsWhereThereAreNone() throws Exception {
         final Path page = results.resolve("lanes.html");
-        Report.of(List.of(run())).write(page);
+        HtmlReport.of(List.of(run())).write(page);
         assertTrue(Files.readString(page).contains("\"kind\" : \"lanes\"")
                 || Files.readString(page).contains("\"kind\":\"lanes\""));
 
-        Report.of(List.of(new Runs(results).failoverRun("old", 50, 170))).write(page);
+        HtmlReport.of(List.of(new Runs(results).failoverRun("old", 50, 170))).write(page);
         assertFalse(Files.readString(page).matches("(?s).*\"kind\" ?: ?\"lanes\".*"));
     }
 

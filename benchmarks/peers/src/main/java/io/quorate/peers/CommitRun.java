@@ -43,7 +43,7 @@ final class CommitRun {
 
     /** Warms up and measures; nothing is outstanding afterwards. */
     Commits measure(final int payload, final int window) {
-        final ClosedLoop loop = new ClosedLoop(new PeerPipe(peer), window, payload);
+        final ClosedLoop loop = new ClosedLoop(new PeerTarget(peer), window, payload);
         if (answered > 0) {
             warmUp.resume(plan.warmUpNs());
         }

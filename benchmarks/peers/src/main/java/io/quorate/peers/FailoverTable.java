@@ -26,13 +26,13 @@ final class FailoverTable {
         final TextTable table = new TextTable().left("failover").left("setting")
                 .right("heartbeat ms").right("timeout ms").right("n").right("min ms")
                 .right("p50 ms").right("max ms").right("x quorate");
-        for (final Setting setting : Setting.values()) {
+        for (final TimingChoice setting : TimingChoice.values()) {
             results.keySet().forEach(kind -> table.row(row(kind, setting)));
         }
         return table;
     }
 
-    private List<Object> row(final PeerKind kind, final Setting setting) {
+    private List<Object> row(final PeerKind kind, final TimingChoice setting) {
         final Timing timing = setting.timing(kind);
         final List<Object> cells = new ArrayList<>(List.of(kind.label(), setting.label(),
                 timing.heartbeatMs(), timing.electionTimeoutMs()));
@@ -56,7 +56,7 @@ final class FailoverTable {
      * The median of a peer's failovers in nanoseconds, if there are enough to speak of it, and the
      * mean of each fork.
      */
-    Optional<ForkFigure> figure(final PeerKind kind, final Setting setting) {
+    Optional<ForkFigure> figure(final PeerKind kind, final TimingChoice setting) {
         final double[] ns = failoversNs(kind, setting);
         final OptionalDouble median =
                 ns.length == 0 ? OptionalDouble.empty() : Quantiles.of(ns).at(0.5).value();
@@ -68,7 +68,7 @@ final class FailoverTable {
     }
 
     /** Of all forks; none if one of them has an error, whatever it told before. */
-    private double[] failoversNs(final PeerKind kind, final Setting setting) {
+    private double[] failoversNs(final PeerKind kind, final TimingChoice setting) {
         final List<ForkResult> forks = results.getOrDefault(kind, List.of());
         return forks.stream().anyMatch(fork -> !fork.failoverError(setting).isEmpty())
                 ? new double[0]
@@ -78,7 +78,7 @@ final class FailoverTable {
 
     /** Why there are no figures of that peer, each reason once. */
     List<String> errors(final PeerKind kind) {
-        return Stream.of(Setting.values()).flatMap(setting -> results.get(kind).stream()
+        return Stream.of(TimingChoice.values()).flatMap(setting -> results.get(kind).stream()
                 .map(fork -> fork.failoverError(setting)).filter(error -> !error.isEmpty())
                 .map(error -> "ERROR in failovers, " + setting.label() + ": " + error))
                 .distinct().toList();

@@ -47,7 +47,7 @@ final class Fork {
                             () -> fork.commits(payloads, layout, part));
                 }
             }
-            for (final Setting setting : Setting.values()) {
+            for (final TimingChoice setting : TimingChoice.values()) {
                 exitCode |= fork.guarded(FAILOVER + setting.label() + " ",
                         () -> fork.failovers(setting, part));
             }
@@ -107,7 +107,7 @@ final class Fork {
         }
     }
 
-    private void failovers(final Setting setting, final RunPart part) {
+    private void failovers(final TimingChoice setting, final RunPart part) {
         if (plan.trials() == 0) {
             return;
         }
@@ -126,7 +126,7 @@ final class Fork {
         }
     }
 
-    private void record(final RunPart part, final Setting setting, final PeerConfig config,
+    private void record(final RunPart part, final TimingChoice setting, final PeerConfig config,
             final int trial, final long ns) {
         part.record(Trial.of("io.quorate.peers.Failover", Map.of("peer", kind.label(),
                 "durability", config.durability().label(), "setting", setting.label(),

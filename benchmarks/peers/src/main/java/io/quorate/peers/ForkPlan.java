@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param windows    commands outstanding
  * @param warmUpNs   of each window at least, in nanoseconds; see {@link WarmUp}
  * @param measureNs  of each window, in nanoseconds
- * @param trials     failovers at each {@link Setting}; 0 for none
+ * @param trials     failovers at each {@link TimingChoice}; 0 for none
  * @param seed       decides when leaders are killed
  */
 record ForkPlan(Durability durability, List<Integer> payloads, List<Integer> windows,
@@ -72,7 +72,7 @@ record ForkPlan(Durability durability, List<Integer> payloads, List<Integer> win
         return payloads.size() * kind.layouts().size() * windows.size() + SETTINGS * trials;
     }
 
-    private static final int SETTINGS = Setting.values().length;
+    private static final int SETTINGS = TimingChoice.values().length;
     private static final double START_SECONDS = 3;
     private static final double WARM_UP_SECONDS = 7;     // as a rule; see WarmUp
     private static final double TRIAL_SECONDS = 3;

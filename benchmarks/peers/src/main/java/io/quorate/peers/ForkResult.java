@@ -11,8 +11,8 @@ final class ForkResult {
     private static final int KEPT = 30;
 
     private final List<Commits> commits = new ArrayList<>();
-    private final Map<Setting, List<Long>> failoversNs = new EnumMap<>(Setting.class);
-    private final Map<Setting, String> failoverErrors = new EnumMap<>(Setting.class);
+    private final Map<TimingChoice, List<Long>> failoversNs = new EnumMap<>(TimingChoice.class);
+    private final Map<TimingChoice, String> failoverErrors = new EnumMap<>(TimingChoice.class);
     private final List<Double> othersShares = new ArrayList<>();
     private final Map<String, List<Double>> idleShares = new TreeMap<>();    // by layout
     private final List<String> told = new ArrayList<>();
@@ -67,7 +67,8 @@ final class ForkResult {
             commits.add(Commits.of(what.substring(Fork.COMMITS.length())));
         } else if (what.startsWith(Fork.FAILOVER)) {
             final String[] words = what.split(" ", 3);
-            failoversNs.computeIfAbsent(Setting.ofLabel(words[1]), setting -> new ArrayList<>())
+            failoversNs.computeIfAbsent(TimingChoice.ofLabel(words[1]), setting ->
+                    new ArrayList<>())
                     .add(Long.parseLong(words[2]));
         } else {
             onError(what.substring(Fork.ERROR.length()));
@@ -80,7 +81,7 @@ final class ForkResult {
         if (what.startsWith(Fork.COMMITS)) {
             commitErrors.put(words[1], words[2]);
         } else {
-            failoverErrors.put(Setting.ofLabel(words[1]), words[2]);
+            failoverErrors.put(TimingChoice.ofLabel(words[1]), words[2]);
         }
     }
 
@@ -89,7 +90,7 @@ final class ForkResult {
         if (code != 0 && !hasError()) {
             deathError = "its JVM ended with " + code + ": "
                     + (talk.isEmpty() ? "it said nothing" : talk.get(talk.size() - 1));
-            for (final Setting setting : Setting.values()) {
+            for (final TimingChoice setting : TimingChoice.values()) {
                 failoverErrors.put(setting, deathError);
             }
         }
@@ -104,7 +105,7 @@ final class ForkResult {
         return commits;
     }
 
-    List<Long> failoversNs(final Setting setting) {
+    List<Long> failoversNs(final TimingChoice setting) {
         return failoversNs.getOrDefault(setting, List.of());
     }
 
@@ -114,7 +115,7 @@ final class ForkResult {
     }
 
     /** Why there are no failovers; empty if there are. */
-    String failoverError(final Setting setting) {
+    String failoverError(final TimingChoice setting) {
         return failoverErrors.getOrDefault(setting, "");
     }
 }

@@ -58,7 +58,7 @@ final class PeerBars {
                     kind -> figures.figure(kind, SMALL, 1, Commits::p99Ns));
         }
         deployed();
-        for (final Setting setting : Setting.values()) {
+        for (final TimingChoice setting : TimingChoice.values()) {
             hold("failover by the best peer's, " + setting.label(), PeerKind.Way.NETWORK, false,
                     0.5, kind -> failovers.figure(kind, setting));
         }

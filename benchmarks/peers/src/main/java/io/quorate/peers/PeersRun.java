@@ -2,7 +2,7 @@ package io.quorate.peers;
 
 import io.quorate.benchmarks.cli.AbbaOrder;
 import io.quorate.benchmarks.cli.Jmh;
-import io.quorate.benchmarks.cli.Progress;
+import io.quorate.benchmarks.cli.ProgressLine;
 import io.quorate.benchmarks.cli.Recording;
 import io.quorate.results.InterruptedRun;
 import io.quorate.results.RunFolder;
@@ -90,7 +90,7 @@ final class PeersRun implements AutoCloseable {
         final Map<PeerKind, List<ForkResult>> results = new TreeMap<>();
         side.kinds().forEach(kind -> results.put(kind, new ArrayList<>()));
         final Forks forks = new Forks(folder.jvmArgs(), side.external());
-        final Progress progress = Progress.of(side.able().size() * side.forks() - ended());
+        final ProgressLine progress = ProgressLine.of(side.able().size() * side.forks() - ended());
         final SplittableRandom seeds = new SplittableRandom(SEED);
         final AbbaOrder order = new AbbaOrder(side.able().size(), SEED);
         int left = side.seconds();

@@ -24,7 +24,7 @@ class GroupedPeerTest {
         try (DataDirectory directory = DataDirectory.in(DataDirectory.parent(""), "groups");
                 Peer peer = kind.start(PeerConfig.ofLoad(Durability.PAGE_CACHE, 32, 16,
                         directory.path()), groups)) {
-            final ClosedLoop loop = new ClosedLoop(new PeerPipe(peer), 16, 32);
+            final ClosedLoop loop = new ClosedLoop(new PeerTarget(peer), 16, 32);
             loop.complete(COMMANDS);
             loop.drain();
 

@@ -59,9 +59,10 @@ class PeerTablesTest {
         results.put(PeerKind.QUORATE, List.of(failovers(100, 100, 100), failovers(100, 100)));
         results.put(PeerKind.AERON_CLUSTER,
                 List.of(failovers(1_000, 1_000, 1_000), failovers(1_000, 1_000)));
-        results.put(PeerKind.ETCD, List.of(failovers(Setting.COMMON, 500, 500, 500),
-                failovers(Setting.COMMON, 500, 500), failovers(Setting.LOWEST, 15, 15, 15),
-                failovers(Setting.LOWEST, 15, 15)));
+        results.put(PeerKind.ETCD, List.of(failovers(TimingChoice.COMMON, 500, 500, 500),
+                failovers(TimingChoice.COMMON, 500, 500),
+                failovers(TimingChoice.LOWEST, 15, 15, 15),
+                failovers(TimingChoice.LOWEST, 15, 15)));
 
         final String text = tables().text().replaceAll(" +", " ");
         assertTrue(text.contains("failover by the best peer's, common <= 0.500 0.200"
@@ -169,7 +170,7 @@ class PeerTablesTest {
         fork.onExit(3);
 
         assertEquals("its JVM ended with 3: Out of memory", fork.commitError("any"));
-        for (final Setting setting : Setting.values()) {
+        for (final TimingChoice setting : TimingChoice.values()) {
             assertEquals(fork.commitError("any"), fork.failoverError(setting));
         }
     }
@@ -187,14 +188,14 @@ class PeerTablesTest {
 
     /** So many milliseconds at the common setting, a tenth at the lowest. */
     private static ForkResult failovers(final long... ms) {
-        final ForkResult fork = failovers(Setting.COMMON, ms);
+        final ForkResult fork = failovers(TimingChoice.COMMON, ms);
         for (final long each : ms) {
             fork.onLine(Fork.MARK + Fork.FAILOVER + "lowest " + each * 100_000);
         }
         return fork;
     }
 
-    private static ForkResult failovers(final Setting setting, final long... ms) {
+    private static ForkResult failovers(final TimingChoice setting, final long... ms) {
         final ForkResult fork = new ForkResult();
         for (final long each : ms) {
             fork.onLine(Fork.MARK + Fork.FAILOVER + setting.label() + " " + each * 1_000_000);

@@ -74,7 +74,7 @@ record CellRunner(boolean isSimulated, int elections, long seed, PauseSample pau
         try (BenchmarkRun session = new BenchmarkRun("sweep", commandLine,
                 Catalogue.params(Catalogue.matching(List.of(stage.benchmark()), List.of()),
                         stage.options()))) {
-            final Progress progress = Progress.of(1);
+            final ProgressLine progress = ProgressLine.of(1);
             progress.begin(stage.title(), stage.allIterations(), stage.allSeconds(), 0);
             session.run(stage.options(), progress);
             progress.end();

@@ -4,8 +4,8 @@ import io.quorate.results.Comparison;
 import io.quorate.results.ComparisonAnswer;
 import io.quorate.results.ComparisonCsv;
 import io.quorate.results.ComparisonTable;
+import io.quorate.results.ComparisonVerdict;
 import io.quorate.results.InterruptedRun;
-import io.quorate.results.Verdict;
 import io.quorate.server.BadInputException;
 import io.quorate.server.Durations;
 import io.quorate.server.ExitCode;
@@ -197,8 +197,9 @@ final class CompareCommand extends Verb {
             build.prepare();
         }
         final List<InterruptedRun> interrupted = isResumed ? interleaved.interrupted() : List.of();
-        final Progress progress =
-                new Progress(said, !isJson && QuickCommand.isTerminal(), interleaved.allStages());
+        final ProgressLine progress =
+                new ProgressLine(said, !isJson && QuickCommand.isTerminal(),
+                        interleaved.allStages());
         words.println("Interleaved, " + forks + " forks each, about " + interleaved.seconds()
                 + " s, at most about " + budget + ".");
         words.flush();
@@ -245,7 +246,7 @@ final class CompareCommand extends Verb {
     private boolean fails(final Comparison comparison) {
         return failOn != null && switch (failOn) {
             case slower -> comparison.slower() > 0;
-            case different -> comparison.count(Verdict.DIFFERENT) > 0;
+            case different -> comparison.count(ComparisonVerdict.DIFFERENT) > 0;
             case inconclusive -> !comparison.isSettled();
         };
     }

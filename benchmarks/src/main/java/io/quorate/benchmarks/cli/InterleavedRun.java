@@ -71,7 +71,7 @@ final class InterleavedRun {
     }
 
     /** Runs it; returns the folder of each side, in their order. */
-    List<Path> run(final Progress progress) {
+    List<Path> run(final ProgressLine progress) {
         final List<BenchmarkRun> sessions = new ArrayList<>();
         try {
             for (int i = 0; i < sides.size(); i++) {
@@ -111,7 +111,7 @@ final class InterleavedRun {
     }
 
     /** Goes on where those runs were interrupted; the forks that ended are not run again. */
-    List<Path> resume(final List<InterruptedRun> runs, final Progress progress) {
+    List<Path> resume(final List<InterruptedRun> runs, final ProgressLine progress) {
         final List<BenchmarkRun> sessions = new ArrayList<>();
         try {
             for (int side = 0; side < folders.length; side++) {
@@ -124,7 +124,7 @@ final class InterleavedRun {
         }
     }
 
-    private List<Path> run(final List<BenchmarkRun> sessions, final Progress progress) {
+    private List<Path> run(final List<BenchmarkRun> sessions, final ProgressLine progress) {
         rounds(sessions, progress);
         sessions.forEach(BenchmarkRun::seal);
         sessions.forEach(BenchmarkRun::finish);
@@ -137,7 +137,7 @@ final class InterleavedRun {
                 .stream()).toList();
     }
 
-    private void rounds(final List<BenchmarkRun> sessions, final Progress progress) {
+    private void rounds(final List<BenchmarkRun> sessions, final ProgressLine progress) {
         final AbbaOrder order = new AbbaOrder(sides.size(), plan.seed());
         final long startNs = System.nanoTime();
         for (int round = 0; round < plan.forks(); round++) {
@@ -154,7 +154,7 @@ final class InterleavedRun {
     }
 
     private void fork(final int side, final BenchmarkRun session, final int round,
-            final Progress progress) {
+            final ProgressLine progress) {
         final List<JmhStage> fork = stages.get(side);
         for (int i = Math.max(0, ended[side] - round * fork.size()); i < fork.size(); i++) {
             final JmhStage stage = fork.get(i);

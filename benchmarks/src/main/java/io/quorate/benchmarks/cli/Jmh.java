@@ -2,8 +2,8 @@ package io.quorate.benchmarks.cli;
 
 import io.quorate.JvmFlags;
 import io.quorate.benchmarks.load.LatencyProfiler;
+import io.quorate.benchmarks.profile.ElectionPhasesProfiler;
 import io.quorate.benchmarks.profile.JfrProfiler;
-import io.quorate.benchmarks.profile.PhasesProfiler;
 import io.quorate.server.BadInputException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +28,8 @@ public final class Jmh {
     private static final String UNCHECKED = "-Dagrona.disable.bounds.checks=true";
 
     private static final Map<String, String> PROFILERS = Map.of(
-            "phases", PhasesProfiler.class.getName(), "latency", LatencyProfiler.class.getName(),
+            "phases", ElectionPhasesProfiler.class.getName(), "latency",
+            LatencyProfiler.class.getName(),
             "jfr", JfrProfiler.class.getName());
 
     private Jmh() {

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.results.Publication;
+import io.quorate.results.PublicCopy;
 import io.quorate.results.RecordedRun;
 import io.quorate.results.WholeFile;
 import io.quorate.server.BadInputException;
@@ -57,7 +57,7 @@ final class PublishCommand extends Verb {
                 throw new BadInputException(to + " is there already; nothing recorded is written"
                         + " over");
             }
-            Publication.copy(finished, to, home);
+            PublicCopy.copy(finished, to, home);
             out().println("recorded " + to);
         }
         for (final Map.Entry<Path, String> page : pages(home).entrySet()) {

@@ -68,8 +68,8 @@ final class QuickCommand extends Verb {
     }
 
     private static void run(final List<JmhStage> stages, final BenchmarkRun run) {
-        final Progress progress =
-                new Progress(System.out, isTerminal(), stages.size());
+        final ProgressLine progress =
+                new ProgressLine(System.out, isTerminal(), stages.size());
         int left = seconds(stages);
         int ended = run.ended();
         for (final JmhStage stage : stages) {

@@ -66,7 +66,7 @@ public final class Quorate {
             NodeCommand.class, ClientCommand.class);
     private static final List<Class<? extends Verb>> MORE_VERBS = List.of(SweepCommand.class,
             GateCommand.class, PublishCommand.class, RecoverCommand.class, ListCommand.class,
-            SimCommand.class, DoctorCommand.class, HistoryCommand.class, EndureCommand.class,
+            SimCommand.class, DoctorCommand.class, ClientHistoryCommand.class, EndureCommand.class,
             ScenarioCommand.class, KeygenCommand.class);
     private static final List<Class<? extends Verb>> VERBS =
             Stream.concat(FIRST_VERBS.stream(), MORE_VERBS.stream()).toList();

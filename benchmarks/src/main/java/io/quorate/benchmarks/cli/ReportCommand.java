@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.results.Report;
+import io.quorate.results.HtmlReport;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
@@ -48,7 +48,7 @@ final class ReportCommand extends Verb {
     public Integer call() {
         final Path latest =
                 Path.of(System.getProperty("quorate.home", ""), "results", "runs", "latest");
-        final Report report = Report.of(runs.isEmpty() ? List.of(latest) : runs);
+        final HtmlReport report = HtmlReport.of(runs.isEmpty() ? List.of(latest) : runs);
         final Path place = file == null ? report.place() : file;
         report.write(place);
         out().println(report.figures() + " figures in " + place);

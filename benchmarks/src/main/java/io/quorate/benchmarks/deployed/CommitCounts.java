@@ -4,7 +4,7 @@ import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessPlan;
-import io.quorate.benchmarks.remote.WritePipe;
+import io.quorate.benchmarks.remote.PutTarget;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -33,13 +33,13 @@ public final class CommitCounts {
      */
     public static SortedMap<String, Long> count() {
         try (ProcessCluster cluster = new ProcessCluster(ProcessPlan.ofExamples(SIZE));
-                WritePipe pipe = new WritePipe(cluster.remote(), 1, PAYLOAD)) {
-            return new CommitCounts(cluster).count(cluster.awaitLeader(), pipe);
+                PutTarget target = new PutTarget(cluster.remote(), 1, PAYLOAD)) {
+            return new CommitCounts(cluster).count(cluster.awaitLeader(), target);
         }
     }
 
-    private SortedMap<String, Long> count(final MemberProcess leader, final WritePipe pipe) {
-        final ClosedLoop loop = new ClosedLoop(pipe, 1, PAYLOAD);
+    private SortedMap<String, Long> count(final MemberProcess leader, final PutTarget target) {
+        final ClosedLoop loop = new ClosedLoop(target, 1, PAYLOAD);
         loop.complete(WARM_UP);
         final SortedMap<String, Long> counts = new TreeMap<>();
         for (int round = 0; round < ROUNDS; round++) {
@@ -53,19 +53,19 @@ public final class CommitCounts {
         }
         for (int i = 0; i < TRACED_ROUNDS * SIZE; i++) {
             final MemberProcess member = cluster.members().get(i % SIZE);
-            final long calls = ProcessCounts.calls(member.pid(), () -> loop.complete(ROUND));
+            final long calls = WaitAndCallCounts.calls(member.pid(), () -> loop.complete(ROUND));
             if (calls >= 0) {
                 keepLeast(counts, name(member, leader, "system_calls"), calls);
             }
         }
         loop.drain();
-        pipe.verify();
+        target.verify();
         return counts;
     }
 
     private long[] waits() {
         return cluster.members().stream()
-                .mapToLong(member -> ProcessCounts.waits(member.pid())).toArray();
+                .mapToLong(member -> WaitAndCallCounts.waits(member.pid())).toArray();
     }
 
     private static String name(final MemberProcess member, final MemberProcess leader,

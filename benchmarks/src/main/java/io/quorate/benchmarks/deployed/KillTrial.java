@@ -1,9 +1,9 @@
 package io.quorate.benchmarks.deployed;
 
 import io.quorate.CompilerThreads;
+import io.quorate.benchmarks.load.ClientTarget;
 import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
-import io.quorate.benchmarks.remote.ClientLoop;
 import io.quorate.benchmarks.trial.Experiment;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
@@ -33,7 +33,6 @@ final class KillTrial implements Experiment, AutoCloseable {
     private final ProcessCluster cluster;
     private final Random random;
     private final QuorateClient client;
-    private final ClientLoop loop;
     private MemberProcess victim;
     private MemberProcess successor;
     private long killedNs;
@@ -44,7 +43,6 @@ final class KillTrial implements Experiment, AutoCloseable {
         this.cluster = cluster;
         random = new Random(seed);
         client = cluster.connect(cluster.client().inline());
-        loop = new ClientLoop(client);
         CompilerThreads.yieldToOthers();                 // the members' processors are these, too
     }
 
@@ -76,7 +74,7 @@ final class KillTrial implements Experiment, AutoCloseable {
     }
 
     private Reply write() {
-        final Reply reply = loop.await(client.submit(WRITE));
+        final Reply reply = ClientTarget.await(client, client.submit(WRITE));
         if (reply.outcome() != Outcome.COMMITTED) {
             throw new IllegalStateException("a write ended as " + reply.outcome());
         }

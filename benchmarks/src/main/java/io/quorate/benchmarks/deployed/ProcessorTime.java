@@ -25,7 +25,7 @@ public record ProcessorTime(long otherNs, long compilerNs) {
 
     /** The time since the process was started, of threads that still run. */
     public static ProcessorTime of(final long pid) {
-        return ProcessCounts.threads(pid).stream().map(ProcessorTime::ofThread)
+        return WaitAndCallCounts.threads(pid).stream().map(ProcessorTime::ofThread)
                 .reduce(NONE, ProcessorTime::plus);
     }
 

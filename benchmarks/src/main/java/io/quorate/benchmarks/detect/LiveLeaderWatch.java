@@ -9,9 +9,9 @@ public final class LiveLeaderWatch {
     private long untilNs;
 
     /** Watching begins. */
-    public LiveLeaderWatch(final DetectorEntry contender, final Disturbance weather,
+    public LiveLeaderWatch(final DetectorEntry contender, final PathCondition weather,
             final long seed) {
-        leader = new WatchedLeader(contender.detector(seed), new DisturbanceTrace(weather, seed),
+        leader = new WatchedLeader(contender.detector(seed), new PathTrace(weather, seed),
                 DetectorEntry.HEARTBEAT_NS, seed);
     }
 

@@ -3,7 +3,7 @@ package io.quorate.benchmarks.doctor;
 import io.quorate.ThreadEnd;
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.LeaderPipe;
+import io.quorate.benchmarks.rig.LeaderTarget;
 import io.quorate.benchmarks.rig.RigConfig;
 import java.nio.file.Path;
 import java.util.Map;
@@ -51,8 +51,8 @@ final class BusyCluster implements AutoCloseable {
     }
 
     private void keepBusy() {
-        try (LeaderPipe pipe = new LeaderPipe(rig, WINDOW)) {
-            final ClosedLoop loop = new ClosedLoop(pipe, WINDOW, rig.config().payload());
+        try (LeaderTarget target = new LeaderTarget(rig, WINDOW)) {
+            final ClosedLoop loop = new ClosedLoop(target, WINDOW, rig.config().payload());
             while (!isOver) {
                 loop.complete(WINDOW);
                 if (loop.offered() < WARM_UP) {

@@ -6,7 +6,7 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import io.quorate.benchmarks.load.Pipe;
+import io.quorate.benchmarks.load.LoadTarget;
 import io.quorate.benchmarks.process.DataDirectory;
 import io.quorate.benchmarks.rig.DriverThread;
 import io.quorate.node.FreePorts;
@@ -29,7 +29,7 @@ import org.agrona.concurrent.YieldingIdleStrategy;
  *   completed ◄── counted ◄── acknowledged
  * </pre>
  */
-public final class FloorRig implements Pipe, AutoCloseable {
+public final class FloorRig implements LoadTarget, AutoCloseable {
     private static final int FOLLOWERS = 2;
     private static final int ENTRIES = 100;             // stream ids
     private static final int ACKNOWLEDGEMENTS = 200;    // and of each follower, one more each

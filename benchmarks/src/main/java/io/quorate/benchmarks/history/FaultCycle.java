@@ -1,46 +1,52 @@
 package io.quorate.benchmarks.history;
 
+import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.LossyLinks;
+import io.quorate.benchmarks.rig.InjectedFaults;
 import io.quorate.benchmarks.rig.Member;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
-/** Injects one fault after another, of each kind in turn, with quiet times between. */
+/**
+ * Injects one fault after another, with quiet times between. In turn a member crashes and stays
+ * away for a while, crashes and restarts at once, and is cut off in one or both directions.
+ */
 final class FaultCycle {
-    private static final FaultKind[] KINDS = FaultKind.values();
+    private static final List<String> KINDS = List.of("crash", "restart", "partition");
+    private static final List<Fault> CUTS =
+            List.of(Fault.PARTITION, Fault.ONE_WAY_OUT, Fault.ONE_WAY);
     private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long TROUBLE_NS = TimeUnit.MILLISECONDS.toNanos(400);
 
     private final ClusterRig rig;
-    private final LossyLinks links;
+    private final InjectedFaults faults;
     private final SplittableRandom random;
-    private final Map<FaultKind, Integer> struck = new EnumMap<>(FaultKind.class);
-    private Member victim;                      // null while there is no trouble
-    private FaultKind kind;
+    private final Map<String, Integer> struck = new LinkedHashMap<>();
+    private int victim;                         // 0 while there is no trouble
+    private String kind;
+    private Fault fault;
     private long lostBefore;
     private long nextNs;
     private int strikes;
 
-    FaultCycle(final ClusterRig rig, final LossyLinks links, final long seed, final long nowNs) {
+    FaultCycle(final ClusterRig rig, final InjectedFaults faults, final long seed) {
         this.rig = rig;
-        this.links = links;
+        this.faults = faults;
         random = new SplittableRandom(seed);
-        nextNs = nowNs + QUIET_NS;
-        for (final FaultKind each : KINDS) {
-            struck.put(each, 0);
-        }
+        nextNs = rig.nowNs() + QUIET_NS;
+        KINDS.forEach(each -> struck.put(each, 0));
     }
 
     void turn(final long nowNs) {
         if (nowNs - nextNs < 0) {
             return;
         }
-        if (victim == null) {
+        if (victim == 0) {
             strike();
-            nextNs = nowNs + (kind == FaultKind.RESTART ? 0 : 1 + random.nextLong(TROUBLE_NS));
+            nextNs = nowNs + (kind.equals("restart") ? 0 : 1 + random.nextLong(TROUBLE_NS));
         } else {
             end();
             nextNs = nowNs + QUIET_NS / 2 + random.nextLong(QUIET_NS);
@@ -50,47 +56,26 @@ final class FaultCycle {
     /** Injects the next fault: into the leader half of the time, as most depends on it. */
     private void strike() {
         final Member leader = rig.leader();
-        victim = leader != null && random.nextBoolean() ? leader
-                : rig.members().get(random.nextInt(rig.members().size()));
-        kind = KINDS[strikes++ % KINDS.length];
-        lostBefore = links.lost();
-        if (kind == FaultKind.PARTITION) {
-            cut(victim.id());
-        } else {
-            rig.crash(victim);
-        }
-    }
-
-    private void cut(final int id) {
-        final int how = random.nextInt(3);
-        for (final Member other : rig.members()) {
-            if (other.id() != id && how != 1) {
-                links.cut(id, other.id());
-            }
-            if (other.id() != id && how != 2) {
-                links.cut(other.id(), id);
-            }
-        }
+        victim = leader != null && random.nextBoolean() ? leader.id()
+                : 1 + random.nextInt(rig.members().size());
+        kind = KINDS.get(strikes++ % KINDS.size());
+        fault = kind.equals("partition") ? CUTS.get(random.nextInt(CUTS.size())) : Fault.CRASH;
+        lostBefore = faults.lost();
+        rig.strike(victim, fault);
     }
 
     /** Ends the fault, and counts it if it had an effect. */
     void end() {
-        if (victim == null) {
-            return;
+        if (victim != 0) {
+            rig.mend(victim, fault);
+            struck.merge(kind, fault.endsProcess() || faults.lost() > lostBefore ? 1 : 0,
+                    Integer::sum);
+            victim = 0;
         }
-        if (kind == FaultKind.PARTITION) {
-            links.healAll();
-        } else {
-            rig.restart(victim);
-        }
-        if (kind != FaultKind.PARTITION || links.lost() > lostBefore) {
-            struck.merge(kind, 1, Integer::sum);
-        }
-        victim = null;
     }
 
     /** How many faults of each kind had an effect. */
-    Map<FaultKind, Integer> struck() {
+    Map<String, Integer> struck() {
         return struck;
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.history;
 
-import io.quorate.benchmarks.history.Line.Outcome;
+import io.quorate.benchmarks.history.HistoryLine.Outcome;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.Member;
 import io.quorate.check.KeyValueCall.Kind;
@@ -149,7 +149,7 @@ final class HistoryClient {
     }
 
     private void finish(final KeyValueCall answered, final long nowNs, final Outcome outcome) {
-        workload.add(new Line(new Operation<>(number, key, answered, callNs,
+        workload.add(new HistoryLine(new Operation<>(number, key, answered, callNs,
                 outcome == Outcome.UNKNOWN ? Operation.NEVER : nowNs), outcome));
         number += outcome == Outcome.UNKNOWN ? HistoryRun.CLIENTS : 0;
         if (outcome == Outcome.OK && (answered.kind() != Kind.CAS || answered.result() == 1)) {

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.history;
 
-import io.quorate.benchmarks.history.Line.Outcome;
+import io.quorate.benchmarks.history.HistoryLine.Outcome;
 import io.quorate.check.KeyValueCall.Kind;
 import io.quorate.check.KeyValueCall;
 import io.quorate.check.Operation;
@@ -28,16 +28,16 @@ public final class HistoryFile {
     }
 
     /** Writes a history to a file. */
-    public static void write(final Path file, final List<Line> lines) throws IOException {
+    public static void write(final Path file, final List<HistoryLine> lines) throws IOException {
         try (BufferedWriter out = Files.newBufferedWriter(file)) {
-            for (final Line line : lines) {
+            for (final HistoryLine line : lines) {
                 out.write(json(line));
                 out.newLine();
             }
         }
     }
 
-    static String json(final Line line) {
+    static String json(final HistoryLine line) {
         final Operation<KeyValueCall> operation = line.operation();
         final KeyValueCall call = operation.call();
         final boolean isOk = line.outcome() == Outcome.OK;
@@ -73,8 +73,8 @@ public final class HistoryFile {
      *
      * @throws HistoryException if a line is not what it should be, naming it
      */
-    public static List<Line> read(final Path file) throws IOException {
-        final List<Line> lines = new ArrayList<>();
+    public static List<HistoryLine> read(final Path file) throws IOException {
+        final List<HistoryLine> lines = new ArrayList<>();
         try (BufferedReader in = Files.newBufferedReader(file)) {
             int number = 1;
             for (String text = in.readLine(); text != null; text = in.readLine()) {

@@ -3,7 +3,7 @@ package io.quorate.benchmarks.history;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quorate.benchmarks.history.Line.Outcome;
+import io.quorate.benchmarks.history.HistoryLine.Outcome;
 import io.quorate.check.KeyValueCall.Kind;
 import io.quorate.check.KeyValueCall;
 import io.quorate.check.Operation;
@@ -27,7 +27,7 @@ final class HistoryLineParser {
         }
     }
 
-    Line read() {
+    HistoryLine read() {
         final Kind kind = word("op", Kind.values());
         final Outcome outcome = word("outcome", Outcome.values());
         final JsonNode returned = object.path("return");
@@ -35,7 +35,7 @@ final class HistoryLineParser {
         if (outcome == Outcome.OK && isOpen) {
             throw wrong("has outcome ok and no return", null);
         }
-        return new Line(new Operation<>((int) number("client"), object.path("key").asText(),
+        return new HistoryLine(new Operation<>((int) number("client"), object.path("key").asText(),
                 call(kind, outcome), number("call"), isOpen ? Operation.NEVER : number("return")),
                 outcome);
     }

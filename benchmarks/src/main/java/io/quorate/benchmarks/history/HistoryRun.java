@@ -1,12 +1,10 @@
 package io.quorate.benchmarks.history;
 
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.LossyLinks;
+import io.quorate.benchmarks.rig.InjectedFaults;
 import io.quorate.benchmarks.rig.RigConfig;
-import io.quorate.benchmarks.rig.RigCustomizer;
 import io.quorate.kv.KeyValueMachine;
 import io.quorate.port.StateMachine;
-import io.quorate.port.Transport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -27,42 +25,37 @@ public final class HistoryRun {
     private static final int ENTRY_BYTES = 64;
     private static final long TELL_NS = 5_000_000_000L;
 
-    private final HistoryWorkload workbook;
+    private final HistoryWorkload workload;
     private final boolean isFaulty;
     private final long seed;
-    private final LossyLinks links = new LossyLinks(MEMBERS);
-    private Map<FaultKind, Integer> struck = Map.of();
+    private final InjectedFaults injected = customizer();
+    private Map<String, Integer> struck = Map.of();
 
     /** A run of that many operations, with or without faults. */
     public HistoryRun(final int operations, final boolean isFaulty, final long seed) {
-        workbook = new HistoryWorkload(operations);
+        workload = new HistoryWorkload(operations);
         this.isFaulty = isFaulty;
         this.seed = seed;
     }
 
     /** Runs the clients, reports the progress, and returns the history. */
-    public List<Line> run(final Consumer<String> progress) {
+    public List<HistoryLine> run(final Consumer<String> progress) {
         final RigConfig config = RigConfig.of(Map.of("nodes", Integer.toString(MEMBERS),
                 "heartbeatMs", "20", "electionTimeoutMinMs", "150", "electionTimeoutMaxMs", "300",
                 "threading", "thread-per-node", "payload", "256"));
-        try (ClusterRig rig = ClusterRig.launch(config, customizer())) {
+        try (ClusterRig rig = ClusterRig.launch(config, injected)) {
             rig.awaitLeader();
             work(rig, progress);
             rig.awaitLeader();
         }
-        return workbook.lines();
+        return workload.lines();
     }
 
-    private RigCustomizer customizer() {
-        return new RigCustomizer() {
+    private static InjectedFaults customizer() {
+        return new InjectedFaults(MEMBERS) {
             @Override
             public StateMachine machine(final int member, final StateMachine usual) {
                 return new KeyValueMachine(MAX_ENTRIES, ENTRY_BYTES);
-            }
-
-            @Override
-            public Transport transport(final int member, final Transport bare) {
-                return links.over(member, bare);
             }
 
             @Override
@@ -81,11 +74,11 @@ public final class HistoryRun {
         final SplittableRandom seeds = new SplittableRandom(seed);
         final List<HistoryClient> clients = new ArrayList<>();
         for (int number = 0; number < CLIENTS; number++) {
-            clients.add(new HistoryClient(number, rig, workbook, seeds.nextLong()));
+            clients.add(new HistoryClient(number, rig, workload, seeds.nextLong()));
         }
-        final FaultCycle faults = new FaultCycle(rig, links, seeds.nextLong(), System.nanoTime());
+        final FaultCycle faults = new FaultCycle(rig, injected, seeds.nextLong());
         long tellNs = System.nanoTime() + TELL_NS;
-        while (!workbook.isDone()) {
+        while (!workload.isDone()) {
             final long nowNs = System.nanoTime();
             rig.turn();
             int work = 0;
@@ -97,7 +90,7 @@ public final class HistoryRun {
             }
             if (nowNs - tellNs >= 0) {
                 progress.accept(String.format(Locale.ROOT, "%,d operations, faults struck: %s",
-                        workbook.done(), faults.struck()));
+                        workload.done(), faults.struck()));
                 tellNs = nowNs + TELL_NS;
             }
             rig.idle(work);
@@ -107,7 +100,7 @@ public final class HistoryRun {
     }
 
     /** How many faults of each kind had an effect. */
-    public Map<FaultKind, Integer> struck() {
+    public Map<String, Integer> struck() {
         return struck;
     }
 }

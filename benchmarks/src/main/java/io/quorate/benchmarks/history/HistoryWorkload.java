@@ -13,7 +13,7 @@ final class HistoryWorkload {
     private static final int KEYS = 5;
 
     private final int operations;
-    private final List<Line> lines = new ArrayList<>();
+    private final List<HistoryLine> lines = new ArrayList<>();
     private final Map<String, Long> seen = new HashMap<>();
     private int begun;
 
@@ -55,13 +55,13 @@ final class HistoryWorkload {
         seen.put(key, value);
     }
 
-    void add(final Line line) {
+    void add(final HistoryLine line) {
         lines.add(line);
     }
 
     /** The history in the order of the calls; times count from the first call. */
-    List<Line> lines() {
-        final List<Line> byCall = new ArrayList<>(lines);
+    List<HistoryLine> lines() {
+        final List<HistoryLine> byCall = new ArrayList<>(lines);
         byCall.sort(Comparator.comparingLong(line -> line.operation().callNs()));
         return byCall;
     }

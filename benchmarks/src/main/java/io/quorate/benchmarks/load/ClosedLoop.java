@@ -21,7 +21,7 @@ public final class ClosedLoop {
     private static final int STALLED_SECONDS = 60;
     private static final long STALLED_NS = TimeUnit.SECONDS.toNanos(STALLED_SECONDS);
 
-    private final Pipe pipe;
+    private final LoadTarget target;
     private final int window;
     private final UnsafeBuffer command;
     private final long[] offeredAtNs;
@@ -38,8 +38,8 @@ public final class ClosedLoop {
      * @param window  how many commands are outstanding at most, 1 or more
      * @param payload bytes of each command, {@value #PAYLOAD_MIN} or more
      */
-    public ClosedLoop(final Pipe pipe, final int window, final int payload) {
-        this.pipe = pipe;
+    public ClosedLoop(final LoadTarget target, final int window, final int payload) {
+        this.target = target;
         this.window = window;
         this.command = new UnsafeBuffer(ByteBuffer.allocateDirect(payload));
         this.offeredAtNs = new long[BitUtil.findNextPositivePowerOfTwo(window)];
@@ -57,8 +57,8 @@ public final class ClosedLoop {
         begin();
         while (completed < goal) {
             fill();
-            pipe.turn();
-            settle();
+            target.turn();
+            recordCompleted();
         }
     }
 
@@ -66,8 +66,8 @@ public final class ClosedLoop {
     public void drain() {
         begin();
         while (completed < offered) {
-            pipe.turn();
-            settle();
+            target.turn();
+            recordCompleted();
         }
         goal = completed;
     }
@@ -80,7 +80,7 @@ public final class ClosedLoop {
     private void fill() {
         while (offered - completed < window) {
             command.putLong(0, offered);
-            if (!pipe.offer(command, 0, command.capacity())) {
+            if (!target.offer(command, 0, command.capacity())) {
                 return;
             }
             offeredAtNs[slot(offered)] = nowNs;
@@ -88,8 +88,8 @@ public final class ClosedLoop {
         }
     }
 
-    private void settle() {
-        final long total = pipe.completed();
+    private void recordCompleted() {
+        final long total = target.completed();
         nowNs = System.nanoTime();
         if (total > completed) {
             record(total);
@@ -97,7 +97,7 @@ public final class ClosedLoop {
         } else if (nowNs - progressNs > STALLED_NS) {
             throw new IllegalStateException("no command has completed for "
                     + STALLED_SECONDS + " s, "
-                    + (offered - completed) + " are outstanding: " + pipe);
+                    + (offered - completed) + " are outstanding: " + target);
         }
     }
 
@@ -119,7 +119,7 @@ public final class ClosedLoop {
         return (int) number & offeredAtNs.length - 1;
     }
 
-    /** How many commands the pipe has accepted. */
+    /** How many commands the target has accepted. */
     public long offered() {
         return offered;
     }

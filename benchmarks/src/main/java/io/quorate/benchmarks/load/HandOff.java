@@ -14,7 +14,7 @@ import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
  * Passes each command through the two ring buffers that connect a client to a node, one for
  * commands and one for answers, without a node in between: the lower bound for any node.
  */
-public final class HandOff implements Pipe {
+public final class HandOff implements LoadTarget {
     private static final int LIMIT = 1024;               // commands that a node takes in one cycle
     private static final int ANSWER_LENGTH = 16;
     private static final int COMMAND = 1;

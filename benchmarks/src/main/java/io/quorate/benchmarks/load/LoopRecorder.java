@@ -21,7 +21,7 @@ public final class LoopRecorder implements AutoCloseable {
     }
 
     /** Records an iteration of an open loop: its latencies and the rate that it achieved. */
-    public void record(final OpenLoop loop, final IterationParams iteration) {
+    public void record(final LatencyLoop loop, final IterationParams iteration) {
         record(loop.latencyNs(), iteration);
         LatencyProfiler.achieved(loop.achievedPerSecond());
     }

@@ -1,177 +1,139 @@
 package io.quorate.benchmarks.load;
 
-import java.nio.ByteBuffer;
-import java.util.concurrent.TimeUnit;
-import org.HdrHistogram.Histogram;
-import org.agrona.BitUtil;
-import org.agrona.concurrent.UnsafeBuffer;
+import io.quorate.node.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
+import org.agrona.collections.LongArrayList;
 
 /**
- * Offers commands by a fixed schedule. Each command's latency counts from the moment at which it
- * was due, so that a stall delays as many commands as it would in production.
+ * Issues numbered requests by a fixed schedule, whatever became of earlier ones. A request that the
+ * sender has no room for waits here, and its time runs from when it was due: so a stall delays as
+ * many requests as it would in production. Times are of the caller's clock, real or virtual.
  *
- * <p>Commands that the pipe has no room for wait here, and their time runs. Not thread-safe;
- * allocates nothing once made.
+ * <p>It keeps the answers that it is told of. Without those it allocates only when the rate is set.
+ * Not thread-safe.
  */
 public final class OpenLoop {
-    private static final int STALLED_SECONDS = 60;
-    private static final long STALLED_NS = TimeUnit.SECONDS.toNanos(STALLED_SECONDS);
+    /** A part of the schedule with one rate: from that request on, which is due at that time. */
+    private record Part(long first, long dueNs, double intervalNs, Part before) {
+    }
 
-    private final Pipe pipe;
-    private final double intervalNs;
-    private final UnsafeBuffer command;
-    private final long[] dueAtNs;
-    private final Histogram latencyNs = new Histogram(TimeUnit.MINUTES.toNanos(1), 3);
-    private long startNs;
-    private long scheduledAtStart;
-    private long scheduled;
+    private final LongPredicate sender;
+    private final LongArrayList answeredNs = new LongArrayList();
+    private final List<Outcome> outcomes = new ArrayList<>();
+    private Part part;
+    private long first;                                  // since the last start
+    private long issued;
     private long offered;
-    private long completed;
-    private long next;                           // commands until the one that is waited for
-    private long elapsedNs;
+    private long answered;
+    private boolean isIssuing;
 
-    /**
-     * A loop with nothing outstanding.
-     *
-     * @param ratePerSecond commands due in a second, 1 to 10 million
-     * @param outstanding   how many commands may be due and not completed; any beyond that are
-     *                      offered late, and their lateness counts
-     * @param payload       bytes of each command, {@value ClosedLoop#PAYLOAD_MIN} or more
-     * @throws IllegalArgumentException if the rate is out of range
-     */
-    public OpenLoop(final Pipe pipe, final int ratePerSecond, final int outstanding,
-            final int payload) {
-        if (ratePerSecond < 1 || ratePerSecond > 10_000_000) {
-            throw new IllegalArgumentException(
-                    "rate must be 1 to 10000000 commands per second, not " + ratePerSecond);
-        }
-        this.pipe = pipe;
-        this.intervalNs = (double) TimeUnit.SECONDS.toNanos(1) / ratePerSecond;
-        this.command = new UnsafeBuffer(ByteBuffer.allocateDirect(payload));
-        this.dueAtNs = new long[BitUtil.findNextPositivePowerOfTwo(outstanding)];
-        command.setMemory(0, payload, (byte) 'q');
+    /** A loop that is stopped. The sender gets each number, and returns false if it has no room. */
+    public OpenLoop(final LongPredicate sender) {
+        this.sender = sender;
     }
 
-    /** Restarts the schedule now and discards the latencies; nothing may be outstanding. */
-    public void beginInterval() {
-        latencyNs.reset();
-        latencyNs.setStartTimeStamp(System.currentTimeMillis());
-        startNs = System.nanoTime();
-        scheduledAtStart = scheduled;
+    /** Begins a schedule and forgets all answers; numbers go on. Nothing may be outstanding. */
+    public void start(final long firstDueNs, final int perSecond) {
+        part = new Part(issued, firstDueNs, 1e9 / perSecond, null);
+        first = issued;
+        answeredNs.clear();
+        outcomes.clear();
+        isIssuing = true;
     }
 
-    /** Sets the time at which the recorded interval ended. */
-    public void endInterval() {
-        latencyNs.setEndTimeStamp(System.currentTimeMillis());
+    /** Changes the rate, from the next request on. */
+    public void rate(final int perSecond) {
+        part = new Part(issued, dueNs(issued), 1e9 / perSecond, part);
     }
 
-    /**
-     * Runs until that many more commands are completed.
-     *
-     * @throws IllegalStateException if nothing completes for a minute
-     */
-    public void complete(final long commands) {
-        final long end = completed + commands;
-        long progressNs = System.nanoTime();
-        while (completed < end) {
-            schedule(System.nanoTime());
-            progressNs = turn(progressNs);
+    /** Issues nothing more; what was issued is still offered. */
+    public void stop() {
+        isIssuing = false;
+    }
+
+    /** Issues and offers what is due; returns how many requests were issued. */
+    public int step(final long nowNs) {
+        final long before = issued;
+        issue(nowNs, Long.MAX_VALUE);
+        offer();
+        return (int) (issued - before);
+    }
+
+    /** Issues the requests that are due by then, as far as their numbers are below the limit. */
+    void issue(final long untilNs, final long limit) {
+        while (isIssuing && issued < limit && dueNs(issued) - untilNs <= 0) {
+            issued++;
         }
     }
 
-    /**
-     * Ends the schedule now, and completes and records every command that was due until now. If the
-     * cluster was too slow for the rate, that takes a while.
-     */
-    public void drain() {
-        final long endNs = System.nanoTime();
-        long progressNs = endNs;
-        schedule(endNs);
-        while (completed < scheduled) {
-            progressNs = turn(progressNs);
-            schedule(endNs);
-        }
-        elapsedNs = System.nanoTime() - startNs;
-    }
-
-    /** Schedules what is due by then, as far as there is room. */
-    private void schedule(final long untilNs) {
-        while (scheduled - completed < dueAtNs.length) {
-            final long dueNs =
-                    startNs + (long) ((scheduled - scheduledAtStart) * intervalNs);
-            if (dueNs - untilNs > 0) {
-                return;
-            }
-            dueAtNs[slot(scheduled)] = dueNs;
-            scheduled++;
-        }
-    }
-
-    /**
-     * Runs until the next command is due; {@link #completeNext} then waits for that one.
-     */
-    public void awaitNext() {
-        final long before = scheduled;
-        long progressNs = System.nanoTime();
-        schedule(progressNs);
-        while (scheduled == before) {
-            progressNs = turn(progressNs);
-            schedule(System.nanoTime());
-        }
-        next = scheduled;
-    }
-
-    /** Runs until the command that {@link #awaitNext} waited for is completed. */
-    public void completeNext() {
-        long progressNs = System.nanoTime();
-        while (completed < next) {
-            progressNs = turn(progressNs);
-            schedule(System.nanoTime());
-        }
-    }
-
-    /** Commands a second from the beginning of the interval until {@link #drain} had ended. */
-    public double achievedPerSecond() {
-        return (completed - scheduledAtStart) * (double) TimeUnit.SECONDS.toNanos(1) / elapsedNs;
-    }
-
-    private long turn(final long progressNs) {
-        while (offered < scheduled) {
-            command.putLong(0, offered);
-            if (!pipe.offer(command, 0, command.capacity())) {
-                break;
-            }
+    /** Offers the issued requests in their order, until the sender has no room. */
+    void offer() {
+        while (offered < issued && sender.test(offered)) {
             offered++;
         }
-        pipe.turn();
-        final long total = pipe.completed();
-        final long nowNs = System.nanoTime();
-        if (total == completed && completed < scheduled && nowNs - progressNs > STALLED_NS) {
-            throw new IllegalStateException("no command has completed for "
-                    + STALLED_SECONDS + " s, "
-                    + (scheduled - completed) + " are due: " + pipe);
-        }
-        final boolean isIdle = completed == scheduled;
-        final long progress = total > completed || isIdle ? nowNs : progressNs;
-        while (completed < total) {
-            latencyNs.recordValue(Math.min(nowNs - dueAtNs[slot(completed)],
-                    latencyNs.getHighestTrackableValue()));
-            completed++;
-        }
-        return progress;
     }
 
-    private int slot(final long number) {
-        return (int) number & dueAtNs.length - 1;
+    /** When a request of this schedule is due. */
+    public long dueNs(final long number) {
+        Part of = part;
+        while (number < of.first) {
+            of = of.before;
+        }
+        return of.dueNs + (long) ((number - of.first) * of.intervalNs);
     }
 
-    /** How many commands the pipe has accepted. */
-    public long offered() {
+    /** How many requests were ever issued, which is the number of the next. */
+    public long issued() {
+        return issued;
+    }
+
+    /** How many requests the sender has ever taken. */
+    long offered() {
         return offered;
     }
 
-    /** The latencies since the last {@link #beginInterval}, in nanoseconds. */
-    public Histogram latencyNs() {
-        return latencyNs;
+    /** The numbers of the requests since the last start. */
+    public LongStream requests() {
+        return LongStream.range(first, issued);
+    }
+
+    /** Keeps the answer to a request. */
+    public void onAnswer(final long number, final Outcome outcome, final long nowNs) {
+        while (outcomes.size() <= number - first) {
+            outcomes.add(null);
+            answeredNs.addLong(0);
+        }
+        outcomes.set((int) (number - first), outcome);
+        answeredNs.setLong((int) (number - first), nowNs);
+        answered++;
+    }
+
+    /** How many requests were issued and have no answer yet. */
+    public long unanswered() {
+        return issued - answered;
+    }
+
+    /** The outcome of a request; null while there is none. */
+    public Outcome outcome(final long number) {
+        return number - first < outcomes.size() ? outcomes.get((int) (number - first)) : null;
+    }
+
+    /** Whether a request was answered as committed. */
+    public boolean isCommitted(final long number) {
+        return outcome(number) == Outcome.COMMITTED;
+    }
+
+    /** When a request was answered, with any outcome; {@code otherwiseNs} if it was not. */
+    public long answeredNs(final long number, final long otherwiseNs) {
+        return outcome(number) == null ? otherwiseNs : answeredNs.getLong((int) (number - first));
+    }
+
+    /** How long after a time the first of some requests due since then was committed; else -1. */
+    public long firstCommitAfterNs(final long fromNs, final LongPredicate some) {
+        return requests().filter(some).filter(i -> dueNs(i) - fromNs >= 0 && isCommitted(i))
+                .map(i -> answeredNs(i, 0) - fromNs).min().orElse(-1);
     }
 }

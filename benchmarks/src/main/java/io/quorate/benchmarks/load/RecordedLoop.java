@@ -15,9 +15,10 @@ public final class RecordedLoop implements AutoCloseable {
      * @param window    how many commands are outstanding at most
      * @param payload   bytes of each command
      */
-    public RecordedLoop(final String histogram, final BenchmarkParams params, final Pipe pipe,
+    public RecordedLoop(final String histogram, final BenchmarkParams params,
+            final LoadTarget target,
             final int window, final int payload) {
-        loop = new ClosedLoop(pipe, window, payload);
+        loop = new ClosedLoop(target, window, payload);
         recorder = new LoopRecorder(histogram, params);
     }
 
@@ -38,7 +39,7 @@ public final class RecordedLoop implements AutoCloseable {
         loop.drain();
     }
 
-    /** How many commands the pipe has accepted. */
+    /** How many commands the target has accepted. */
     public long offered() {
         return loop.offered();
     }

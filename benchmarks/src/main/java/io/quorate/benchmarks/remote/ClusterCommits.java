@@ -41,7 +41,7 @@ public abstract class ClusterCommits {
     public int window;
 
     private final String histogram;
-    private WritePipe pipe;
+    private PutTarget target;
     private RecordedLoop loop;
 
     /** Records latencies in histograms of that name. */
@@ -57,8 +57,8 @@ public abstract class ClusterCommits {
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        pipe = new WritePipe(open(), window, payload);
-        loop = new RecordedLoop(histogram, params, pipe, window, payload);
+        target = new PutTarget(open(), window, payload);
+        loop = new RecordedLoop(histogram, params, target, window, payload);
     }
 
     @Setup(Level.Iteration)
@@ -75,13 +75,13 @@ public abstract class ClusterCommits {
     @TearDown(Level.Iteration)
     public void endIteration(final IterationParams iteration) {
         loop.end(iteration);
-        pipe.verify();
+        target.verify();
     }
 
     @TearDown(Level.Trial)
     public void stop() {
         loop.close();
-        pipe.close();
+        target.close();
         end();
     }
 }

@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.remote;
 
 import io.quorate.benchmarks.Answers;
+import io.quorate.benchmarks.load.LatencyLoop;
 import io.quorate.benchmarks.load.LoopRecorder;
-import io.quorate.benchmarks.load.OpenLoop;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -47,14 +47,15 @@ public class RemoteLatencyBenchmark {
     @Param({"2000"})
     public int rate;
 
-    private WritePipe pipe;
-    private OpenLoop client;
+    private PutTarget target;
+    private LatencyLoop client;
     private LoopRecorder recorder;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        pipe = new WritePipe(ClusterFileParam.read(cluster), WINDOW, payload).watchClock();
-        client = new OpenLoop(pipe, rate, WINDOW, payload);
+        target = new PutTarget(ClusterFileParam.read(cluster), WINDOW, payload);
+        target.watchClock();
+        client = new LatencyLoop(target, rate, WINDOW, payload);
         recorder = new LoopRecorder("remote-open", params);
     }
 
@@ -78,12 +79,12 @@ public class RemoteLatencyBenchmark {
         client.drain();
         client.endInterval();
         recorder.record(client, iteration);
-        pipe.verify();
+        target.verify();
     }
 
     @TearDown(Level.Trial)
     public void stop() {
         recorder.close();
-        pipe.close();
+        target.close();
     }
 }

@@ -52,14 +52,14 @@ public class RemoteReadsBenchmark {
     @Param({"1", "64", "1024"})
     public int window;
 
-    private ReadsPipe pipe;
+    private GetTarget target;
     private RecordedLoop client;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        pipe = new ReadsPipe(ClusterFileParam.read(cluster),
+        target = new GetTarget(ClusterFileParam.read(cluster),
                 ReadLevel.valueOf(level.toUpperCase(Locale.ROOT)), member);
-        client = new RecordedLoop("remote-read", params, pipe, window, ClosedLoop.PAYLOAD_MIN);
+        client = new RecordedLoop("remote-read", params, target, window, ClosedLoop.PAYLOAD_MIN);
     }
 
     @Setup(Level.Iteration)
@@ -81,6 +81,6 @@ public class RemoteReadsBenchmark {
     @TearDown(Level.Trial)
     public void stop() {
         client.close();
-        pipe.close();
+        target.close();
     }
 }

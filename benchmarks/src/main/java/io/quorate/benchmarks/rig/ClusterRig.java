@@ -1,14 +1,17 @@
 package io.quorate.benchmarks.rig;
 
+import io.quorate.benchmarks.cluster.ClusterUnderTest;
+import io.quorate.benchmarks.cluster.Fault;
+import io.quorate.benchmarks.cluster.FaultStrength;
 import io.quorate.client.ClientBuilder;
+import io.quorate.client.QuorateClient;
 import io.quorate.node.IngressConfig;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.RaftConfig;
-import io.quorate.raft.Role;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -16,9 +19,10 @@ import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Runs a cluster in this JVM, and crashes, restarts and compares its members.
+ * Runs a cluster in this JVM, injects faults into its members, and compares them.
  * <pre>
  *   inline             the caller's thread: turn() ──► member 1, member 2, member 3, media driver
  *   thread-per-node    each member has a thread; turn() only checks whether one has failed
@@ -27,23 +31,21 @@ import org.agrona.concurrent.IdleStrategy;
  * Log entries that all members have applied are purged while the cluster runs. One thread calls
  * everything here.
  */
-public final class ClusterRig implements AutoCloseable {
+public final class ClusterRig extends RigMembers implements ClusterUnderTest {
     private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final int CYCLES_BETWEEN_CHECKS = 64;
 
-    private final RigConfig config;
-    private final RigCustomizer customizer;
     private final RigResources parts;
-    private final List<Member> members = new ArrayList<>();
     private final List<AutoCloseable> users = new ArrayList<>();
     private final AtomicLong purgeable = new AtomicLong();
     private final IdleStrategy idle;
     private int cycles;
+    private InProcessChannel channel;                    // null unless a client was connected
+    private CompletableFuture<Void> restarts = CompletableFuture.completedFuture(null);
 
     private ClusterRig(final RigConfig config, final int spares, final long ballastBytes,
             final RigCustomizer customizer) {
-        this.config = config;
-        this.customizer = customizer;
+        super(config, customizer);
         final long clusterId = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
         parts = new RigResources(config, clusterId, config.members() + spares, ballastBytes > 0);
         idle = parts.idleStrategy();
@@ -99,24 +101,28 @@ public final class ClusterRig implements AutoCloseable {
         }
     }
 
-    /** The configuration that the cluster was launched with. */
-    public RigConfig config() {
-        return config;
-    }
-
     /** Builds a client of this cluster, on the members' media driver if they have one. */
+    @Override
     public ClientBuilder client() {
         return parts.client();
+    }
+
+    /** Connects the one client that reaches the members by calls, whatever their transport. */
+    @Override
+    public QuorateClient connect(final ClientBuilder builder) {
+        channel = new InProcessChannel(this);
+        return builder.connect(channel, SystemNanoClock.INSTANCE);
+    }
+
+    @Override
+    public String label() {
+        return "one JVM over " + config.transport() + ", " + config.storage() + ", "
+                + config.durability().label();
     }
 
     /** Registers something, such as a client, to be closed before the members and their driver. */
     public void closeFirst(final AutoCloseable user) {
         users.add(user);
-    }
-
-    /** All members, crashed ones included, in the order of their ids. */
-    public List<Member> members() {
-        return members;
     }
 
     /**
@@ -135,6 +141,15 @@ public final class ClusterRig implements AutoCloseable {
         if (++cycles % CYCLES_BETWEEN_CHECKS == 0) {
             checkMembers();
         }
+    }
+
+    @Override
+    public void turn(final boolean isIdle) {
+        if (restarts.isDone()) {
+            restarts.join();                             // throws if a restart failed
+        }
+        turn();
+        idle(isIdle ? 0 : 1);
     }
 
     private static void turn(final Member member) {
@@ -192,27 +207,6 @@ public final class ClusterRig implements AutoCloseable {
         }
     }
 
-    /** The leader of the newest term; null while there is none. */
-    public Member leader() {
-        Member newest = null;
-        for (int i = 0; i < members.size(); i++) {
-            final Member member = members.get(i);
-            if (member.role() == Role.LEADER
-                    && (newest == null || member.term() > newest.term())) {
-                newest = member;
-            }
-        }
-        return newest;
-    }
-
-    /**
-     * Whether the newest leader wrote the entry at that index itself, in a later term than that.
-     */
-    public boolean isOfLaterTerm(final long index, final long term) {
-        final Member leader = leader();
-        return leader != null && leader.term() > term && index > leader.lastIndexBeforeElection();
-    }
-
     /**
      * Waits until all live members follow one leader, have applied what it committed, and have
      * their TCP links if the configuration asks for them. Returns the leader.
@@ -220,47 +214,6 @@ public final class ClusterRig implements AutoCloseable {
     public Member awaitLeader() {
         await("a leader that all members follow", this::isSettled);
         return leader();
-    }
-
-    /** Allocates nothing: it runs in every cycle, and some runs measure allocation. */
-    private boolean isSettled() {
-        final Member leader = leader();
-        if (leader == null || leader.commitIndex() != leader.lastIndex()) {
-            return false;
-        }
-        for (int i = 0; i < members.size(); i++) {
-            final Member member = members.get(i);
-            if (isActiveMember(member, leader) && !follows(member, leader)) {
-                return false;
-            }
-        }
-        return config.evidence() == Evidence.TIMEOUT || areLinked(alive());
-    }
-
-    private static boolean follows(final Member member, final Member leader) {
-        return member.term() == leader.term() && member.leaderId() == leader.id()
-                && member.appliedIndex() == leader.commitIndex();
-    }
-
-    private static boolean areLinked(final List<Member> alive) {
-        return alive.stream().allMatch(one -> alive.stream()
-                .allMatch(other -> one == other || one.isWatching(other)));
-    }
-
-    private static boolean isActiveMember(final Member member, final Member leader) {
-        return member.isAlive() && (leader == null || leader.isInConfiguration(member.id()));
-    }
-
-    /** The live members of the newest leader's configuration. */
-    private List<Member> alive() {
-        final Member leader = leader();
-        return members.stream().filter(member -> isActiveMember(member, leader)).toList();
-    }
-
-    /** Whether the newest leader's configuration has this member. */
-    public boolean isMember(final Member member) {
-        final Member leader = leader();
-        return leader != null && leader.isInConfiguration(member.id());
     }
 
     /**
@@ -277,11 +230,37 @@ public final class ClusterRig implements AutoCloseable {
         }
     }
 
+    /** Faults that a member survives need a rig that was launched with {@link InjectedFaults}. */
+    @Override
+    public void strike(final int id, final Fault fault, final FaultStrength by, final long forNs) {
+        restarts.join();                                 // a fault needs a running member
+        switch (fault) {
+            case CRASH, KILL9 -> crash(member(id));
+            case TRANSFER -> member(id).transfer();
+            default -> customizer.inject(id, fault, by);
+        }
+    }
+
+    /** Beside a connected client a member restarts on another thread, not to hold that up. */
+    @Override
+    public void mend(final int id, final Fault fault) {
+        if (!fault.endsProcess()) {
+            customizer.mend(id, fault);
+        } else if (channel == null) {
+            restart(member(id));
+        } else {
+            restarts = restarts.thenRunAsync(() -> restart(member(id)));
+        }
+    }
+
     /** Stops a member at once; it sends nothing more. Its storage stays as it is. */
     public void crash(final Member member) {
         member.crash();
         if (config.isInline()) {
             member.doWork();
+        }
+        if (channel != null) {
+            channel.forget(member.id());
         }
     }
 
@@ -306,45 +285,24 @@ public final class ClusterRig implements AutoCloseable {
     }
 
     /**
-     * All changes of role, term and leader since that time, in the order in which they happened.
-     */
-    public List<ElectionEvent> eventsSince(final long fromNs) {
-        return members.stream().flatMap(member -> member.eventsSince(fromNs).stream())
-                .sorted(Comparator.comparingLong(event -> event.atNs() - fromNs)).toList();
-    }
-
-    /**
      * Waits until all live members have applied as much as the leader, and compares their states.
      *
      * @throws SafetyViolation if any two members applied different commands
      */
+    @Override
     public void verify() {
+        restarts.join();
         awaitLeader();
-        for (final Member a : alive()) {
-            for (final Member b : alive()) {
-                a.history().requireAgrees(b.history());
-            }
-        }
+        requireAgreement();
     }
 
     @Override
     public void close() {
+        restarts.exceptionally(failure -> null).join();  // turn() has reported it
         CloseHelper.closeAll(users);
         try (parts) {
             members.forEach(Member::crash);
             members.forEach(Member::releaseResources);
         }
-    }
-
-    @Override
-    public String toString() {
-        final StringBuilder text = new StringBuilder("the cluster is");
-        members.forEach(member -> text.append(" (member ").append(member.id())
-                .append(member.isAlive() ? " " + member.role() : " crashed")
-                .append(" term ").append(member.term())
-                .append(" last ").append(member.lastIndex())
-                .append(" commit ").append(member.commitIndex())
-                .append(" applied ").append(member.appliedIndex()).append(')'));
-        return text.toString();
     }
 }

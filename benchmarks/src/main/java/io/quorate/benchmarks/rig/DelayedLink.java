@@ -3,7 +3,6 @@ package io.quorate.benchmarks.rig;
 import io.quorate.port.ForwardingTransport;
 import io.quorate.port.Transport;
 import java.nio.ByteBuffer;
-import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.ControlledMessageHandler;
@@ -16,7 +15,7 @@ import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
  * arrived, in the same order. Messages wait in a ring; those that find no room there are lost, as
  * on any network.
  */
-public final class DelayedLink extends ForwardingTransport {
+final class DelayedLink extends ForwardingTransport {
     private static final int RING_BYTES = 64 << 20;
     private static final int FRAME = 1;
 
@@ -28,23 +27,9 @@ public final class DelayedLink extends ForwardingTransport {
     private FrameHandler handler;
     private long nowNs;
 
-    private DelayedLink(final Transport bare, final long delayNs) {
+    DelayedLink(final Transport bare, final long delayNs) {
         super(bare);
         this.delayNs = delayNs;
-    }
-
-    /** Links with that round-trip time for all members; 0 adds nothing. */
-    public static RigCustomizer of(final int roundTripMs) {
-        if (roundTripMs < 0 || roundTripMs > 1000) {
-            throw new IllegalArgumentException("roundTripMs must be 0 to 1000, not "
-                    + roundTripMs);
-        }
-        return roundTripMs == 0 ? RigCustomizer.BARE : new RigCustomizer() {
-            @Override
-            public Transport transport(final int member, final Transport bare) {
-                return new DelayedLink(bare, TimeUnit.MILLISECONDS.toNanos(roundTripMs) / 2);
-            }
-        };
     }
 
     @Override

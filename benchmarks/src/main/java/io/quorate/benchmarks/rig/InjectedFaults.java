@@ -1,7 +1,10 @@
 package io.quorate.benchmarks.rig;
 
+import io.quorate.benchmarks.cluster.Fault;
+import io.quorate.benchmarks.cluster.FaultStrength;
 import io.quorate.node.Clocks;
 import io.quorate.node.FileProbe;
+import io.quorate.node.HealthLimits;
 import io.quorate.port.Storage;
 import io.quorate.port.Transport;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +23,7 @@ public class InjectedFaults implements RigCustomizer {
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final LossyLinks links;
-    private final AtomicIntegerArray isStanding;
+    private final AtomicIntegerArray isPaused;
     private final AtomicIntegerArray isStalled;
     private final AtomicLongArray slownessNs;
     private final AtomicLongArray stepNs;
@@ -29,55 +32,82 @@ public class InjectedFaults implements RigCustomizer {
     /** No faults yet, for members with the ids 1 to {@code members}. */
     public InjectedFaults(final int members) {
         links = new LossyLinks(members);
-        isStanding = new AtomicIntegerArray(members + 1);
+        isPaused = new AtomicIntegerArray(members + 1);
         isStalled = new AtomicIntegerArray(members + 1);
         slownessNs = new AtomicLongArray(members + 1);
         stepNs = new AtomicLongArray(members + 1);
         nextNs = new long[members + 1];
     }
 
-    /** The links between the members. */
-    public LossyLinks links() {
-        return links;
+    /**
+     * What a rig needs for repeated faults of one kind. For a crash the members are the same as in
+     * any other measurement. For a disk stall they have its health limit, after which a leader
+     * transfers its leadership, and no other: on a busy machine all members have late duty cycles,
+     * and would hesitate to start an election.
+     */
+    public static RigCustomizer of(final RigConfig config, final Fault fault) {
+        final HealthLimits usual = HealthLimits.of(
+                TimeUnit.MILLISECONDS.toNanos(config.electionTimeoutMinMs()),
+                TimeUnit.MILLISECONDS.toNanos(config.electionTimeoutMaxMs()));
+        final HealthLimits health = fault != Fault.DISK_STALL ? HealthLimits.off()
+                : new HealthLimits(usual.diskNs(), 0, 0, usual.delayNs(), usual.quietNs(),
+                        usual.standAfter());
+        return fault.endsProcess() ? BARE : new InjectedFaults(config.members()) {
+            @Override
+            public HealthLimits health() {
+                return health;
+            }
+        };
     }
 
-    /** Pauses a member, or has it go on. */
-    public void stand(final int member, final boolean isStill) {
-        isStanding.set(member, isStill ? 1 : 0);
+    /** How many messages the faults of links have lost. */
+    public long lost() {
+        return links.lost();
     }
 
-    /** Whether a member is paused. */
-    public boolean stands(final int member) {
-        return isStanding.get(member) != 0;
+    @Override
+    public void inject(final int member, final Fault fault, final FaultStrength by) {
+        switch (fault) {
+            case PAUSE -> isPaused.set(member, 1);
+            case PARTITION, ONE_WAY, ONE_WAY_OUT, LOSSY_LINK ->
+                links.loseOf(member, fault.sentLoss(by), fault.receivedLoss(by));
+            case DISK_STALL -> isStalled.set(member, 1);
+            case SLOW_NODE -> slownessNs.set(member, by.byNs());
+            case CLOCK_STEP -> stepNs.addAndGet(member, by.byNs());
+            default -> throw fault.impossibleIn("one JVM");
+        }
     }
 
-    /** Stalls a member's disk, so that nothing becomes durable, or ends the stall. */
-    public void stall(final int member, final boolean isStill) {
-        isStalled.set(member, isStill ? 1 : 0);
+    @Override
+    public void mend(final int member, final Fault fault) {
+        switch (fault) {
+            case PAUSE -> isPaused.set(member, 0);
+            case PARTITION, ONE_WAY, ONE_WAY_OUT, LOSSY_LINK -> links.loseOf(member, 0, 0);
+            case DISK_STALL -> isStalled.set(member, 0);
+            case SLOW_NODE -> slownessNs.set(member, 0);
+            default -> {
+                // over at once
+            }
+        }
+    }
+
+    @Override
+    public boolean isPaused(final int member) {
+        return isPaused.get(member) != 0;
     }
 
     private boolean stalls(final int member) {
         return isStalled.get(member) != 0;
     }
 
-    /** Makes each duty cycle of a member take that much longer; 0 ends it. */
-    public void slow(final int member, final long byNs) {
-        slownessNs.set(member, byNs);
-    }
-
-    /** Moves both clocks of a member ahead. */
-    public void stepClock(final int member, final long byNs) {
-        stepNs.addAndGet(member, byNs);
-    }
-
     @Override
     public boolean mayWork(final int member) {
         final long slowNs = slownessNs.get(member);
         if (slowNs == 0) {
-            return !stands(member);
+            return !isPaused(member);
         }
         final long nowNs = System.nanoTime();
-        if (stands(member) || nowNs - nextNs[member] < 0) {
+        if (isPaused(member) || nowNs - nextNs[member] < 0) {
             return false;
         }
         nextNs[member] = nowNs + slowNs;

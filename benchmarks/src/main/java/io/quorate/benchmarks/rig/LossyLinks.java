@@ -42,18 +42,6 @@ public final class LossyLinks {
         }
     }
 
-    /** Cuts the link from one member to another. */
-    public void cut(final int from, final int to) {
-        lose(from, to, 1);
-    }
-
-    /** Restores all links. */
-    public void healAll() {
-        for (int way = 0; way < members * members; way++) {
-            shares.set(way, 0);
-        }
-    }
-
     /** Whether the link from one member to another is cut. */
     public boolean isCut(final int from, final int to) {
         return Double.longBitsToDouble(shares.get(way(from, to))) >= 1;

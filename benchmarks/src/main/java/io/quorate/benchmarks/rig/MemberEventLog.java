@@ -102,7 +102,7 @@ final class MemberEventLog {
     }
 
     @SuppressWarnings("EnumOrdinal")
-    private boolean isLastWord(final int at) {
+    private boolean isLastHeard(final int at) {
         return events[at + 1] == Kind.LAST_HEARD.ordinal();
     }
 
@@ -126,7 +126,7 @@ final class MemberEventLog {
         final long end = written;
         for (long i = Math.max(0, end - CAPACITY); i < end; i++) {
             final int at = at(i);
-            final int dated = isLastWord(at) && i + 1 < end ? at(i + 1) : at;
+            final int dated = isLastHeard(at) && i + 1 < end ? at(i + 1) : at;
             if (events[dated] - fromNs >= 0) {
                 found.add(new ElectionEvent(events[at], KINDS[(int) events[at + 1]], member,
                         events[at + 2], (int) events[at + 3]));

@@ -23,7 +23,7 @@ public final class Producers implements AutoCloseable {
         }
         this.rig = rig;
         for (int i = 0; i < count; i++) {
-            producers.add(new Producer(LeaderPipe.ofAnotherThread(rig, window / count),
+            producers.add(new Producer(LeaderTarget.ofAnotherThread(rig, window / count),
                     window / count));
         }
         producers.forEach(producer -> new Thread(producer, "producer").start());
@@ -54,25 +54,25 @@ public final class Producers implements AutoCloseable {
             rig.turn();
             rig.idle(0);
         }
-        producers.forEach(producer -> producer.pipe.close());
+        producers.forEach(producer -> producer.target.close());
         completed();                                     // or throws what one of them met
     }
 
     /** Commands that were offered again though the first attempt may have been executed. */
     public long repeated() {
-        return producers.stream().mapToLong(producer -> producer.pipe.repeated()).sum();
+        return producers.stream().mapToLong(producer -> producer.target.repeated()).sum();
     }
 
     private final class Producer implements Runnable {
-        private final LeaderPipe pipe;
+        private final LeaderTarget target;
         private final ClosedLoop client;
         private volatile long completed;
         private volatile RuntimeException failure;
         private volatile boolean isDone;
 
-        Producer(final LeaderPipe pipe, final int window) {
-            this.pipe = pipe;
-            client = new ClosedLoop(pipe, window, rig.config().payload());
+        Producer(final LeaderTarget target, final int window) {
+            this.target = target;
+            client = new ClosedLoop(target, window, rig.config().payload());
         }
 
         long completed() {
@@ -87,10 +87,10 @@ public final class Producers implements AutoCloseable {
             try {
                 while (!isOver) {
                     client.complete(COMMANDS);
-                    completed = pipe.completed();
+                    completed = target.completed();
                 }
                 client.drain();
-                completed = pipe.completed();
+                completed = target.completed();
             } catch (final RuntimeException e) {
                 failure = e;
             } finally {

@@ -19,14 +19,14 @@ public final class RecordingStateMachine implements StateMachine {
     static final int REMEMBERED = 1 << 20;
     private static final int MASK = REMEMBERED - 1;
     private static final long NO_COMMAND = -1;
-    private static final long PRIME = 0x9E3779B97F4A7C15L;
+    private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
     private final int member;
     private final long[] commands = new long[REMEMBERED];
     private final long[] histories = new long[REMEMBERED];
     private long lastIndex;
     private long applied;
-    private long history = PRIME;
+    private long history = MULTIPLIER;
     private long knownFrom;                              // earlier entries came with a snapshot
 
     RecordingStateMachine(final int member) {
@@ -45,7 +45,7 @@ public final class RecordingStateMachine implements StateMachine {
         for (long gap = lastIndex + 1; gap < index; gap++) {     // entries of the log's own
             note(gap, NO_COMMAND);
         }
-        history = (history ^ number ^ (long) length << 32) * PRIME + index;
+        history = (history ^ number ^ (long) length << 32) * MULTIPLIER + index;
         note(index, number);
         lastIndex = index;
         applied++;

@@ -35,7 +35,7 @@ import java.util.concurrent.TimeUnit;
 public record RigConfig(int nodes, int observers, int heartbeatMs, int electionTimeoutMinMs,
         int electionTimeoutMaxMs, String transport, String storage, Durability durability,
         Threading threading, int payload, int window, Path parent, long seed,
-        Detection detection, Evidence evidence, DriverThread driver) {
+        Detection detection, CrashDetection evidence, DriverThread driver) {
     private static final List<String> TRANSPORTS = List.of("loopback", "aeron-ipc", "aeron-udp");
     private static final List<String> STORAGES = List.of("memory", "mapped", "chronicle");
 
@@ -63,7 +63,7 @@ public record RigConfig(int nodes, int observers, int heartbeatMs, int electionT
         require(payload >= Long.BYTES && payload <= 1 << 20,
                 "payload must be 8 to 1048576 bytes, not " + payload);
         require(window >= 1 && window <= 32_768, "window must be 1 to 32768, not " + window);
-        require(evidence == Evidence.TIMEOUT || transport.equals("aeron-udp"),
+        require(evidence == CrashDetection.TIMEOUT || transport.equals("aeron-udp"),
                 "evidence=connection needs members with addresses, which transport=" + transport
                         + " has not: set transport=aeron-udp, or evidence=timeout");
     }
@@ -93,7 +93,7 @@ public record RigConfig(int nodes, int observers, int heartbeatMs, int electionT
                 DataDirectory.parent(params.getOrDefault("dir", "")),
                 number(params, "seed", 42),
                 detection(params),
-                Evidence.ofLabel(params.getOrDefault("evidence", "timeout")),
+                CrashDetection.ofLabel(params.getOrDefault("evidence", "timeout")),
                 DriverThread.ofLabel(params.getOrDefault("driver", "auto")));
     }
 

@@ -1,5 +1,7 @@
 package io.quorate.benchmarks.rig;
 
+import io.quorate.benchmarks.cluster.Fault;
+import io.quorate.benchmarks.cluster.FaultStrength;
 import io.quorate.node.Clocks;
 import io.quorate.node.FileProbe;
 import io.quorate.node.HealthLimits;
@@ -44,6 +46,21 @@ public interface RigCustomizer {
     /** Whether the member may run its next duty cycle; called by its thread. */
     default boolean mayWork(final int member) {
         return true;
+    }
+
+    /** Injects a fault that a member survives. */
+    default void inject(final int member, final Fault fault, final FaultStrength by) {
+        throw fault.impossibleIn("a rig without InjectedFaults");
+    }
+
+    /** Ends such a fault. */
+    default void mend(final int member, final Fault fault) {
+        // none was injected
+    }
+
+    /** Whether a fault has paused the member. */
+    default boolean isPaused(final int member) {
+        return false;
     }
 
     /** The limits of requests that a member accepts. */

@@ -72,7 +72,7 @@ final class RigResources implements AutoCloseable {
     ClientBuilder client() {
         final ClientBuilder client = QuorateClient.builder(clusterId)
                 .transport(config.transport(), transports)
-                .link(config.evidence() == Evidence.TIMEOUT ? NodeConfig.Wire.NO_LINK
+                .link(config.evidence() == CrashDetection.TIMEOUT ? NodeConfig.Wire.NO_LINK
                         : "tcp");
         peers.forEach(peer -> client.member(peer.id(), peer.address()));
         return client;
@@ -143,8 +143,9 @@ final class RigResources implements AutoCloseable {
 
     /** Opens a member's TCP links to the others; null if the configuration has none. */
     TcpLiveness links(final int member, final int incarnation) {
-        return config.evidence() == Evidence.TIMEOUT ? null : TcpLiveness.open(clusterId, member,
-                incarnation, peers.get(member - 1).address());
+        return config.evidence() == CrashDetection.TIMEOUT ? null
+                : TcpLiveness.open(clusterId, member,
+                        incarnation, peers.get(member - 1).address());
     }
 
     /** Backs off, as there may be fewer cores than threads. */

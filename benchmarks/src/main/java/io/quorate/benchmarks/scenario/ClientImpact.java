@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.scenario;
 
+import io.quorate.benchmarks.load.OpenLoop;
 import io.quorate.client.ClientEffort;
 import io.quorate.node.Outcome;
 import io.quorate.results.Quantile;
@@ -10,13 +11,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Summarizes what the load saw of the faults. Latencies count from when a request was due. */
 final class ClientImpact {
     private static final long SECOND_NS = 1_000_000_000L;
 
     private final OpenLoopWriter traffic;
+    private final OpenLoop loop;
     private final long startNs;
     private final long faultNs;
     private final long endNs;
@@ -30,6 +31,7 @@ final class ClientImpact {
     ClientImpact(final OpenLoopWriter traffic, final long startNs, final long faultNs,
             final long endNs) {
         this.traffic = traffic;
+        loop = traffic.loop();
         this.startNs = startNs;
         this.faultNs = faultNs;
         this.endNs = endNs;
@@ -46,21 +48,19 @@ final class ClientImpact {
 
     /** The latencies of acknowledged requests that were due in that time. */
     private long[] latencies(final long fromNs, final long toNs) {
-        return IntStream.range(0, traffic.issued())
-                .filter(i -> traffic.dueNs(i) >= fromNs && traffic.dueNs(i) < toNs
-                        && traffic.outcome(i) == Outcome.COMMITTED)
-                .mapToLong(i -> traffic.answeredNs(i) - traffic.dueNs(i)).toArray();
+        return loop.requests()
+                .filter(i -> loop.dueNs(i) >= fromNs && loop.dueNs(i) < toNs && loop.isCommitted(i))
+                .map(i -> loop.answeredNs(i, endNs) - loop.dueNs(i)).toArray();
     }
 
     private void count() {
-        for (int i = 0; i < traffic.issued(); i++) {
-            final Outcome outcome = traffic.outcome(i);
+        for (long i = 0; i < loop.issued(); i++) {
+            final Outcome outcome = loop.outcome(i);
             if (outcome != null) {
                 outcomes.merge(outcome, 1, Integer::sum);
             }
-            if (traffic.dueNs(i) >= faultNs - usualNs) {
-                final long waitedNs = (outcome == null ? endNs : traffic.answeredNs(i))
-                        - traffic.dueNs(i);
+            if (loop.dueNs(i) >= faultNs - usualNs) {
+                final long waitedNs = loop.answeredNs(i, endNs) - loop.dueNs(i);
                 lostSeconds += Math.max(0, waitedNs - usualNs) / 1e9;
             }
         }
@@ -69,9 +69,8 @@ final class ClientImpact {
     private void findGap() {
         final List<Long> times = new ArrayList<>();
         times.add(startNs);
-        IntStream.range(0, traffic.issued())
-                .filter(i -> traffic.outcome(i) == Outcome.COMMITTED)
-                .mapToLong(traffic::answeredNs).sorted().forEach(times::add);
+        loop.requests().filter(loop::isCommitted).map(i -> loop.answeredNs(i, endNs)).sorted()
+                .forEach(times::add);
         times.add(Math.max(endNs, times.get(times.size() - 1)));
         for (int i = 1; i < times.size(); i++) {
             if (times.get(i) - times.get(i - 1) > gapNs) {
@@ -87,18 +86,13 @@ final class ClientImpact {
 
     /** The time from the first fault until a later write was acknowledged; -1 if none was. */
     long failoverNs() {
-        return IntStream.range(0, traffic.issued())
-                .filter(i -> traffic.dueNs(i) >= faultNs
-                        && traffic.outcome(i) == Outcome.COMMITTED)
-                .mapToLong(i -> traffic.answeredNs(i) - faultNs).min().orElse(-1);
+        return loop.firstCommitAfterNs(faultNs, any -> true);
     }
 
     /** Whether all requests of the last second were acknowledged. */
     boolean isServedInEnd() {
-        return IntStream.range(0, traffic.issued())
-                .filter(i -> traffic.dueNs(i) >= endNs - SECOND_NS)
-                .allMatch(i -> traffic.outcome(i) == Outcome.COMMITTED
-                        && traffic.answeredNs(i) <= endNs + SECOND_NS / 4);
+        return loop.requests().filter(i -> loop.dueNs(i) >= endNs - SECOND_NS).allMatch(i ->
+                loop.isCommitted(i) && loop.answeredNs(i, endNs) <= endNs + SECOND_NS / 4);
     }
 
     /** A quantile of the latencies of requests that were due after the first fault. */
@@ -120,7 +114,7 @@ final class ClientImpact {
                 .forEach((outcome, count) -> refusals.merge(outcome, count, Long::sum)));
         final List<String> lines = new ArrayList<>();
         lines.add(String.format(Locale.ROOT, "requests     %,d issued, %,d acknowledged",
-                traffic.issued(), outcomes.getOrDefault(Outcome.COMMITTED, 0)));
+                loop.issued(), outcomes.getOrDefault(Outcome.COMMITTED, 0)));
         lines.add("errors       " + (errors() == 0 ? "none" : outcomes.entrySet().stream()
                 .filter(each -> !each.getKey().isDone())
                 .map(each -> String.format(Locale.ROOT, "%s %,d", each.getKey(), each.getValue()))

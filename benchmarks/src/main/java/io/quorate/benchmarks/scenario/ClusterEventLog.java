@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * every member follows one leader and has applied what is committed. YELLOW: a majority of the
  * voters does. RED: no majority does, so no write succeeds.
  */
-final class ClusterEventLog extends HealthEventLog {
+final class ClusterEventLog extends EventLog {
     private static final Role[] ROLES = Role.values();
 
     private final ObservedGroup cluster;
@@ -29,7 +29,7 @@ final class ClusterEventLog extends HealthEventLog {
     private final Role[] roles;
     private final long[] terms;
     private final int[] leaders;
-    private final LeaderContactTimes lastWords;
+    private final LeaderContactTimes contacts;
     private final long[] linkEndedNs;                    // as the member published it
     private final List<Long> streamEndsNs = new ArrayList<>();
     private boolean isOver;
@@ -43,16 +43,16 @@ final class ClusterEventLog extends HealthEventLog {
         roles = new Role[members + 1];
         terms = new long[members + 1];
         leaders = new int[members + 1];
-        lastWords = new LeaderContactTimes(cluster, members);
+        contacts = new LeaderContactTimes(cluster, members);
         linkEndedNs = new long[members + 1];
     }
 
     @Override
-    public void start() {
+    void start() {
         begin();
         events.clear();
         streamEndsNs.clear();
-        lastWords.start();
+        contacts.start();
         electedTerms.clear();
         beginWith(isReady() ? ClusterHealth.GREEN : healthNow());
         note("load begins; member " + leader() + " leads in term " + terms[leader()] + "; health "
@@ -61,7 +61,7 @@ final class ClusterEventLog extends HealthEventLog {
 
     /** Whether the cluster is GREEN now. */
     @Override
-    public boolean isReady() {
+    boolean isReady() {
         for (int id = 1; id <= members; id++) {
             see(id);
         }
@@ -76,18 +76,18 @@ final class ClusterEventLog extends HealthEventLog {
         terms[id] = ran[id] ? cluster.counter(id, NodeCounter.TERM) : 0;
         leaders[id] = ran[id] ? (int) cluster.counter(id, NodeCounter.LEADER) : 0;
         linkEndedNs[id] = ran[id] ? cluster.counter(id, NodeCounter.LINK_ENDED_NS) : 0;
-        lastWords.see(id, leaders[id], terms[id], heardNs);
+        contacts.see(id, leaders[id], terms[id], heardNs);
     }
 
     @Override
-    public void end() {
+    void end() {
         note("load ends");
         isOver = true;
     }
 
     /** Reads the counters of all members and records what has changed. */
     @Override
-    public void look() {
+    void look() {
         if (isOver) {
             return;
         }
@@ -170,7 +170,7 @@ final class ClusterEventLog extends HealthEventLog {
 
     /** The leader of the newest term; 0 for none. */
     @Override
-    public int leader() {
+    int leader() {
         int newest = 0;
         for (int id = 1; id <= members; id++) {
             if (ran[id] && roles[id] == Role.LEADER
@@ -229,26 +229,26 @@ final class ClusterEventLog extends HealthEventLog {
     // ---- results --------------------------------------------------------------------------------
 
     @Override
-    public int elections() {
+    int elections() {
         return electedTerms.size();
     }
 
     /** The events of all elections since that time, with the last contact to the lost leaders. */
     @Override
-    public List<ElectionEvent> eventsSince(final long fromNs) {
-        final List<ElectionEvent> since = new ArrayList<>(lastWords.since(fromNs));
+    List<ElectionEvent> eventsSince(final long fromNs) {
+        final List<ElectionEvent> since = new ArrayList<>(contacts.since(fromNs));
         events.stream().filter(event -> event.atNs() - fromNs >= 0).forEach(since::add);
         return since;
     }
 
     @Override
-    public long streamEndNs(final long afterNs) {
+    long streamEndNs(final long afterNs) {
         return streamEndsNs.stream().filter(ns -> ns - afterNs >= 0).min(Long::compare)
                 .orElse(-1L);
     }
 
     @Override
-    public boolean runs(final int id) {
+    boolean runs(final int id) {
         return ran[id];
     }
 }

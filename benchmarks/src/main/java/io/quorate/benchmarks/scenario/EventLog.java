@@ -1,11 +1,14 @@
 package io.quorate.benchmarks.scenario;
 
+import io.quorate.benchmarks.cluster.ObservedGroup;
 import io.quorate.benchmarks.rig.ElectionEvent;
 import io.quorate.node.ClusterHealth;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** Records what happens to a cluster, as observed from outside. */
-interface EventLog {
+abstract class EventLog {
     /**
      * One event.
      *
@@ -15,52 +18,98 @@ interface EventLog {
     record Entry(long atNs, String what) {
     }
 
+    private final ObservedGroup clock;
+    private final List<Entry> entries = new ArrayList<>();
+    private ClusterHealth health = ClusterHealth.GREEN;
+    private ClusterHealth worst = ClusterHealth.GREEN;
+    private long startNs;
+
+    /** A log by that group's time. */
+    EventLog(final ObservedGroup clock) {
+        this.clock = clock;
+    }
+
+    /** Begins anew, at this moment. */
+    final void begin() {
+        startNs = clock.nowNs();
+        entries.clear();
+    }
+
+    /** Sets the health with which the load begins. */
+    final void beginWith(final ClusterHealth first) {
+        health = first;
+        worst = first;
+    }
+
+    /** Records the health if it has changed, with the reason. */
+    final void onHealth(final ClusterHealth now, final Function<ClusterHealth, String> reason) {
+        if (now != health) {
+            note("health " + now + ": " + reason.apply(now));
+            health = now;
+            worst = now.compareTo(worst) > 0 ? now : worst;
+        }
+    }
+
+    /** Records an event of that time since the load began. */
+    final void note(final long atNs, final String what) {
+        entries.add(new Entry(atNs, what));
+    }
+
+    final void note(final String what) {
+        note(clock.nowNs() - startNs, what);
+    }
+
     /** Starts recording, with the present roles as given. */
-    void start();
+    abstract void start();
 
     /** Records what has changed since the last call. */
-    void look();
+    abstract void look();
 
     /** Ends the part of the log that counts for the scenario. */
-    void end();
-
-    /** Adds an event that the scenario caused. */
-    void note(String what);
+    abstract void end();
 
     /** A member is about to be struck. */
-    default void onStrike(final int member) {
+    void onStrike(final int member) {
     }
 
     /** Whether the cluster is ready for the load: GREEN, and led by the members that it prefers. */
-    boolean isReady();
+    abstract boolean isReady();
 
     /** The member that leads, with shards the one that leads most of them; 0 for none. */
-    int leader();
+    abstract int leader();
 
-    boolean runs(int member);
+    abstract boolean runs(int member);
 
     // ---- results --------------------------------------------------------------------------------
 
-    long startNs();
+    final long startNs() {
+        return startNs;
+    }
 
-    List<Entry> entries();
+    final List<Entry> entries() {
+        return entries;
+    }
 
-    ClusterHealth health();
+    final ClusterHealth health() {
+        return health;
+    }
 
-    ClusterHealth worst();
+    final ClusterHealth worst() {
+        return worst;
+    }
 
     /** How many leaders were elected since {@link #start}. */
-    int elections();
+    abstract int elections();
 
     /** The events of all elections since that time; none with shards, which elect side by side. */
-    default List<ElectionEvent> eventsSince(final long fromNs) {
+    List<ElectionEvent> eventsSince(final long fromNs) {
         return List.of();
     }
 
     /**
      * When a member first received the end of another process's stream after that time; else -1.
      */
-    default long streamEndNs(final long afterNs) {
+    long streamEndNs(final long afterNs) {
         return -1;
     }
 }

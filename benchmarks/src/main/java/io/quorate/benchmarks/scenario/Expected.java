@@ -18,12 +18,12 @@ import io.quorate.node.ClusterHealth;
  */
 public record Expected(ClusterHealth end, ClusterHealth worst, int electionsMin, int electionsMax,
         long longestGapNsMax, String refusedBy, long latencyNsMax, boolean isServedInEnd,
-        ExpectedOfShards ofShards) {
+        ShardLimits ofShards) {
     /** The limits of a cluster without shards. */
     public Expected(final ClusterHealth end, final ClusterHealth worst, final int electionsMin,
             final int electionsMax, final long longestGapNsMax, final String refusedBy,
             final long latencyNsMax, final boolean isServedInEnd) {
         this(end, worst, electionsMin, electionsMax, longestGapNsMax, refusedBy, latencyNsMax,
-                isServedInEnd, ExpectedOfShards.NONE);
+                isServedInEnd, ShardLimits.NONE);
     }
 }

@@ -9,11 +9,11 @@ import java.util.List;
  * Remembers when each member last heard from a leader that it has lost since, from its counters.
  */
 final class LeaderContactTimes {
-    private record Word(long lostNs, ElectionEvent event) {
+    private record Contact(long lostNs, ElectionEvent event) {
     }
 
     private final ObservedGroup cluster;
-    private final List<Word> words = new ArrayList<>();
+    private final List<Contact> contacts = new ArrayList<>();
     private final int[] leaders;
     private final long[] terms;
     private final long[] heardNs;                        // by the member's clock; 0 is never
@@ -27,7 +27,7 @@ final class LeaderContactTimes {
 
     /** Starts recording. */
     void start() {
-        words.clear();
+        contacts.clear();
     }
 
     /** Takes a member's counters; one that does not run has no leader. */
@@ -37,8 +37,9 @@ final class LeaderContactTimes {
         final boolean isAnotherHeard = leader != 0 && leader != id;
         final long lastNs = isAnotherHeard ? heardNs[id] : nowHeardNs;
         if (isLost && lastNs != 0) {
-            words.add(new Word(cluster.nowNs(), new ElectionEvent(lastNs - cluster.aheadNs(id),
-                    ElectionEvent.Kind.LAST_HEARD, id, terms[id], leaders[id])));
+            contacts.add(new Contact(cluster.nowNs(),
+                    new ElectionEvent(lastNs - cluster.aheadNs(id),
+                            ElectionEvent.Kind.LAST_HEARD, id, terms[id], leaders[id])));
         }
         leaders[id] = leader;
         terms[id] = term;
@@ -47,6 +48,7 @@ final class LeaderContactTimes {
 
     /** The last contacts with leaders that were lost since that time. */
     List<ElectionEvent> since(final long fromNs) {
-        return words.stream().filter(word -> word.lostNs - fromNs >= 0).map(Word::event).toList();
+        return contacts.stream().filter(contact -> contact.lostNs - fromNs >= 0).map(Contact::event)
+                .toList();
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.benchmarks.scenario;
 
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.benchmarks.cluster.ShardClients;
+import io.quorate.benchmarks.load.OpenLoop;
 import io.quorate.client.ClientEffort;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.Outcome;
@@ -14,11 +15,9 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import org.agrona.collections.LongArrayList;
 
 /**
- * Writes values at a fixed rate, whatever became of earlier ones, and records when each was due and
- * answered, and how. In the end it reads the acknowledged values back.
+ * Writes values by an {@link OpenLoop}, and in the end reads the acknowledged ones back.
  *
  * <p>Of the puts of one key, which one session keeps in order, only the newest can be read: it must
  * be the newest acknowledged one, or one that was issued later.
@@ -36,24 +35,20 @@ final class OpenLoopWriter implements AutoCloseable {
     private final List<String> firstKeys = new ArrayList<>();         // by shard
     private final long first;                            // of the numbers that are put
     private final int valueBytes;
-    private final LongArrayList dueNs = new LongArrayList();
-    private final LongArrayList answeredNs = new LongArrayList();     // 0 while it is not
-    private final List<Outcome> outcomes = new ArrayList<>();
+    private final int perSecond;
+    private final OpenLoop loop = new OpenLoop(this::send);
     private final long[] acknowledged = new long[KEYS];
     private final Map<String, Long> refusedBy = new TreeMap<>();
     private final Queue<Runnable> failedReads = new ArrayDeque<>();   // to be tried again
-    private long intervalNs;
-    private long nextNs;
-    private int open;
+    private int open;                                    // of the first puts
     private int firstPuts;
-    private boolean isOn;
 
     OpenLoopWriter(final ClusterUnderTest cluster, final Scenario scenario) {
         this.cluster = cluster;
         final LoadPlan plan = scenario.load();
         first = cluster.firstNumber();
         valueBytes = plan.valueBytes();
-        intervalNs = SECOND_NS / plan.perSecond();
+        perSecond = plan.perSecond();
         clients = cluster.clients(builder -> builder.window(WINDOW)
                 .responseTimeout(Duration.ofNanos(plan.responseNs()))
                 .callTimeout(Duration.ofNanos(plan.callNs()))
@@ -94,39 +89,23 @@ final class OpenLoopWriter implements AutoCloseable {
 
     /** Starts the schedule; the first request is due one interval from now. */
     void start() {
-        nextNs = cluster.nowNs() + intervalNs;
-        isOn = true;
+        loop.start(cluster.nowNs() + SECOND_NS / perSecond, perSecond);
     }
 
-    void rate(final int perSecond) {
-        intervalNs = SECOND_NS / perSecond;
-    }
-
-    /** Ends the schedule. */
-    void stop() {
-        isOn = false;
+    /** The schedule, and what became of each request. */
+    OpenLoop loop() {
+        return loop;
     }
 
     /** Issues the requests that are due and runs the client; returns how much work was done. */
     int step() {
-        final long nowNs = cluster.nowNs();
-        int issued = 0;
-        while (isOn && nowNs - nextNs >= 0) {
-            issue();
-            issued++;
-        }
-        return issued + clients.doWork();
+        return loop.step(cluster.nowNs()) + clients.doWork();
     }
 
-    private void issue() {
-        final int number = outcomes.size();
-        dueNs.addLong(nextNs);
-        answeredNs.addLong(0);
-        outcomes.add(null);
-        nextNs += intervalNs;
-        open++;
+    private boolean send(final long number) {
         clients.submit(shard(number), KeyValue.put(key(number), value(first + number)),
                 reply -> onReply(number, reply));
+        return true;
     }
 
     /**
@@ -138,24 +117,18 @@ final class OpenLoopWriter implements AutoCloseable {
         return "0".repeat(Math.max(0, valueBytes - digits.length())) + digits;
     }
 
-    private static String key(final int number) {
+    private static String key(final long number) {
         return "k" + number % KEYS;
     }
 
-    private void onReply(final int number, final Reply reply) {
-        open--;
-        answeredNs.setLong(number, cluster.nowNs());
-        outcomes.set(number, reply.outcome());
+    private void onReply(final long number, final Reply reply) {
+        loop.onAnswer(number, reply.outcome(), cluster.nowNs());
         if (reply.overload() != null) {
             refusedBy.merge(reply.overload().breaker().label(), 1L, Long::sum);
         }
         if (reply.outcome() == Outcome.COMMITTED) {
-            acknowledged[number % KEYS] = number + 1L;
+            acknowledged[(int) (number % KEYS)] = number + 1L;
         }
-    }
-
-    boolean isAnswered() {
-        return open == 0;
     }
 
     /**
@@ -224,31 +197,13 @@ final class OpenLoopWriter implements AutoCloseable {
 
     // ---- what became of it ----------------------------------------------------------------------
 
-    int issued() {
-        return outcomes.size();
-    }
-
     int shards() {
         return clients.shards();
     }
 
     /** The shard of a request's key. */
-    int shard(final int number) {
-        return shardOf[number % KEYS];
-    }
-
-    long dueNs(final int number) {
-        return dueNs.getLong(number);
-    }
-
-    /** When the request was answered, with any outcome; 0 before that. */
-    long answeredNs(final int number) {
-        return answeredNs.getLong(number);
-    }
-
-    /** The outcome of a request; null while there is none. */
-    Outcome outcome(final int number) {
-        return outcomes.get(number);
+    int shard(final long number) {
+        return shardOf[(int) (number % KEYS)];
     }
 
     /** How many requests each circuit breaker refused, by the breaker's name. */

@@ -6,11 +6,17 @@ import io.quorate.benchmarks.process.FakedWallClock;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessPlan;
 import io.quorate.benchmarks.remote.Injector;
+import io.quorate.benchmarks.rig.ClusterRig;
+import io.quorate.benchmarks.rig.RigConfig;
+import io.quorate.node.NodeConfig;
 import io.quorate.server.BadInputException;
 import io.quorate.server.RemoteCluster;
+import java.util.Map;
 
 /** Creates the clusters on which scenarios run. */
 public final class ScenarioClusters {
+    private static final int SESSION_BYTES = 1024;       // what a session adds, and more
+
     private ScenarioClusters() {
     }
 
@@ -24,7 +30,17 @@ public final class ScenarioClusters {
             throw new BadInputException("members with shards are processes of their own, or"
                     + " simulated: add --processes or --sim");
         }
-        return new InProcessCluster(scenario, seed);
+        final NodeConfig node = scenario.config();
+        final int entryBytes = node.limits().maxCommandLength() + SESSION_BYTES;
+        return ClusterRig.launch(RigConfig.of(Map.of(    // the customizer overrides the times
+                "nodes", Integer.toString(scenario.nodes()),
+                "observers", Integer.toString(scenario.observers()),
+                "transport", node.wire().transport(),
+                "storage", node.disk().storage(),
+                "durability", node.disk().durability().label(),
+                "threading", "thread-per-node",
+                "payload", Integer.toString(Math.min(1 << 20, entryBytes)),
+                "seed", Integer.toString((int) seed))), new KeyValueCustomizer(scenario));
     }
 
     /** A simulated cluster in virtual time. */

@@ -275,13 +275,13 @@ public final class ScenarioFile {
                 table.number("elections-max", 0, 1000, -1),
                 table.duration("longest-gap-max", -1),
                 table.text("refused-by"), table.duration("latency-max", -1),
-                table.truth("served-in-end"), hasShards ? ofShards(table) : ExpectedOfShards.NONE);
+                table.truth("served-in-end"), hasShards ? ofShards(table) : ShardLimits.NONE);
         table.requireNoMore();
         return expected;
     }
 
-    private static ExpectedOfShards ofShards(final TomlTable table) {
-        return new ExpectedOfShards(table.number("touched", 0, ShardCountFile.MAX, -1),
+    private static ShardLimits ofShards(final TomlTable table) {
+        return new ShardLimits(table.number("touched", 0, ShardCountFile.MAX, -1),
                 table.duration("touched-wait-max", -1), table.duration("others-wait-max", -1),
                 table.number("others-errors-max", 0, Integer.MAX_VALUE, -1));
     }

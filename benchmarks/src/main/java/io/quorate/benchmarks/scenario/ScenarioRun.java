@@ -53,11 +53,11 @@ public final class ScenarioRun {
             if (faults.isAnyStartedAgain()) {
                 until(cluster.startingNs(), this::isWhereItShouldEnd);
             }
-            traffic.stop();
+            traffic.loop().stop();
             final long endNs = cluster.nowNs();
             timeLine.end();
             faults.mend("all");
-            until(DRAIN_NS, traffic::isAnswered);
+            until(DRAIN_NS, () -> traffic.loop().unanswered() == 0);
             final long readUntilNs = cluster.nowNs() + DRAIN_NS;
             final List<String> lost =
                     traffic.readBack(() -> cluster.nowNs() - readUntilNs >= 0);
@@ -124,7 +124,7 @@ public final class ScenarioRun {
         if (step instanceof Step.Strike strike) {
             faults.strike(strike);
         } else if (step instanceof Step.Rate rate) {
-            traffic.rate(rate.perSecond());
+            traffic.loop().rate(rate.perSecond());
             timeLine.note(String.format(Locale.ROOT, "load of %,d writes/s", rate.perSecond()));
         }
     }

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 /**
  * Records who leads each shard of a cluster, and the health of the shard with the worst health.
  */
-final class ShardEventLog extends HealthEventLog {
+final class ShardEventLog extends EventLog {
     private final Scenario scenario;
     private final List<ClusterEventLog> shards;
     private final List<Integer> preferred = new ArrayList<>();  // by shard; 0 for nobody
@@ -42,7 +42,7 @@ final class ShardEventLog extends HealthEventLog {
     }
 
     @Override
-    public boolean isReady() {
+    boolean isReady() {
         for (int shard = 0; shard < leaders.length; shard++) {
             final ClusterEventLog log = shards.get(shard);
             if (!log.isReady()
@@ -54,7 +54,7 @@ final class ShardEventLog extends HealthEventLog {
     }
 
     @Override
-    public void start() {
+    void start() {
         begin();
         touched.clear();
         shards.forEach(ClusterEventLog::start);
@@ -79,7 +79,7 @@ final class ShardEventLog extends HealthEventLog {
     }
 
     @Override
-    public void look() {
+    void look() {
         if (isOver) {
             return;
         }
@@ -120,7 +120,7 @@ final class ShardEventLog extends HealthEventLog {
     }
 
     @Override
-    public void onStrike(final int member) {
+    void onStrike(final int member) {
         final List<Integer> led = where(shard -> leaders[shard] == member);
         touched.addAll(led);
         note("touched: " + (led.isEmpty() ? "no shard"
@@ -128,13 +128,13 @@ final class ShardEventLog extends HealthEventLog {
     }
 
     @Override
-    public void end() {
+    void end() {
         note("load ends; " + leading());
         isOver = true;
     }
 
     @Override
-    public int leader() {
+    int leader() {
         int most = 0;
         long led = 0;
         for (int id = 1; id <= scenario.nodes(); id++) {
@@ -149,7 +149,7 @@ final class ShardEventLog extends HealthEventLog {
     }
 
     @Override
-    public boolean runs(final int member) {
+    boolean runs(final int member) {
         return shards.get(0).runs(member);
     }
 
@@ -161,7 +161,7 @@ final class ShardEventLog extends HealthEventLog {
     }
 
     @Override
-    public int elections() {
+    int elections() {
         return shards.stream().mapToInt(ClusterEventLog::elections).sum();
     }
 }

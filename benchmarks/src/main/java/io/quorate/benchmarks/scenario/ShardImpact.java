@@ -1,14 +1,15 @@
 package io.quorate.benchmarks.scenario;
 
-import io.quorate.node.Outcome;
+import io.quorate.benchmarks.load.OpenLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * Summarizes what the load saw of the faults, apart for the shards that a struck member led, which
@@ -16,6 +17,7 @@ import java.util.stream.IntStream;
  */
 final class ShardImpact {
     private final OpenLoopWriter traffic;
+    private final OpenLoop loop;
     private final long faultNs;
     private final long endNs;
     private final NavigableSet<Integer> touched;
@@ -25,6 +27,7 @@ final class ShardImpact {
     ShardImpact(final OpenLoopWriter traffic, final NavigableSet<Integer> touched,
             final long faultNs, final long endNs) {
         this.traffic = traffic;
+        loop = traffic.loop();
         this.touched = touched;
         this.faultNs = faultNs;
         this.endNs = endNs;
@@ -40,20 +43,18 @@ final class ShardImpact {
         return others;
     }
 
-    private IntStream requests(final IntPredicate shards) {
-        return IntStream.range(0, traffic.issued())
-                .filter(i -> shards.test(traffic.shard(i)));
+    private LongStream requests(final Set<Integer> shards) {
+        return loop.requests().filter(i -> shards.contains(traffic.shard(i)));
     }
 
     /** The longest time that a request waited for its answer, whatever that was. */
     long waitNs(final NavigableSet<Integer> shards) {
-        return requests(shards::contains).mapToLong(i -> (traffic.outcome(i) == null ? endNs
-                : traffic.answeredNs(i)) - traffic.dueNs(i)).max().orElse(0);
+        return requests(shards).map(i -> loop.answeredNs(i, endNs) - loop.dueNs(i)).max().orElse(0);
     }
 
     /** How many requests were given up or refused. */
     long errors(final NavigableSet<Integer> shards) {
-        return requests(shards::contains).mapToObj(traffic::outcome)
+        return requests(shards).mapToObj(loop::outcome)
                 .filter(outcome -> outcome != null && !outcome.isDone()).count();
     }
 
@@ -67,10 +68,9 @@ final class ShardImpact {
     }
 
     private List<Long> failoversNs() {
-        return touched.stream().map(shard -> requests(other -> other == shard)
-                .filter(i -> traffic.dueNs(i) >= faultNs
-                        && traffic.outcome(i) == Outcome.COMMITTED)
-                .mapToLong(i -> traffic.answeredNs(i) - faultNs).min().orElse(-1)).toList();
+        return touched.stream()
+                .map(shard -> loop.firstCommitAfterNs(faultNs, i -> traffic.shard(i) == shard))
+                .toList();
     }
 
     /** The summary as lines of text. */
@@ -89,7 +89,7 @@ final class ShardImpact {
     private String line(final NavigableSet<Integer> shards) {
         return shards.isEmpty() ? "no shard" : String.format(Locale.ROOT,
                 "shards %s: %,d requests, longest wait %s, errors %s", ShardEventLog.list(shards),
-                requests(shards::contains).count(), ClientImpact.text(waitNs(shards)),
+                requests(shards).count(), ClientImpact.text(waitNs(shards)),
                 errors(shards) == 0 ? "none" : String.format(Locale.ROOT, "%,d", errors(shards)));
     }
 }

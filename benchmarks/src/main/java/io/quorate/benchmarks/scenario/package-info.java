@@ -3,11 +3,7 @@
  *
  * <pre>
  *   ScenarioFile ─► Scenario ─► ScenarioRun
- *                                ├──► ClusterUnderTest   is one of these:
- *                                │      SimulatedCluster  virtual time, by a seed
- *                                │      InProcessCluster  members of this JVM
- *                                │      ProcessCluster    processes of this host
- *                                │      RemoteMembers     members that run elsewhere
+ *                                ├──► ClusterUnderTest   of any kind
  *                                ├──► OpenLoopWriter    writes at a fixed rate, and their answers
  *                                ├──► ClusterEventLog   changes of role and of health
  *                                └──► ExpectationCheck  compares both with the file's limits

@@ -4,7 +4,6 @@ import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.cluster.FaultStrength;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.ElectionEvent;
-import io.quorate.benchmarks.rig.FaultyRig;
 import io.quorate.benchmarks.rig.Member;
 import io.quorate.results.Measure;
 import io.quorate.results.Timeline;
@@ -18,7 +17,6 @@ import java.util.concurrent.TimeUnit;
  */
 public final class FailoverTrial implements Experiment {
     private final ClusterRig rig;
-    private final FaultyRig faulty;
     private final Fault fault;
     private final FaultStrength strength;
     private final OpenLoopClient client;
@@ -36,15 +34,14 @@ public final class FailoverTrial implements Experiment {
      * @param seed          decides at which point of the heartbeat interval each crash happens
      */
     public FailoverTrial(final ClusterRig rig, final int ratePerSecond, final long seed) {
-        this(new FaultyRig(rig, null), Fault.CRASH, ratePerSecond, seed);
+        this(rig, Fault.CRASH, ratePerSecond, seed);
     }
 
     /** Trials with a fault that the rig was launched for. */
-    public FailoverTrial(final FaultyRig faulty, final Fault fault, final int ratePerSecond,
+    public FailoverTrial(final ClusterRig rig, final Fault fault, final int ratePerSecond,
             final long seed) {
-        this.faulty = faulty;
+        this.rig = rig;
         this.fault = fault;
-        rig = faulty.rig();
         requireMajorityWithoutOne(rig.config().nodes());
         strength = FaultStrength.crippling(fault,
                 TimeUnit.MILLISECONDS.toNanos(rig.config().electionTimeoutMaxMs()));
@@ -93,7 +90,7 @@ public final class FailoverTrial implements Experiment {
         final long term = victim.term();
         faultNs = System.nanoTime();
         client.onFault(faultNs, term);
-        faulty.strike(victim, fault, strength);
+        rig.strike(victim.id(), fault, strength, Long.MAX_VALUE);
         rig.await("a commit by another leader after fault=" + fault.label(), () -> {
             client.step();
             return client.hasRecovered();
@@ -111,7 +108,7 @@ public final class FailoverTrial implements Experiment {
     public void recover() {
         awaitUsualLatency();
         if (!fault.endsProcess()) {
-            faulty.mend(victim, fault);      // it answers what it was sent then
+            rig.mend(victim.id(), fault);      // it answers what it was sent then
         }
         client.drain();
         final List<ElectionEvent> events = rig.eventsSince(faultNs);
@@ -121,7 +118,7 @@ public final class FailoverTrial implements Experiment {
         unanswered = client.unanswered();
         client.tellRequests(moments::request);
         if (fault.endsProcess()) {
-            faulty.mend(victim, fault);
+            rig.mend(victim.id(), fault);
         }
         rig.verify();
         client.verify();

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.trial;
 
+import io.quorate.benchmarks.load.OpenLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.Member;
 import io.quorate.client.QuorateClient;
@@ -13,9 +14,8 @@ import org.agrona.collections.LongLongConsumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Issues a request at every tick of a schedule, whatever became of those before, through the
- * {@link QuorateClient} that users have. So an outage delays as many requests as it would in
- * production, and what the client needs to find the new leader is part of the time.
+ * Runs an {@link OpenLoop} against a rig through the {@link QuorateClient} that users have, and
+ * tells when an outage ends. What the client needs to find the new leader is part of the time.
  *
  * <p>The client waits for an answer for the shortest election timeout before it asks another
  * member. One thread calls everything; the client is closed with its rig.
@@ -25,23 +25,16 @@ public final class OpenLoopClient {
     private static final int UNANSWERED_MAX = 1 << 16;
     private static final Duration GIVE_UP = Duration.ofSeconds(20);
     private static final long FIRST_NUMBER = 1L << 40;       // apart from any other load's
-    private static final long UNANSWERED = 0;
 
     private final ClusterRig rig;
-    private final long intervalNs;
+    private final int ratePerSecond;
+    private final OpenLoop loop = new OpenLoop(this::offer);
     private final UnsafeBuffer command;
     private final QuorateClient client;
     private final Brownout brownout = new Brownout(this::isAnyDueBefore);
     private final LongArrayList acknowledged = new LongArrayList();      // number, index, ...
-    private final LongArrayList dueNs = new LongArrayList();             // since start
-    private final LongArrayList answeredNs = new LongArrayList();        // or UNANSWERED
-    private long first = FIRST_NUMBER;                       // the number of the first of them
-    private int offered;                                     // of them, to the client
-    private int ended;                                       // of them, whatever the outcome
-    private int oldest;                                      // all before it were committed
+    private long oldest;                                     // all before it were committed
     private Member leader;
-    private long nextNs;
-    private boolean isIssuing;
     private boolean hasFault;
     private long faultNs;
     private long faultTerm;
@@ -61,7 +54,7 @@ public final class OpenLoopClient {
                     "rate must be 1 to 100000 requests per second, not " + ratePerSecond);
         }
         this.rig = rig;
-        this.intervalNs = TimeUnit.SECONDS.toNanos(1) / ratePerSecond;
+        this.ratePerSecond = ratePerSecond;
         this.command = new UnsafeBuffer(ByteBuffer.allocateDirect(rig.config().payload()));
         client = rig.client().window(WINDOW).callTimeout(GIVE_UP)
                 .responseTimeout(Duration.ofMillis(rig.config().electionTimeoutMinMs()))
@@ -71,14 +64,8 @@ public final class OpenLoopClient {
 
     /** Begins, or goes on after {@link #drain}. */
     public void start() {
-        first += dueNs.size();
-        dueNs.clear();
-        answeredNs.clear();
-        offered = 0;
-        ended = 0;
-        oldest = 0;
-        nextNs = System.nanoTime() + intervalNs;
-        isIssuing = true;
+        oldest = loop.issued();
+        loop.start(System.nanoTime() + TimeUnit.SECONDS.toNanos(1) / ratePerSecond, ratePerSecond);
         hasFault = false;
         hasRecovered = false;
         brownout.start();
@@ -110,16 +97,10 @@ public final class OpenLoopClient {
 
     /** Issues what is due and lets the client work; returns how much was done. */
     public int step() {
-        final long nowNs = System.nanoTime();
-        while (isIssuing && nowNs - nextNs >= 0) {
-            issue();
-        }
-        while (offered < dueNs.size()) {
-            command.putLong(0, first + offered);
-            if (!client.offer(first + offered, command, 0, command.capacity())) {
-                break;                                       // it is due, and its time runs
-            }
-            offered++;
+        loop.step(System.nanoTime());
+        if (loop.unanswered() > UNANSWERED_MAX) {
+            throw new IllegalStateException(UNANSWERED_MAX + " requests are unanswered; lower the"
+                    + " rate, or look why the cluster does not recover: " + rig);
         }
         if (rig.leader() != leader) {
             leader = rig.leader();
@@ -128,29 +109,22 @@ public final class OpenLoopClient {
         return client.doWork();
     }
 
-    private void issue() {
-        if (dueNs.size() - ended == UNANSWERED_MAX) {
-            throw new IllegalStateException(UNANSWERED_MAX + " requests are unanswered; lower the"
-                    + " rate, or look why the cluster does not recover: " + rig);
-        }
-        dueNs.addLong(nextNs);
-        answeredNs.addLong(UNANSWERED);
-        nextNs += intervalNs;
+    private boolean offer(final long number) {
+        command.putLong(0, FIRST_NUMBER + number);
+        return client.offer(number, command, 0, command.capacity());
     }
 
     private void onAnswer(final long number, final Outcome outcome, final long index,
             final DirectBuffer reply, final int offset, final int length) {
-        ended++;
+        final long nowNs = System.nanoTime();
+        loop.onAnswer(number, outcome, nowNs);
         if (outcome != Outcome.COMMITTED) {
             return;                                          // given up, or in doubt for good
         }
-        final int at = (int) (number - first);
-        final long nowNs = System.nanoTime();
-        answeredNs.setLong(at, nowNs);
-        acknowledge(number, index);
+        acknowledge(FIRST_NUMBER + number, index);
         widestGapNs = Math.max(widestGapNs, nowNs - committedNs);
         committedNs = nowNs;
-        final long due = dueNs.getLong(at);
+        final long due = loop.dueNs(number);
         if (hasFault && !hasRecovered && due - faultNs >= 0
                 && (faultTerm == 0 || rig.isOfLaterTerm(index, faultTerm))) {
             firstAfterFaultNs = nowNs;
@@ -164,10 +138,10 @@ public final class OpenLoopClient {
 
     /** Whether a request that was due before a time is not committed yet. */
     private boolean isAnyDueBefore(final long timeNs) {
-        while (oldest < dueNs.size() && answeredNs.getLong(oldest) != UNANSWERED) {
+        while (loop.isCommitted(oldest)) {
             oldest++;
         }
-        return oldest < dueNs.size() && dueNs.getLong(oldest) - timeNs < 0;
+        return oldest < loop.issued() && loop.dueNs(oldest) - timeNs < 0;
     }
 
     /** Whether a request issued after the fault has been committed. */
@@ -190,50 +164,31 @@ public final class OpenLoopClient {
      * the latter it tells 0.
      */
     void tellRequests(final LongLongConsumer to) {
-        for (int i = 0; i < dueNs.size(); i++) {
-            final long answered = answeredNs.getLong(i);
-            if (answered == UNANSWERED || answered - faultNs >= 0) {
-                to.accept(dueNs.getLong(i), answered);
+        loop.requests().forEach(i -> {
+            final long answeredNs = loop.isCommitted(i) ? loop.answeredNs(i, 0) : 0;
+            if (answeredNs == 0 || answeredNs - faultNs >= 0) {
+                to.accept(loop.dueNs(i), answeredNs);
             }
-        }
+        });
     }
 
     /** Requests that were given up or are in doubt for good; after {@link #drain}. */
     int unanswered() {
-        int unanswered = 0;
-        for (int i = 0; i < answeredNs.size(); i++) {
-            unanswered += answeredNs.getLong(i) == UNANSWERED ? 1 : 0;
-        }
-        return unanswered;
-    }
-
-    /** Whether every request issued so far has ended. */
-    public boolean isIdle() {
-        return ended == dueNs.size();
+        return (int) loop.requests().filter(i -> !loop.isCommitted(i)).count();
     }
 
     /** Whether so much is unanswered that it may soon be too much. */
     boolean isSwamped() {
-        return dueNs.size() - ended > UNANSWERED_MAX / 2;
+        return loop.unanswered() > UNANSWERED_MAX / 2;
     }
 
     /** Issues nothing more until {@link #start}, and waits until every request has ended. */
     public void drain() {
-        isIssuing = false;
+        loop.stop();
         rig.await("answers to all requests", () -> {
             step();
-            return isIdle();
+            return loop.unanswered() == 0;
         });
-    }
-
-    /**
-     * Does nothing.
-     *
-     * @deprecated the client notices by itself that a member is back
-     */
-    @Deprecated
-    public void onRestart(final Member member) {
-        // the client's connections outlive the member's process
     }
 
     /** Notes that a command was acknowledged at an index. */

@@ -60,10 +60,10 @@ public record Phases(long faultNs, long lastHeardNs, long suspectedNs, long stoo
      * oldest term of all that were lost since: the winner may have followed others in between.
      */
     private static long lastHeard(final List<ElectionEvent> events, final int winner) {
-        final List<ElectionEvent> words =
+        final List<ElectionEvent> contacts =
                 events.stream().filter(event -> event.kind() == Kind.LAST_HEARD).toList();
-        final long term = words.stream().mapToLong(ElectionEvent::term).min().orElse(0);
-        return words.stream().filter(event -> event.member() == winner && event.term() == term)
+        final long term = contacts.stream().mapToLong(ElectionEvent::term).min().orElse(0);
+        return contacts.stream().filter(event -> event.member() == winner && event.term() == term)
                 .mapToLong(ElectionEvent::atNs).reduce((earlier, later) -> later).orElse(UNHEARD);
     }
 

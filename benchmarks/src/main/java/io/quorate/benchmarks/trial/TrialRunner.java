@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.trial;
 
-import io.quorate.benchmarks.profile.PhasesProfiler;
+import io.quorate.benchmarks.profile.ElectionPhasesProfiler;
 import io.quorate.results.Disturbance;
 import io.quorate.results.NoiseMeter;
 import io.quorate.results.RunPart;
@@ -59,7 +59,7 @@ public final class TrialRunner implements AutoCloseable {
                 measured = measured.flagged(flag);
             }
         }
-        PhasesProfiler.show(measured);
+        ElectionPhasesProfiler.show(measured);
         final List<Timeline.Moment> moments = experiment.moments();
         if (!moments.isEmpty()) {
             part.record(Timeline.of(measured, moments));

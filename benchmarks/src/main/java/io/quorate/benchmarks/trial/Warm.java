@@ -2,7 +2,7 @@ package io.quorate.benchmarks.trial;
 
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.LeaderPipe;
+import io.quorate.benchmarks.rig.LeaderTarget;
 
 /** What a JVM has executed before its first trial; cold and warm code give different results. */
 public enum Warm {
@@ -54,8 +54,8 @@ public enum Warm {
     }
 
     private static void commit(final ClusterRig rig) {
-        try (LeaderPipe pipe = new LeaderPipe(rig, WINDOW)) {
-            final ClosedLoop client = new ClosedLoop(pipe, WINDOW, rig.config().payload());
+        try (LeaderTarget target = new LeaderTarget(rig, WINDOW)) {
+            final ClosedLoop client = new ClosedLoop(target, WINDOW, rig.config().payload());
             client.complete(COMMITTED);
             client.drain();
         }

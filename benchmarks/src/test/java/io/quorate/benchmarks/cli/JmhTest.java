@@ -50,7 +50,7 @@ class JmhTest {
 
     @Test
     void ourProfilersHaveShortNamesToo() {
-        assertEquals("io.quorate.benchmarks.profile.PhasesProfiler",
+        assertEquals("io.quorate.benchmarks.profile.ElectionPhasesProfiler",
                 Jmh.parse("Failover", "-prof", "phases").getProfilers().get(0).getKlass());
         assertEquals("gc", Jmh.parse("-prof", "gc").getProfilers().get(0).getKlass());
     }

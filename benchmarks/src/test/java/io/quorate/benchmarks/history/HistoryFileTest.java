@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.benchmarks.history.Line.Outcome;
+import io.quorate.benchmarks.history.HistoryLine.Outcome;
 import io.quorate.check.KeyValueCall;
 import io.quorate.check.Operation;
 import java.io.IOException;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class HistoryFileTest {
-    private static final List<Line> LINES = List.of(
+    private static final List<HistoryLine> LINES = List.of(
             line(1, KeyValueCall.put(7).answered(0), 10, 20, Outcome.OK),
             line(2, KeyValueCall.get().answered(7), 15, 25, Outcome.OK),
             line(3, KeyValueCall.get().answered(KeyValueCall.ABSENT), 1, 5, Outcome.OK),
@@ -28,9 +28,9 @@ class HistoryFileTest {
     @TempDir
     Path directory;
 
-    private static Line line(final int client, final KeyValueCall call, final long callNs,
+    private static HistoryLine line(final int client, final KeyValueCall call, final long callNs,
             final long returnNs, final Outcome outcome) {
-        return new Line(new Operation<>(client, "k1", call, callNs, returnNs), outcome);
+        return new HistoryLine(new Operation<>(client, "k1", call, callNs, returnNs), outcome);
     }
 
     @Test
@@ -47,7 +47,7 @@ class HistoryFileTest {
     void whatIsWrittenIsReadAgain() throws IOException {
         final Path file = directory.resolve("history.jsonl");
         HistoryFile.write(file, LINES);
-        final List<Line> read = HistoryFile.read(file);
+        final List<HistoryLine> read = HistoryFile.read(file);
         assertEquals(LINES.stream().map(HistoryFile::json).toList(),
                 read.stream().map(HistoryFile::json).toList());
         assertEquals(LINES.get(1).operation(), read.get(1).operation());

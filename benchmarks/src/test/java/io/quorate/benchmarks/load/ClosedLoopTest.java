@@ -9,55 +9,55 @@ import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 
 class ClosedLoopTest {
-    private final Delay pipe = new Delay();
+    private final Delay target = new Delay();
 
     @Test
     void theWindowIsNeverExceededAndStaysFull() {
-        final ClosedLoop client = new ClosedLoop(pipe, 5, 16);
+        final ClosedLoop client = new ClosedLoop(target, 5, 16);
 
         client.complete(100);
 
-        assertEquals(5, pipe.mostOutstanding);
+        assertEquals(5, target.mostOutstanding);
         assertTrue(client.offered() >= 100);
     }
 
     @Test
     void everyCommandIsNumberedAndRecordedOnce() {
-        final ClosedLoop client = new ClosedLoop(pipe, 5, 16);
+        final ClosedLoop client = new ClosedLoop(target, 5, 16);
 
         client.complete(100);
         client.drain();
 
-        assertEquals(client.offered(), pipe.completed());
+        assertEquals(client.offered(), target.completed());
         assertEquals(client.offered(), client.latencyNs().getTotalCount());
-        for (int i = 0; i < pipe.numbers.size(); i++) {
-            assertEquals(i, pipe.numbers.get(i));
+        for (int i = 0; i < target.numbers.size(); i++) {
+            assertEquals(i, target.numbers.get(i));
         }
     }
 
     @Test
     void whatAPollCompletesBeyondTheGoalCountsForTheNextCall() {
-        final ClosedLoop client = new ClosedLoop(pipe, 5, 16);
+        final ClosedLoop client = new ClosedLoop(target, 5, 16);
 
         for (int i = 0; i < 300; i++) {
             client.complete(1);
         }
 
-        assertEquals(300, pipe.completed());             // which a turn of three ends at
+        assertEquals(300, target.completed());             // which a turn of three ends at
     }
 
     @Test
     void aRefusedCommandIsOfferedAgain() {
-        pipe.room = 2;
-        final ClosedLoop client = new ClosedLoop(pipe, 5, 16);
+        target.room = 2;
+        final ClosedLoop client = new ClosedLoop(target, 5, 16);
 
         client.complete(100);
 
-        assertEquals(2, pipe.mostOutstanding);
+        assertEquals(2, target.mostOutstanding);
     }
 
     /** Completes at most three commands in a turn. */
-    private static final class Delay implements Pipe {
+    private static final class Delay implements LoadTarget {
         private final List<Long> numbers = new ArrayList<>();
         private int room = Integer.MAX_VALUE;
         private long completed;

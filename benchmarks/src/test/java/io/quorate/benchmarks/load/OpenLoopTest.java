@@ -1,82 +1,56 @@
 package io.quorate.benchmarks.load;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.Outcome;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class OpenLoopTest {
-    private static final long STALL_NS = 200_000_000;
+    private static final long MS = 1_000_000;
+
+    private final List<Long> sent = new ArrayList<>();
+    private boolean hasRoom = true;
+    private final OpenLoop loop = new OpenLoop(number -> hasRoom && sent.add(number));
 
     @Test
-    void commandsComeAtTheirRate() {
-        final OpenLoop loop = new OpenLoop(new StallingPipe(Long.MAX_VALUE, 0), 100_000, 1024, 32);
-        final long startNs = System.nanoTime();          // before the schedule begins, not after
-        loop.beginInterval();
-        loop.complete(5000);
-        final long passedNs = System.nanoTime() - startNs;
-        assertTrue(passedNs >= 49_990_000, passedNs + " ns for what takes 50 ms");
-        assertTrue(loop.latencyNs().getTotalCount() >= 5000);
+    void whatFindsNoRoomWaitsAndKeepsTheTimeAtWhichItWasDue() {
+        loop.start(10 * MS, 1000);
+        hasRoom = false;
+        assertEquals(3, loop.step(12 * MS));
+
+        hasRoom = true;
+        loop.stop();
+        loop.step(50 * MS);
+
+        assertEquals(List.of(0L, 1L, 2L), sent);
+        assertEquals(11 * MS, loop.dueNs(1));
+        assertEquals(3, loop.unanswered());
     }
 
     @Test
-    void aStallHasAllItsVictims() {
-        final OpenLoop open = new OpenLoop(new StallingPipe(1000, STALL_NS), 10_000, 1024, 32);
-        open.beginInterval();
-        open.complete(4000);
-        open.drain();
-        // 2000 commands were due in those 200 ms, and the first of them waited all the time
-        assertTrue(open.latencyNs().getMaxValue() > 0.95 * STALL_NS);
-        assertTrue(open.latencyNs().getCountBetweenValues(STALL_NS / 2, Long.MAX_VALUE) > 900);
+    void anotherRateBeginsWithTheNextRequestAndLeavesEarlierOnesAlone() {
+        loop.start(0, 1000);
+        loop.step(MS);
+        loop.rate(100);
+        loop.step(25 * MS);
+
+        assertEquals(List.of(0L, MS, 2 * MS, 12 * MS, 22 * MS),
+                loop.requests().mapToObj(loop::dueNs).toList());
     }
 
     @Test
-    void whatIsDueBeyondItsRoomIsLateAndSaysSo() {
-        final OpenLoop open = new OpenLoop(new StallingPipe(1000, STALL_NS), 10_000, 16, 32);
-        open.beginInterval();
-        open.complete(4000);
-        open.drain();
-        assertTrue(open.latencyNs().getCountBetweenValues(STALL_NS / 2, Long.MAX_VALUE) > 900);
-    }
+    void anOutageEndsWithTheFirstCommitOfARequestThatWasDueAfterItsBeginning() {
+        loop.start(0, 1000);
+        loop.step(3 * MS);
+        loop.onAnswer(0, Outcome.COMMITTED, 5 * MS);
+        loop.onAnswer(2, Outcome.INDETERMINATE, 6 * MS);
+        assertEquals(-1, loop.firstCommitAfterNs(2 * MS, any -> true));
 
-    @Test
-    void whatWasDueUntilTheEndIsWaitedForEvenIfAStallKeptItFromBeingScheduled() {
-        final OpenLoop open = new OpenLoop(new StallingPipe(1000, STALL_NS), 10_000, 16, 32);
-        open.beginInterval();
-        open.complete(1001);                             // which ends with the stall
-        open.drain();
+        loop.onAnswer(3, Outcome.COMMITTED, 9 * MS);
 
-        assertTrue(open.latencyNs().getTotalCount() >= 1000 + 0.95 * STALL_NS / 100_000,
-                "one was due each 100 us: " + open.latencyNs().getTotalCount());
-        assertEquals(open.offered(), open.latencyNs().getTotalCount());
-    }
-
-    @Test
-    void theNextCommandIsWaitedForWhileOthersGoOn() {
-        final OpenLoop open = new OpenLoop(new StallingPipe(Long.MAX_VALUE, 0), 10_000, 16, 32);
-        final long beforeNs = System.nanoTime();
-        open.beginInterval();
-        final long begunNs = System.nanoTime();
-        for (int i = 0; i < 100; i++) {
-            open.awaitNext();
-            open.completeNext();
-        }
-        final long leastNs = System.nanoTime() - begunNs;
-        open.drain();
-        final long mostNs = System.nanoTime() - beforeNs;
-
-        final long completed = open.offered();
-        assertTrue(completed >= 100 && completed >= leastNs / 100_000
-                && completed <= mostNs / 100_000 + 1, completed + " in " + mostNs + " ns");
-        final double perSecond = open.achievedPerSecond();
-        assertTrue(perSecond >= completed * 1e9 / mostNs && perSecond <= completed * 1e9 / leastNs,
-                perSecond + " for " + completed + " in " + leastNs + " to " + mostNs + " ns");
-    }
-
-    @Test
-    void aRateOfNothingIsRefused() {
-        assertThrows(IllegalArgumentException.class,
-                () -> new OpenLoop(new StallingPipe(1, 1), 0, 16, 32));
+        assertEquals(7 * MS, loop.firstCommitAfterNs(2 * MS, any -> true));
+        assertEquals(1, loop.unanswered());
     }
 }

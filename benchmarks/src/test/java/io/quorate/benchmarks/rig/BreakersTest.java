@@ -9,11 +9,16 @@ import io.quorate.node.Breaker;
 import io.quorate.node.IngressConfig;
 import io.quorate.node.NodeConfig;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class BreakersTest {
+    private static RigCustomizer breakers(final String label) {
+        return ParameterCustomizer.of(Map.of("breakers", label));
+    }
+
     private static AdmissionLimits limits(final String label) {
-        return Breakers.ofLabel(label).ingress(IngressConfig.of(32, 0)).admission();
+        return breakers(label).ingress(IngressConfig.of(32, 0)).admission();
     }
 
     @Test
@@ -23,12 +28,12 @@ class BreakersTest {
 
         assertEquals(node.ingress().admission(), limits("on"));
         assertEquals(AdmissionLimits.off(), limits("off"));
-        assertThrows(IllegalArgumentException.class, () -> Breakers.ofLabel("ON"));
+        assertThrows(IllegalArgumentException.class, () -> breakers("ON"));
     }
 
     @Test
     void aMemberThatHasThemLooksAtTheHeap() {
-        try (ClusterRig rig = ClusterRig.launch(Rigs.config(), Breakers.ofLabel("on"))) {
+        try (ClusterRig rig = ClusterRig.launch(Rigs.config(), breakers("on"))) {
             assertTrue(rig.awaitLeader().counter(Breaker.HEAP.used()) > 0);
         }
     }

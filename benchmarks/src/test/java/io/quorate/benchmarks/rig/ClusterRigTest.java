@@ -196,20 +196,20 @@ class ClusterRigTest {
 
     /** Commits so many commands or a window more; returns how many were. */
     private long commit(final ClusterRig rig, final int commands) {
-        try (LeaderPipe pipe = new LeaderPipe(rig, WINDOW)) {
-            final ClosedLoop client = new ClosedLoop(pipe, WINDOW, rig.config().payload());
+        try (LeaderTarget target = new LeaderTarget(rig, WINDOW)) {
+            final ClosedLoop client = new ClosedLoop(target, WINDOW, rig.config().payload());
             client.complete(commands);
             client.drain();
-            inDoubt += pipe.repeated();
-            return pipe.completed();
+            inDoubt += target.repeated();
+            return target.completed();
         }
     }
 
     @Test
     void aPipeGoesOnWithTheNextLeader() {
-        try (ClusterRig rig = Rigs.launch(); LeaderPipe pipe = new LeaderPipe(rig, WINDOW)) {
-            final Member first = pipe.leader();
-            final ClosedLoop client = new ClosedLoop(pipe, WINDOW, rig.config().payload());
+        try (ClusterRig rig = Rigs.launch(); LeaderTarget target = new LeaderTarget(rig, WINDOW)) {
+            final Member first = target.leader();
+            final ClosedLoop client = new ClosedLoop(target, WINDOW, rig.config().payload());
             client.complete(1_000);
 
             rig.crash(first);
@@ -218,8 +218,8 @@ class ClusterRigTest {
             rig.restart(first);
             rig.verify();
 
-            assertNotSame(first, pipe.leader());
-            pipe.requireApplied(client.offered());
+            assertNotSame(first, target.leader());
+            target.requireApplied(client.offered());
         }
     }
 

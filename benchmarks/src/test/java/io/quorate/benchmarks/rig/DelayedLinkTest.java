@@ -1,10 +1,10 @@
 package io.quorate.benchmarks.rig;
 
-import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.load.ClosedLoop;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,9 +21,9 @@ class DelayedLinkTest {
     void aCommitTakesARoundTripAndAWindowSharesIt(final String transport) {
         final RigConfig config = Rigs.config("transport", transport,
                 "electionTimeoutMinMs", "1000", "electionTimeoutMaxMs", "2000");
-        try (ClusterRig rig = ClusterRig.launch(config, DelayedLink.of(ROUND_TRIP_MS));
-                LeaderPipe pipe = new LeaderPipe(rig, WINDOW)) {
-            final ClosedLoop client = new ClosedLoop(pipe, WINDOW, config.payload());
+        try (ClusterRig rig = ClusterRig.launch(config, links(ROUND_TRIP_MS));
+                LeaderTarget target = new LeaderTarget(rig, WINDOW)) {
+            final ClosedLoop client = new ClosedLoop(target, WINDOW, config.payload());
             final long fromNs = System.nanoTime();
             client.complete(10 * WINDOW);
             client.drain();
@@ -39,12 +39,11 @@ class DelayedLinkTest {
     }
 
     @Test
-    void withoutARoundTripNothingIsInTheWay() {
-        assertSame(RigCustomizer.BARE, DelayedLink.of(0));
+    void aWayBackInTimeIsRefused() {
+        assertThrows(IllegalArgumentException.class, () -> links(-1));
     }
 
-    @Test
-    void aWayBackInTimeIsRefused() {
-        assertThrows(IllegalArgumentException.class, () -> DelayedLink.of(-1));
+    private static RigCustomizer links(final int roundTripMs) {
+        return ParameterCustomizer.of(Map.of("roundTripMs", Integer.toString(roundTripMs)));
     }
 }

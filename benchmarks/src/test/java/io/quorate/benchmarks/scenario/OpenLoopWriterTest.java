@@ -27,11 +27,11 @@ class OpenLoopWriterTest {
                 cluster.turn(writer.step() == 0);
             }
             writer.start();
-            while (writer.issued() < WRITES) {
+            while (writer.loop().issued() < WRITES) {
                 cluster.turn(writer.step() == 0);
             }
-            writer.stop();
-            while (!writer.isAnswered()) {
+            writer.loop().stop();
+            while (writer.loop().unanswered() > 0) {
                 cluster.turn(writer.step() == 0);
             }
             for (int member = 1; member <= 2; member++) {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.FaultyRig;
+import io.quorate.benchmarks.rig.InjectedFaults;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.benchmarks.rig.Rigs;
 import io.quorate.benchmarks.rig.SafetyViolation;
@@ -45,14 +45,13 @@ class FailoverTrialTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"pause", "partition", "one-way", "disk-stall", "slow-node",
-        "clock-step", "transfer", "lossy-link"})
+    @ValueSource(strings = {"pause", "partition", "one-way", "one-way-out", "disk-stall",
+        "slow-node", "clock-step", "transfer", "lossy-link"})
     void anyFaultOfALeaderEndsInATimeThatItsPhasesAddUpTo(final String label) {
         final Fault fault = FailoverTrial.faultOf(label);
         final RigConfig config = Rigs.config("threading", "thread-per-node");
-        final FaultyRig faulty = FaultyRig.launch(config, fault);
-        try (ClusterRig rig = faulty.rig()) {
-            final FailoverTrial failover = new FailoverTrial(faulty, fault, 1000, 42);
+        try (ClusterRig rig = ClusterRig.launch(config, InjectedFaults.of(config, fault))) {
+            final FailoverTrial failover = new FailoverTrial(rig, fault, 1000, 42);
             for (int i = 0; i < 2; i++) {
                 final Trial trial = run(failover);
 

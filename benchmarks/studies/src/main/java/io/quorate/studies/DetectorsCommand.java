@@ -1,7 +1,7 @@
 package io.quorate.studies;
 
 import io.quorate.benchmarks.detect.DetectorEntry;
-import io.quorate.benchmarks.detect.Disturbance;
+import io.quorate.benchmarks.detect.PathCondition;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
@@ -50,7 +50,7 @@ final class DetectorsCommand extends Verb {
         for (final DetectorEntry contender : DetectorEntry.ALL) {
             out().println("watching: " + contender.label());
             out().flush();
-            for (final Disturbance weather : Disturbance.values()) {
+            for (final PathCondition weather : PathCondition.values()) {
                 tables.add(TradeOff.measure(contender, weather, hours, deaths, seed));
             }
         }

@@ -1,13 +1,14 @@
 package io.quorate.studies;
 
 import io.quorate.benchmarks.load.ClosedLoop;
-import io.quorate.benchmarks.load.OpenLoop;
-import io.quorate.benchmarks.load.StallingPipe;
+import io.quorate.benchmarks.load.LatencyLoop;
+import io.quorate.benchmarks.load.StallingTarget;
 import io.quorate.benchmarks.virtual.VirtualElections;
 import io.quorate.benchmarks.virtual.VirtualSettings;
 import io.quorate.benchmarks.virtual.VirtualTrial;
 import io.quorate.results.Comparison;
 import io.quorate.results.ComparisonRow;
+import io.quorate.results.ComparisonVerdict;
 import io.quorate.results.Environment;
 import io.quorate.results.Measure;
 import io.quorate.results.Replicates;
@@ -15,7 +16,6 @@ import io.quorate.results.RunFolder;
 import io.quorate.results.RunPlan;
 import io.quorate.results.Trial;
 import io.quorate.results.Trials;
-import io.quorate.results.Verdict;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -69,7 +69,7 @@ public final class SelfTest {
         long rows = 0;
         for (int i = 0; i < comparisons; i++) {
             final Comparison comparison = compare(CALM, CALM, 2L * i);
-            different += comparison.count(Verdict.DIFFERENT) > 0 ? 1 : 0;
+            different += comparison.count(ComparisonVerdict.DIFFERENT) > 0 ? 1 : 0;
             rows += comparison.rows().size();
         }
         final int most = BinomialDistribution.of(comparisons, 1 - Replicates.CONFIDENCE)
@@ -94,18 +94,18 @@ public final class SelfTest {
                 String.format(Locale.ROOT, "%.2f ms in phase %s, %s", foundMs, most.metric().name(),
                         most.verdict()),
                 most.metric().name().equals(Measure.VOTE_NS.title())
-                        && most.verdict() == Verdict.DIFFERENT
+                        && most.verdict() == ComparisonVerdict.DIFFERENT
                         && Math.abs(foundMs - PLANTED_MS) < 0.1 * PLANTED_MS);
     }
 
     /** A stall shows in the open loop's p99; the closed loop's must miss it, or it is not one. */
     public Outcome plantedStall() {
         final long stallNs = STALL_MS * 1_000_000L;
-        final OpenLoop open = new OpenLoop(
-                new StallingPipe(COMMANDS / 2, stallNs), RATE, COMMANDS, 32);
+        final LatencyLoop open = new LatencyLoop(
+                new StallingTarget(COMMANDS / 2, stallNs), RATE, COMMANDS, 32);
         open.beginInterval();
         open.complete(COMMANDS);
-        final ClosedLoop closed = new ClosedLoop(new StallingPipe(COMMANDS / 2, stallNs), 1, 32);
+        final ClosedLoop closed = new ClosedLoop(new StallingTarget(COMMANDS / 2, stallNs), 1, 32);
         closed.beginInterval();
         closed.complete(COMMANDS);
         final double openMs = open.latencyNs().getValueAtPercentile(99) / 1e6;

@@ -4,7 +4,7 @@ import io.quorate.benchmarks.cli.BenchmarkRun;
 import io.quorate.benchmarks.cli.Catalogue;
 import io.quorate.benchmarks.cli.JmhStage;
 import io.quorate.benchmarks.cli.Nearest;
-import io.quorate.benchmarks.cli.Progress;
+import io.quorate.benchmarks.cli.ProgressLine;
 import io.quorate.results.Figures;
 import io.quorate.results.RecordedRun;
 import io.quorate.results.SummaryTable;
@@ -99,7 +99,7 @@ final class ThesisOpen {
 
     private static void run(final List<JmhStage> stages, final BenchmarkRun session,
             final int allSeconds) {
-        final Progress progress = Progress.of(stages.size());
+        final ProgressLine progress = ProgressLine.of(stages.size());
         int left = allSeconds;
         for (final JmhStage stage : stages) {
             left -= stage.allSeconds();

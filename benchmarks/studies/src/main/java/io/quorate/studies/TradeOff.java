@@ -1,8 +1,8 @@
 package io.quorate.studies;
 
 import io.quorate.benchmarks.detect.DetectorEntry;
-import io.quorate.benchmarks.detect.Disturbance;
-import io.quorate.benchmarks.detect.DisturbanceTrace;
+import io.quorate.benchmarks.detect.PathCondition;
+import io.quorate.benchmarks.detect.PathTrace;
 import io.quorate.benchmarks.detect.WatchedLeader;
 import java.util.Arrays;
 import java.util.SplittableRandom;
@@ -34,10 +34,10 @@ public final class TradeOff {
      * @param deaths how many leaders die, each at a random moment of its second minute
      * @param seed   decides all chance; heartbeats are the same for all contenders
      */
-    public static TradeOff measure(final DetectorEntry contender, final Disturbance weather,
+    public static TradeOff measure(final DetectorEntry contender, final PathCondition weather,
             final int hours, final int deaths, final long seed) {
         final WatchedLeader living = new WatchedLeader(contender.detector(seed),
-                new DisturbanceTrace(weather, seed), DetectorEntry.HEARTBEAT_NS, seed);
+                new PathTrace(weather, seed), DetectorEntry.HEARTBEAT_NS, seed);
         living.pass(hours * HOUR_NS);
         final double[] detectMs = new double[deaths];
         for (int i = 0; i < deaths; i++) {
@@ -47,10 +47,10 @@ public final class TradeOff {
         return new TradeOff(contender, detectMs, living.suspicions() / (double) hours);
     }
 
-    private static double detectMs(final DetectorEntry contender, final Disturbance weather,
+    private static double detectMs(final DetectorEntry contender, final PathCondition weather,
             final long seed) {
         final WatchedLeader dying = new WatchedLeader(contender.detector(seed),
-                new DisturbanceTrace(weather, seed), DetectorEntry.HEARTBEAT_NS, seed);
+                new PathTrace(weather, seed), DetectorEntry.HEARTBEAT_NS, seed);
         final double phase = new SplittableRandom(~seed).nextDouble();
         final long diesNs = WARM_NS + (long) (phase * WARM_NS);
         dying.dies(diesNs);

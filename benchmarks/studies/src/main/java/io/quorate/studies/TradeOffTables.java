@@ -1,6 +1,6 @@
 package io.quorate.studies;
 
-import io.quorate.benchmarks.detect.Disturbance;
+import io.quorate.benchmarks.detect.PathCondition;
 import io.quorate.results.TextTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,13 +34,13 @@ public final class TradeOffTables {
 
     private TextTable table(final String title, final Function<TradeOff, String> figure) {
         final TextTable table = new TextTable().left(title);
-        for (final Disturbance weather : Disturbance.values()) {
+        for (final PathCondition weather : PathCondition.values()) {
             table.right(weather.label());
         }
-        for (int from = 0; from < cells.size(); from += Disturbance.values().length) {
+        for (int from = 0; from < cells.size(); from += PathCondition.values().length) {
             final List<String> row = new ArrayList<>();
             row.add(cells.get(from).contender().label());
-            cells.subList(from, from + Disturbance.values().length)
+            cells.subList(from, from + PathCondition.values().length)
                     .forEach(cell -> row.add(figure.apply(cell)));
             table.row(row);
         }

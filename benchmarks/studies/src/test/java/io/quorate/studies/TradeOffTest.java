@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.detect.DetectorEntry;
-import io.quorate.benchmarks.detect.Disturbance;
+import io.quorate.benchmarks.detect.PathCondition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the comparison says where theory says it too. */
 class TradeOffTest {
-    private static TradeOff measure(final String contender, final Disturbance weather) {
+    private static TradeOff measure(final String contender, final PathCondition weather) {
         return TradeOff.measure(DetectorEntry.ofLabel(contender), weather, 24, 300, 42);
     }
 
@@ -24,7 +24,7 @@ class TradeOffTest {
         "leader-check-1000-10000-x3, 32500, 90", "phi-8, 95, 4", "rtt-3, 175, 5"})
     void aCrashOnACalmHostIsDetectedWhenTheoryPredicts(final String contender, final double halfMs,
             final double tolerance) {
-        final TradeOff cell = measure(contender, Disturbance.CALM);
+        final TradeOff cell = measure(contender, PathCondition.CALM);
         assertEquals(halfMs, cell.detectMs(0.5), tolerance);
         assertEquals(0, cell.falsePerHour());
     }
@@ -35,14 +35,14 @@ class TradeOffTest {
         final double seconds = 0.1 + 0.2 * lost;
         final double expected = 3600 / seconds * Math.pow(lost, 3) * (1 - lost);
         assertEquals(expected,
-                measure("leader-check-100-200-x3", Disturbance.LOSS_10).falsePerHour(),
+                measure("leader-check-100-200-x3", PathCondition.LOSS_10).falsePerHour(),
                 0.05 * expected);
     }
 
     @Test
     void aLongerTimeoutHasFewerFalseSuspicions() {
-        final TradeOff quick = measure("phi-8", Disturbance.SHORT_PAUSES);
-        final TradeOff patient = measure("phi-8+500", Disturbance.SHORT_PAUSES);
+        final TradeOff quick = measure("phi-8", PathCondition.SHORT_PAUSES);
+        final TradeOff patient = measure("phi-8+500", PathCondition.SHORT_PAUSES);
         assertTrue(quick.falsePerHour() > 10 && patient.falsePerHour() == 0,
                 quick.falsePerHour() + " and " + patient.falsePerHour());
         assertTrue(patient.detectMs(0.5) - quick.detectMs(0.5) > 480);
@@ -51,7 +51,7 @@ class TradeOffTest {
     @Test
     void oneSeedMeasuresTheSameTwice() {
         final DetectorEntry contender = DetectorEntry.ofLabel("rtt-3");
-        assertArrayEquals(TradeOff.measure(contender, Disturbance.STEPS, 2, 50, 7).detectMs(),
-                TradeOff.measure(contender, Disturbance.STEPS, 2, 50, 7).detectMs());
+        assertArrayEquals(TradeOff.measure(contender, PathCondition.STEPS, 2, 50, 7).detectMs(),
+                TradeOff.measure(contender, PathCondition.STEPS, 2, 50, 7).detectMs());
     }
 }

@@ -26,7 +26,7 @@ public final class AeronClusterPeer extends EmbeddedPeer<AeronMember> {
     /** Starts the members and connects the client. */
     public AeronClusterPeer(final PeerConfig config, final String layoutLabel) {
         final AeronLayout layout = AeronLayout.of(layoutLabel);
-        driver = MediaDriver.launch(AeronDriver.ofMembers(config, layout));
+        driver = MediaDriver.launch(ClusterMediaDriver.ofMembers(config, layout));
         cycle = layout.isOneThread() ? new DutyCycle(driver, layout.driverRuns(), "members") : null;
         final List<Integer> ports = FreePorts.find(AeronMember.ports(NODES));
         for (int node = 0; node < NODES; node++) {

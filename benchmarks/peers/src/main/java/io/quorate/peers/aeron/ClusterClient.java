@@ -38,7 +38,7 @@ final class ClusterClient implements AutoCloseable {
             final String membersDriver) {
         final boolean isInline = layout.isClientInline();
         driver = !isInline && membersDriver != null ? null
-                : MediaDriver.launch(AeronDriver.context(config).threadingMode(
+                : MediaDriver.launch(ClusterMediaDriver.context(config).threadingMode(
                         isInline ? ThreadingMode.INVOKER : ThreadingMode.SHARED));
         driverInvoker = isInline ? driver.sharedAgentInvoker() : null;
         final Aeron.Context aeron = new Aeron.Context().aeronDirectoryName(

@@ -39,7 +39,7 @@ final class MemberMain {
         final List<Integer> ports = Stream.of(words[8].split(",")).map(Integer::valueOf).toList();
         final AeronLayout layout = AeronLayout.of(words[10]);
         final MediaDriver driver = MediaDriver.launch(
-                AeronDriver.ofMembers(config, layout).aeronDirectoryName(words[9]));
+                ClusterMediaDriver.ofMembers(config, layout).aeronDirectoryName(words[9]));
         new AeronMember(config, node, driver, ports, state(config, node),
                 layout.isOneThread() ? new DutyCycle(driver, layout.driverRuns(), "member") : null)
                 .start();

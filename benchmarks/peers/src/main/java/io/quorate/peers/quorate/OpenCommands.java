@@ -1,20 +1,19 @@
 package io.quorate.peers.quorate;
 
+import io.quorate.benchmarks.load.ClientTarget;
 import io.quorate.node.Outcome;
 import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;
 
 /** Counts the unanswered commands of a client with a session, and reports those committed. */
 final class OpenCommands {
-    private static final int WINDOW_MAX = 1024;              // of a session
-
     private final int window;
     private LongConsumer onCommitted = number -> {};
     private int count;
 
     /** Allows so many commands at once, or as many as a session does. */
     OpenCommands(final int window) {
-        this.window = Math.min(window, WINDOW_MAX);
+        this.window = Math.min(window, ClientTarget.WINDOW_MAX);
     }
 
     int window() {

@@ -1,0 +1,91 @@
+package io.quorate.benchmarks.load;
+
+import io.quorate.Idle;
+import io.quorate.client.ClientBuilder;
+import io.quorate.client.QuorateClient;
+import io.quorate.node.Outcome;
+import io.quorate.port.TransportFactory.Peer;
+import io.quorate.server.RemoteCluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.IdleStrategy;
+
+/**
+ * Sends each command as it is through a {@link QuorateClient} with a session, which runs on the
+ * measuring thread. Any outcome but success ends the measurement with an error.
+ */
+public class ClientTarget implements LoadTarget, AutoCloseable {
+    /** The most commands that a session has outstanding. */
+    public static final int WINDOW_MAX = 1024;
+    private static final Duration SILENCE = Duration.ofSeconds(5);
+
+    /** The client, which is closed with this target. */
+    protected final QuorateClient client;
+    private IdleStrategy shortSleeps;                    // null while it waits for messages
+    private long completed;
+
+    /**
+     * Connects a client to these members, besides those that the builder has.
+     *
+     * @throws IllegalArgumentException if a session can't have that window
+     */
+    protected ClientTarget(final ClientBuilder builder, final List<Peer> members,
+            final int window) {
+        if (window > WINDOW_MAX) {
+            throw new IllegalArgumentException("a session has a window of " + WINDOW_MAX
+                    + "; with a client over the network, window must not be " + window);
+        }
+        client = RemoteCluster.connect(builder.window(window).responseTimeout(SILENCE)
+                .inline((number, outcome, index, reply, offset, length) -> onAnswer(outcome)),
+                members);
+    }
+
+    /** Runs an inline client until its call is done; the call's timeout ends it at the latest. */
+    public static <T> T await(final QuorateClient client, final CompletableFuture<T> call) {
+        while (!call.isDone()) {
+            client.idle(client.doWork());
+        }
+        return call.join();
+    }
+
+    /** Switches to sleeps of microseconds, for commands that are due by the clock. */
+    public final void watchClock() {
+        shortSleeps = Idle.BACKOFF.strategy();
+    }
+
+    @Override
+    public boolean offer(final DirectBuffer command, final int offset, final int length) {
+        return client.offer(command.getLong(offset), command, offset, length);
+    }
+
+    /** Counts an answer. */
+    protected final void onAnswer(final Outcome outcome) {
+        if (outcome != Outcome.COMMITTED && outcome != Outcome.ANSWERED) {
+            throw new IllegalStateException("a request was answered " + outcome
+                    + " while it was measured; " + this);
+        }
+        completed++;
+    }
+
+    @Override
+    public void turn() {
+        final int workCount = client.doWork();
+        if (shortSleeps == null) {
+            client.idle(workCount);
+        } else {
+            shortSleeps.idle(workCount);
+        }
+    }
+
+    @Override
+    public final long completed() {
+        return completed;
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

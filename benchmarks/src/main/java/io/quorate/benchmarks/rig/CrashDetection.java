@@ -1,0 +1,24 @@
+package io.quorate.benchmarks.rig;
+
+/** How a rig's members notice that another member's process has ended. */
+public enum CrashDetection {
+    /** By their failure detector alone. */
+    TIMEOUT("timeout"),
+    /** Also by a TCP link, which a crash closes at once, as a kernel does for a dead process. */
+    CONNECTION("connection");
+
+    private final String label;
+
+    CrashDetection(final String label) {
+        this.label = label;
+    }
+
+    /** What the parameter calls it. */
+    public String label() {
+        return label;
+    }
+
+    static CrashDetection ofLabel(final String label) {
+        return EnumParameter.of("evidence", label, values(), CrashDetection::label);
+    }
+}

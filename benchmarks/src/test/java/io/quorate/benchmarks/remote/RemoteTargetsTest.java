@@ -1,0 +1,88 @@
+package io.quorate.benchmarks.remote;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.benchmarks.load.ClosedLoop;
+import io.quorate.benchmarks.rig.SafetyViolation;
+import io.quorate.node.ReadLevel;
+import io.quorate.server.BadInputException;
+import io.quorate.server.NearbyCluster;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What drives the benchmarks of clusters that run elsewhere, and three members. */
+@Timeout(120)
+class RemoteTargetsTest {
+    private static final int PAYLOAD = 32;
+    private static final int COMMANDS = 1000;
+
+    private static NearbyCluster members;
+
+    @TempDir
+    static Path directory;
+
+    @BeforeAll
+    static void launch() throws IOException {
+        members = new NearbyCluster(directory);
+    }
+
+    @AfterAll
+    static void close() {
+        members.close();
+    }
+
+    @Test
+    void whatWasPutLastIsReadBack() {
+        try (PutTarget target = new PutTarget(members.known(), 64, PAYLOAD)) {
+            final ClosedLoop loop = new ClosedLoop(target, 64, PAYLOAD);
+            loop.complete(COMMANDS);
+            loop.drain();
+
+            assertEquals(loop.offered(), target.completed());
+            target.verify();
+        }
+    }
+
+    @Test
+    void aValueThatIsNotThereIsABreachOfSafety() {
+        try (PutTarget target = new PutTarget(members.known(), 64, PAYLOAD)) {
+            assertTrue(target.offer(new UnsafeBuffer(new byte[PAYLOAD]), 0, PAYLOAD));
+
+            // It is not even sent: the client's turn comes with the reading, which goes before.
+            assertTrue(assertThrows(SafetyViolation.class, target::verify).getMessage()
+                    .startsWith("command 0 was answered as committed, and what is read after it"));
+        }
+    }
+
+    @Test
+    void readsAreAnsweredByTheLeaderAndByEachMemberThatIsNamed() {
+        for (int member = 0; member <= 3; member++) {
+            try (GetTarget target =
+                    new GetTarget(members.known(), ReadLevel.LINEARIZABLE, member)) {
+                final ClosedLoop loop = new ClosedLoop(target, 16, ClosedLoop.PAYLOAD_MIN);
+                loop.complete(COMMANDS);
+                loop.drain();
+
+                assertEquals(loop.offered(), target.completed());
+            }
+        }
+    }
+
+    @Test
+    void unknownMembersAndAMissingFileNameAreRefused() {
+        assertTrue(assertThrows(IllegalArgumentException.class,
+                () -> new GetTarget(members.known(), ReadLevel.LOCAL, 9)).getMessage()
+                .startsWith("member 9 is not one of those that "));
+        assertThrows(BadInputException.class, () -> ClusterFileParam.read(""));
+        assertThrows(IllegalArgumentException.class,
+                () -> new PutTarget(members.known(), 1025, PAYLOAD));
+    }
+}
