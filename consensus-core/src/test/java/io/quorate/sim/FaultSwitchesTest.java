@@ -27,6 +27,14 @@ class FaultSwitchesTest {
         assertTrue(struck > 0, fault + " never struck");
     }
 
+    /** One frame, delayed just before the faults end, holds up the link between the two voters. */
+    @Test
+    void aDelayedFrameDoesNotBlockAnOrderedLinkOnceFaultsHaveEnded() {
+        assertTrue(Simulation.of(342).minutes(1)
+                .with(Fault.SLOW_RESTORE, Fault.QUIET_HOURS, Fault.LONG_OUTAGE).run()
+                .committed() > 0);
+    }
+
     @Test
     void aFaultThatIsLeftOutNeverStrikes() {
         assertEquals(0, Simulation.of(SEED).minutes(1).without(Fault.MIXED_SETTINGS).run()

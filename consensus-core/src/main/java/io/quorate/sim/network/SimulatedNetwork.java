@@ -96,13 +96,20 @@ public final class SimulatedNetwork {
         refusesUntilNs[from][to] = sim.time.nowNs() + durationNs;
     }
 
-    /** Ends all faults of the network; messages that were sent still arrive. */
+    /**
+     * Ends all faults of the network. Messages that were sent still arrive, but later ones no
+     * longer wait behind a delayed one, which would block an ordered link for many timeouts.
+     */
     public void heal() {
+        final long blockedAfterNs = sim.time.nowNs() + sim.conditions.cluster().electionNsMax();
         isCalm(true);
         for (int from = 0; from < cuts.length; from++) {
             Arrays.fill(cuts[from], 0);
             Arrays.fill(refusesUntilNs[from], 0);
             Arrays.fill(losses[from], 0);
+            for (final long[] lanes : newestNs[from]) {
+                Arrays.setAll(lanes, lane -> lanes[lane] > blockedAfterNs ? 0 : lanes[lane]);
+            }
         }
     }
 
