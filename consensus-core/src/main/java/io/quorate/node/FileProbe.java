@@ -50,7 +50,7 @@ public final class FileProbe implements DiskProbe {
      *
      * @param isSynced whether each write must survive a power failure
      */
-    static FileProbe of(final int member, final Path directory, final long intervalNs,
+    public static FileProbe of(final int member, final Path directory, final long intervalNs,
             final boolean isSynced) {
         return new FileProbe("quorate-probe-" + member, intervalNs, file(directory, isSynced));
     }

@@ -282,7 +282,8 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
         return disk.durability != Durability.MEMORY && disk.probeNs > 0 && health.diskNs() > 0;
     }
 
-    StorageFactory.Settings storageSettings() {
+    @Internal
+    public StorageFactory.Settings storageSettings() {
         final Path directory = disk.directory == null ? null : disk.directory.toAbsolutePath();
         return new StorageFactory.Settings(directory, clusterId, memberId, disk.durability,
                 disk.isBootstrap || roles.isJoining(), disk.segmentBytes, longestPayload(),
@@ -293,7 +294,8 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
         return Math.max(ingress().entryCapacity(), Configuration.LENGTH_MAX);
     }
 
-    TransportFactory.Settings transportSettings() {
+    @Internal
+    public TransportFactory.Settings transportSettings() {
         return new TransportFactory.Settings(wire.transport, clusterId, memberId, members,
                 wire.options, Math.max(EntryFrame.frameLength(longestPayload()),
                         limits.maxReplyLength), keyring);

@@ -59,7 +59,8 @@ public final class NodeCounters implements AutoCloseable {
      *
      * @throws io.quorate.port.StorageException if another member uses the directory
      */
-    static NodeCounters of(final Path directory, final boolean isLockNeeded) {
+    @Internal
+    public static NodeCounters of(final Path directory, final boolean isLockNeeded) {
         final NodeCounters counters = inMemory();
         if (directory != null) {
             counters.maker = new CountersFileCreator(directory, ALL.length, isLockNeeded);

@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.Internal;
 import io.quorate.port.LivenessFactory;
 import io.quorate.port.StorageFactory;
 import io.quorate.port.TransportFactory;
@@ -72,29 +73,35 @@ public final class NodeParts {
         return new NodeParts(transport, storage, liveness, clocks, threads, name);
     }
 
-    String groupOf(final NodeConfig config) {
+    @Internal
+    public String groupOf(final NodeConfig config) {
         return group != null ? group : "cluster " + config.clusterId();
     }
 
-    TransportFactory transportOf(final NodeConfig config) {
+    @Internal
+    public TransportFactory transportOf(final NodeConfig config) {
         return transport != null ? transport : Adapters.transport(config.wire().transport());
     }
 
-    StorageFactory storageOf(final NodeConfig config) {
+    @Internal
+    public StorageFactory storageOf(final NodeConfig config) {
         return storage != null ? storage : Adapters.storage(config.disk().storage());
     }
 
     /** Returns null if the node watches no processes. */
-    LivenessFactory livenessOf(final NodeConfig config) {
+    @Internal
+    public LivenessFactory livenessOf(final NodeConfig config) {
         return liveness != null ? liveness
                 : config.wire().hasLinks() ? Adapters.liveness(config.wire().link()) : null;
     }
 
-    Clocks clocks() {
+    @Internal
+    public Clocks clocks() {
         return clocks;
     }
 
-    ThreadFactory threads() {
+    @Internal
+    public ThreadFactory threads() {
         return threads;
     }
 }

@@ -1,37 +1,18 @@
 package io.quorate.node;
 
-import io.quorate.Idle;
-import io.quorate.JvmFlags;
 import io.quorate.Uninterrupted;
-import io.quorate.node.access.MemberSecurity;
 import io.quorate.node.apply.StateMachineCloser;
-import io.quorate.node.config.HoldEntriesValue;
-import io.quorate.node.config.SecuritySettings;
-import io.quorate.node.config.ShardCountFile;
-import io.quorate.node.config.TransportNameFile;
-import io.quorate.node.events.NodeEventLogger;
-import io.quorate.node.events.SecurityLog;
 import io.quorate.node.events.StartAndCloseEvents;
-import io.quorate.node.launch.LeaseClockGuard;
+import io.quorate.node.launch.NodeLauncher;
 import io.quorate.node.launch.NodeRunner;
-import io.quorate.port.Durability;
-import io.quorate.port.Liveness;
-import io.quorate.port.LivenessFactory;
 import io.quorate.port.StateMachine;
-import io.quorate.port.Storage;
-import io.quorate.port.StorageFactory;
-import io.quorate.port.Transport;
-import io.quorate.port.TransportFactory;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.Role;
 import io.quorate.raft.TransferOutcome;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
-import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
-import org.agrona.concurrent.IdleStrategy;
 
 /**
  * A member of a cluster, embedded in this process.
@@ -51,14 +32,14 @@ public final class RaftNode implements AutoCloseable {
     private final NodeMetrics metrics;
     private final long transferNsMax;
 
-    private RaftNode(final NodeAgent agent, final NodeCounters counters, final NodeRunner runner,
-            final StartAndCloseEvents life, final NodeMetrics metrics, final long transferNsMax) {
-        this.life = life;
-        this.metrics = metrics;
-        this.agent = agent;
-        this.counters = counters;
-        this.runner = runner;
-        this.transferNsMax = transferNsMax;
+    private RaftNode(final NodeConfig config, final String group,
+            final NodeLauncher.Launched node) {
+        agent = node.agent();
+        counters = node.counters();
+        runner = node.runner();
+        life = node.events();
+        metrics = new NodeMetrics(group, config.memberId(), counters, agent.sampler());
+        transferNsMax = 2 * config.timing().electionTimeoutNsMin();
     }
 
     /** Starts a member. If it fails later, the failure is logged by {@link System.Logger}. */
@@ -66,7 +47,7 @@ public final class RaftNode implements AutoCloseable {
         return launch(config, stateMachine, NodeParts.standard());
     }
 
-    /** The same with parts of the application's own; a failure is logged. */
+    /** Starts a member with parts of the application's own. A later failure is logged. */
     public static RaftNode launch(final NodeConfig config, final StateMachine stateMachine,
             final NodeParts parts) {
         return launch(config, stateMachine, parts, failure -> System
@@ -74,7 +55,7 @@ public final class RaftNode implements AutoCloseable {
                         + " of " + parts.groupOf(config) + " has stopped", failure));
     }
 
-    /** The same with the parts that the configuration names. */
+    /** Starts a member with the parts that the configuration names, and a failure handler. */
     public static RaftNode launch(final NodeConfig config, final StateMachine stateMachine,
             final ErrorHandler onFailure) {
         return launch(config, stateMachine, NodeParts.standard(), onFailure);
@@ -98,120 +79,12 @@ public final class RaftNode implements AutoCloseable {
     public static RaftNode launch(final NodeConfig config, final StateMachine stateMachine,
             final NodeParts parts, final ErrorHandler onFailure) {
         try {
-            return Uninterrupted.get(() -> open(config, stateMachine, parts, onFailure));
+            return Uninterrupted.get(() -> new RaftNode(config, parts.groupOf(config),
+                    new NodeLauncher(config, parts).launch(stateMachine, onFailure)));
         } catch (final RuntimeException | Error e) {
             new StateMachineCloser(stateMachine).closeAfter(e);
             throw e;
         }
-    }
-
-    private static RaftNode open(final NodeConfig config, final StateMachine stateMachine,
-            final NodeParts parts, final ErrorHandler onFailure) {
-        requireOneGroup(config);
-        if (keepsTransport(config)) {
-            TransportNameFile.require(config.disk().directory(), config.wire().transport());
-        }
-        final StorageFactory storages = parts.storageOf(config);
-        JvmFlags.requireCore(storages.jdkPackages());
-        final TransportFactory transports = parts.transportOf(config);
-        final Transport transport = transports.open(config.transportSettings());
-        try {
-            SecuritySettings.requireUsable(config, transport);
-            return launch(config, transport, storages.open(config.storageSettings()), stateMachine,
-                    parts, onFailure);
-        } catch (final OutOfMemoryError e) {
-            transport.close();
-            throw new ConfigException("the JVM has too little memory to start this member: "
-                    + e.getMessage() + "; raise -XX:MaxDirectMemorySize or -Xmx, as"
-                    + " docs/OPERATIONS.md tells below \"Memory for the network\"", e);
-        } catch (final RuntimeException | Error e) {
-            transport.close();              // opened first, as it leaves no files
-            throw e;
-        }
-    }
-
-    /** Whether the member has peers, and a directory that can remember how it reaches them. */
-    private static boolean keepsTransport(final NodeConfig config) {
-        return config.members().size() > 1 && config.disk().holdsMember();
-    }
-
-    private static void requireOneGroup(final NodeConfig config) {
-        if (config.shards() != 1) {
-            throw new ConfigException("shards = " + config.shards() + " asks for as many groups;"
-                    + " launch them by ShardedNode, or remove the line");
-        }
-        HoldEntriesValue.requireWithoutShard(config.limits().held());
-        ShardCountFile.require(config.disk().directory(), 1);
-    }
-
-    private static RaftNode launch(final NodeConfig config, final Transport transport,
-            final Storage storage, final StateMachine stateMachine, final NodeParts parts,
-            final ErrorHandler onFailure) {
-        Liveness links = Liveness.NONE;
-        NodeCounters counters = null;
-        try {
-            if (keepsTransport(config)) {
-                TransportNameFile.store(config.disk().directory(), config.wire().transport());
-            }
-            counters = NodeCounters.of(config.disk().directory(),
-                    config.disk().durability() == Durability.MEMORY);
-            final NodeAgent agent = new NodeAgent(LeaseClockGuard.raftOf(config), config.ingress(),
-                    config.snapshots(), storage,
-                    transport, stateMachine, parts.clocks(), counters);
-            agent.watchHealth(config.health());
-            agent.watchHeap(HeapGauge.ofJvm(config.limits().admission().heapPercent()));
-            agent.limitState(config.limits().maxStateBytes());
-            agent.connectAlsoTo(config.members());
-            final LivenessFactory watchers = parts.livenessOf(config);
-            if (watchers != null) {
-                links = watchers.open(config.transportSettings(),
-                        storage.votes().incarnation(), config.wire().isLinkUnshared());
-                agent.watchProcesses(links);
-            }
-            if (config.isDiskAsked()) {
-                agent.watchDisk(FileProbe.of(config.memberId(), config.disk().directory(),
-                        config.disk().probeNs(),
-                        config.disk().durability() == Durability.FSYNC));
-            }
-            final NodeEventLogger events = new NodeEventLogger(parts.groupOf(config),
-                    config.raft(), agent.raft(), links, counters::get, agent::membership,
-                    agent::explain);
-            agent.reportTo(events::log);
-            secure(agent, config, transport, counters, parts);
-            final StartAndCloseEvents life = StartAndCloseEvents.started(parts.groupOf(config),
-                    config);
-            return new RaftNode(agent, counters, run(agent, events, config, parts, onFailure), life,
-                    new NodeMetrics(parts.groupOf(config), config.memberId(), counters,
-                            agent.sampler()),
-                    2 * config.timing().electionTimeoutNsMin());
-        } catch (final RuntimeException | Error e) {
-            CloseHelper.quietCloseAll(links, counters, storage);
-            if (e instanceof IllegalStateException) {
-                throw new ConfigException(config.disk().directory() + ": " + e.getMessage(), e);
-            }
-            throw e;
-        }
-    }
-
-    private static void secure(final NodeAgent agent, final NodeConfig config,
-            final Transport transport, final NodeCounters counters, final NodeParts parts) {
-        final BiConsumer<Level, String> log =
-                SecurityLog.of(config.memberId(), parts.groupOf(config));
-        SecurityLog.warnIfOpen(config, log);
-        if (config.keyring().isOn()) {
-            agent.secure(new MemberSecurity(config.keyring(), config.memberId(), agent.raft(),
-                    transport, counters.values(), parts.clocks().monotonic(), log));
-        }
-    }
-
-    private static NodeRunner run(final NodeAgent agent, final NodeEventLogger events,
-            final NodeConfig config, final NodeParts parts, final ErrorHandler onFailure) {
-        if (config.threading() == Threading.INLINE) {
-            return NodeRunner.inline(agent, events, onFailure);
-        }
-        final IdleStrategy idle = config.idle().strategy();
-        return NodeRunner.start(agent, events, onFailure, parts.threads(),
-                config.idle() == Idle.BACKOFF ? agent.idle(idle) : idle);
     }
 
     /**

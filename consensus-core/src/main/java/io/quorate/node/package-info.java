@@ -3,7 +3,7 @@
  * {@link io.quorate.node.NodeConfig} configures it, and {@link io.quorate.node.Submitter} or
  * {@link io.quorate.node.Caller} hands it commands.
  *
- * <p>{@link io.quorate.node.NodeAgent#doWork} is one duty cycle and tells the whole program. A
+ * <p>{@link io.quorate.node.cycle.DutyCycle} tells the whole program. A
  * command passes through the sub-packages, which are internal, in this order:
  *
  * <pre>

@@ -87,7 +87,7 @@ class PlantedClientTest {
                             @Override
                             void onCycle(final SimulatedNode node) {
                                 final Object clock =
-                                        PlantedFields.get(node.agent(), "pipeline.clock");
+                                        PlantedFields.get(node.agent(), "cycle.pipeline.clock");
                                 PlantedFields.set(clock, "isSet", true);
                                 PlantedFields.set(clock, "baseNs", node.clock().nanoTime());
                                 PlantedFields.set(clock, "baseMs", Math.max(
