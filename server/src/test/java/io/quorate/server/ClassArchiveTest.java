@@ -39,6 +39,7 @@ class ClassArchiveTest {
                 case "$*" in
                     -version) echo 'version "17"' ;;
                     *-Xshare:dump*) all=$*; echo classes > "${all##*=}" ;;
+                    *DumpLoadedClassList*) all=$*; echo Main > "${all##* }/classes" ;;
                     *) printf '%s\\n' "$@" ;;
                 esac
                 """).toFile().setExecutable(true));
@@ -51,7 +52,7 @@ class ClassArchiveTest {
         final Path first = Path.of(option(USED, "").orElseThrow());
         assertEquals("classes\n", Files.readString(first));
 
-        Files.writeString(home.resolve("lib/quorate-server.jar"), "another build");
+        Files.writeString(home.resolve("lib/quorate-server.jar"), "new build");
         assertEquals(Optional.empty(), option(USED, ""));
         launch("", "--prepare");
 
