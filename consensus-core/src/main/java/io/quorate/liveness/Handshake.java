@@ -1,5 +1,6 @@
 package io.quorate.liveness;
 
+import io.quorate.security.LinkNumbers;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
@@ -11,15 +12,23 @@ import java.nio.ByteOrder;
  *  | magic, version |   cluster id   | member | incarnation|
  *  +----------------+----------------+--------+------------+
  * </pre>
+ * Version 2 is for ends with keys: one of the {@link LinkNumbers} replaces the cluster id.
  */
 record Handshake(long clusterId, int member, int incarnation) {
     static final int LENGTH = 24;
     static final int CLIENT = 0;         // in place of a member id: a client, which nobody watches
     private static final long MAGIC = 0x51_4C_49_4E_4B_00_00_01L;        // QLINK, version 1
+    private static final long MAGIC_WITH_NUMBER = MAGIC + 1;
 
     ByteBuffer encode() {
-        return buffer().putLong(MAGIC).putLong(clusterId).putInt(member).putInt(incarnation)
-                .flip();
+        return encode(LinkNumbers.NONE, buffer());
+    }
+
+    /** Writes it with that number, or as version 1 if there is none. Allocates nothing. */
+    ByteBuffer encode(final long number, final ByteBuffer buffer) {
+        final boolean hasNumber = number != LinkNumbers.NONE;
+        return buffer.clear().putLong(hasNumber ? MAGIC_WITH_NUMBER : MAGIC)
+                .putLong(hasNumber ? number : clusterId).putInt(member).putInt(incarnation).flip();
     }
 
     /** An empty buffer for one message. */
@@ -27,9 +36,15 @@ record Handshake(long clusterId, int member, int incarnation) {
         return ByteBuffer.allocate(LENGTH).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Whether a message of that cluster is at that offset. Allocates nothing. */
+    /** Whether a message of version 1 and that cluster is at that offset. Allocates nothing. */
     static boolean isOf(final long clusterId, final ByteBuffer buffer, final int offset) {
         return buffer.getLong(offset) == MAGIC && buffer.getLong(offset + 8) == clusterId;
+    }
+
+    /** The number that the message at that offset shows, or {@link LinkNumbers#NONE}. */
+    static long numberAt(final ByteBuffer buffer, final int offset) {
+        return buffer.getLong(offset) == MAGIC_WITH_NUMBER ? buffer.getLong(offset + 8)
+                : LinkNumbers.NONE;
     }
 
     /** The sender of the message at that offset: a member id or {@link #CLIENT}. */
@@ -37,11 +52,17 @@ record Handshake(long clusterId, int member, int incarnation) {
         return buffer.getInt(offset + 16);
     }
 
-    /** Decodes a full buffer; null if it is no such message. */
+    /** Decodes a full buffer of version 1; null if it is no such message. */
     static Handshake decode(final ByteBuffer full) {
-        full.flip();
-        final long magic = full.getLong();
-        final Handshake decoded = new Handshake(full.getLong(), full.getInt(), full.getInt());
-        return magic == MAGIC ? decoded : null;
+        return decode(full, full.getLong(8), LinkNumbers.NONE);
+    }
+
+    /**
+     * Decodes a full buffer; null unless it shows that number or, if there is none, that cluster.
+     */
+    static Handshake decode(final ByteBuffer full, final long clusterId, final long number) {
+        final boolean isExpected = number == LinkNumbers.NONE ? isOf(clusterId, full, 0)
+                : numberAt(full, 0) == number;
+        return isExpected ? new Handshake(clusterId, memberAt(full, 0), full.getInt(20)) : null;
     }
 }

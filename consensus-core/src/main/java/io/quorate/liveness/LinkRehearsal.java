@@ -2,6 +2,7 @@ package io.quorate.liveness;
 
 import io.quorate.Internal;
 import io.quorate.port.TransportFactory.Peer;
+import io.quorate.security.Keyring;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -60,7 +61,7 @@ public final class LinkRehearsal {
             listener.bind(new InetSocketAddress(host, 0)).configureBlocking(false);
             link = new PeerLink(
                     new Peer(PEER, host.getHostAddress() + ":" + listener.socket().getLocalPort()),
-                    self, selector,
+                    self, Keyring.OFF, selector,
                     new PeerLink.Callbacks(lost::offer, nowNs -> {}, PeerAddress::resolve),
                     System.nanoTime());
             await(link, () -> accepted != null || accept(listener));

@@ -1,6 +1,9 @@
 package io.quorate.liveness;
 
 import io.quorate.port.TransportFactory.Peer;
+import io.quorate.security.Keyring;
+import io.quorate.security.LinkNumbers;
+import io.quorate.security.SecurityMode;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -25,6 +28,9 @@ import java.util.function.LongConsumer;
  * lost if the next connection is refused and the {@link ConnectionOutage} takes that as proof, or
  * if the next handshake has another incarnation. A peer that was never connected is never reported
  * as lost.
+ *
+ * <p>With keys, both ends show the numbers that the transport has got from the peer. Until it has
+ * got them, the link connects only where clear text is accepted.
  */
 final class PeerLink {
     private static final long DELAY_NS_MIN = TimeUnit.MICROSECONDS.toNanos(500);
@@ -53,6 +59,7 @@ final class PeerLink {
 
     private final Peer peer;
     private final Handshake self;
+    private final Keyring keyring;
     private final Selector selector;
     private final Callbacks callbacks;
     private final PeerAddress address;
@@ -62,13 +69,15 @@ final class PeerLink {
     private volatile ConnectionOutage outage;                // null while it is up, and before that
     private ConnectionOutage nextOutage;
     private Handshake known;                         // null until the first connection
+    private long expected;                           // the number that the peer must show
     private long dueNs;
     private long delayNs = DELAY_NS_MIN;
 
-    PeerLink(final Peer peer, final Handshake self, final Selector selector,
-            final Callbacks callbacks, final long nowNs) {
+    PeerLink(final Peer peer, final Handshake self, final Keyring keyring,
+            final Selector selector, final Callbacks callbacks, final long nowNs) {
         this.peer = peer;
         this.self = self;
+        this.keyring = keyring;
         this.selector = selector;
         this.callbacks = callbacks;
         address = new PeerAddress(peer.address(), callbacks.resolver);
@@ -108,8 +117,8 @@ final class PeerLink {
 
     private void connect(final long nowNs) {
         final InetSocketAddress target = address.get();
-        if (target == null) {
-            disconnect(nowNs);                   // its name is still being looked up
+        if (target == null || keyring.members() == SecurityMode.REQUIRED && numbers() == null) {
+            disconnect(nowNs);                   // its name or its numbers are still to come
             return;
         }
         try {
@@ -132,7 +141,7 @@ final class PeerLink {
             if (state == State.CONNECTING) {
                 channel.finishConnect();
                 TcpKeepAlive.enable(channel);
-                channel.write(self.encode());
+                channel.write(greeting());
                 channel.keyFor(selector).interestOps(SelectionKey.OP_READ);
                 received.clear();
                 state = State.HANDSHAKE;
@@ -144,20 +153,31 @@ final class PeerLink {
         }
     }
 
+    private LinkNumbers.Pair numbers() {
+        return keyring.isOn()
+                ? keyring.linkNumbers().of(self.clusterId(), self.member(), peer.id()) : null;
+    }
+
+    private ByteBuffer greeting() {
+        final LinkNumbers.Pair numbers = numbers();
+        expected = numbers == null ? LinkNumbers.NONE : numbers.ofMember();
+        return self.encode(numbers == null ? LinkNumbers.NONE : numbers.ofWatcher(),
+                Handshake.buffer());
+    }
+
     private void read(final long nowNs) throws IOException {
         final int count = channel.read(received);
         if (count < 0) {
             disconnect(nowNs, true);
         } else if (!received.hasRemaining() && state == State.HANDSHAKE) {
-            onHandshake(Handshake.decode(received), nowNs);
+            onHandshake(Handshake.decode(received, self.clusterId(), expected), nowNs);
         } else if (state == State.UP && count > 0) {
             disconnect(nowNs);               // a peer sends nothing after its handshake
         }
     }
 
     private void onHandshake(final Handshake handshake, final long nowNs) {
-        if (handshake == null || handshake.clusterId() != self.clusterId()
-                || handshake.member() != peer.id()) {
+        if (handshake == null || handshake.member() != peer.id()) {
             disconnect(nowNs);
             return;
         }

@@ -5,6 +5,7 @@ import io.quorate.ThreadEnd;
 import io.quorate.port.Liveness;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
+import io.quorate.security.Keyring;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
@@ -32,13 +33,14 @@ public final class TcpLiveness implements Liveness {
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Handshake self;
+    private final Keyring keyring;
     private final Selector selector;
     private final ServerSocketChannel listener;          // null for a client, which nobody watches
     private final boolean isUnshared;
     private final OneToOneConcurrentArrayQueue<ConnectionOutage> lost =
             new OneToOneConcurrentArrayQueue<>(QUEUE);
     private final PeerLink.Callbacks callbacks;
-    private final WatcherConnection.Registry watchers;
+    private final WatcherConnections watchers;
     private final Thread thread;
     private List<Peer> followed = List.of();         // what the thread has followed so far
     private WatcherServer server;                    // one of these two accepts a member's watchers
@@ -52,15 +54,16 @@ public final class TcpLiveness implements Liveness {
     private volatile Runnable waker = () -> {};
     private volatile boolean isClosed;
 
-    private TcpLiveness(final Handshake self, final Selector selector,
+    private TcpLiveness(final Handshake self, final Keyring keyring, final Selector selector,
             final ServerSocketChannel listener, final boolean isUnshared,
             final Function<String, InetSocketAddress> resolver) {
         this.self = self;
+        this.keyring = keyring;
         this.selector = selector;
         this.listener = listener;
         this.isUnshared = isUnshared;
         callbacks = new PeerLink.Callbacks(this::onLost, nowNs -> endedNs = nowNs, resolver);
-        watchers = new WatcherConnection.Registry(self, selector);
+        watchers = new WatcherConnections(self, keyring, selector);
         thread = new Thread(this::run, self.member() == Handshake.CLIENT ? "quorate-liveness"
                 : "quorate-liveness-" + self.member());
         thread.setDaemon(true);
@@ -82,6 +85,12 @@ public final class TcpLiveness implements Liveness {
      */
     public static TcpLiveness open(final long clusterId, final int member, final int incarnation,
             final String address, final boolean isUnshared) {
+        return open(new Handshake(clusterId, member, incarnation), Keyring.OFF, address,
+                isUnshared);
+    }
+
+    static TcpLiveness open(final Handshake self, final Keyring keyring, final String address,
+            final boolean isUnshared) {
         try {
             final Selector selector = Selector.open();
             final ServerSocketChannel listener = ServerSocketChannel.open();
@@ -93,11 +102,10 @@ public final class TcpLiveness implements Liveness {
                 selector.close();
                 throw e;
             }
-            return started(new Handshake(clusterId, member, incarnation), selector, listener,
-                    isUnshared, PeerAddress::resolve);
+            return started(self, keyring, selector, listener, isUnshared, PeerAddress::resolve);
         } catch (final IOException | RuntimeException e) {
-            throw new TransportException("member " + member + " cannot listen for liveness links at"
-                    + " TCP " + address + ": " + e.getMessage()
+            throw new TransportException("member " + self.member() + " cannot listen for liveness"
+                    + " links at TCP " + address + ": " + e.getMessage()
                     + "; free the port, or set detector.link = none", e);
         }
     }
@@ -108,14 +116,14 @@ public final class TcpLiveness implements Liveness {
      * @throws TransportException if the process may open nothing more
      */
     public static TcpLiveness watch(final long clusterId) {
-        return watch(clusterId, PeerAddress::resolve);
+        return watch(clusterId, Keyring.OFF, PeerAddress::resolve);
     }
 
-    static TcpLiveness watch(final long clusterId,
+    static TcpLiveness watch(final long clusterId, final Keyring keyring,
             final Function<String, InetSocketAddress> resolver) {
         try {
-            return started(new Handshake(clusterId, Handshake.CLIENT, 0), Selector.open(), null,
-                    false, resolver);
+            return started(new Handshake(clusterId, Handshake.CLIENT, 0), keyring, Selector.open(),
+                    null, false, resolver);
         } catch (final IOException e) {
             throw new TransportException("a client cannot watch its members by TCP: "
                     + e.getMessage() + "; allow this process more files, or set its link to none",
@@ -123,11 +131,11 @@ public final class TcpLiveness implements Liveness {
         }
     }
 
-    private static TcpLiveness started(final Handshake self, final Selector selector,
-            final ServerSocketChannel listener, final boolean isUnshared,
+    private static TcpLiveness started(final Handshake self, final Keyring keyring,
+            final Selector selector, final ServerSocketChannel listener, final boolean isUnshared,
             final Function<String, InetSocketAddress> resolver) {
         final TcpLiveness liveness =
-                new TcpLiveness(self, selector, listener, isUnshared, resolver);
+                new TcpLiveness(self, keyring, selector, listener, isUnshared, resolver);
         liveness.thread.start();
         return liveness;
     }
@@ -243,7 +251,7 @@ public final class TcpLiveness implements Liveness {
 
     /** Done on this thread, as the first call of the C library in a JVM takes 0.2 s. */
     private void startServer() throws IOException {
-        server = isUnshared ? WatcherServer.start(self, listener) : null;
+        server = isUnshared ? WatcherServer.start(self, keyring, listener) : null;
         if (server == null) {
             acceptor = new WatcherListener(listener, selector, watchers);
         }
@@ -272,7 +280,7 @@ public final class TcpLiveness implements Liveness {
         }
         if (key.attachment() instanceof PeerLink link) {
             link.onReady(nowNs);
-        } else if (key.attachment() instanceof WatcherConnection watcher) {
+        } else if (key.attachment() instanceof WatcherConnections.Watcher watcher) {
             watchers.onReady(watcher);
         } else {
             acceptor.onReady(nowNs);
@@ -283,7 +291,8 @@ public final class TcpLiveness implements Liveness {
     private long waitMs() {
         follow();
         final long nowNs = System.nanoTime();
-        long waitNs = acceptor == null ? Long.MAX_VALUE : acceptor.resumeIfDue(nowNs);
+        long waitNs = acceptor == null ? Long.MAX_VALUE
+                : Math.min(acceptor.resumeIfDue(nowNs), watchers.closeOverdue(nowNs));
         for (final PeerLink link : links) {
             waitNs = Math.min(waitNs, link.connectIfDue(nowNs));
         }
@@ -308,7 +317,7 @@ public final class TcpLiveness implements Liveness {
         links = kept.toArray(PeerLink[]::new);
         for (final Peer peer : next) {
             if (!peer.address().isEmpty() && linkTo(peer.id()) == null) {
-                kept.add(new PeerLink(peer, self, selector, callbacks, System.nanoTime()));
+                kept.add(new PeerLink(peer, self, keyring, selector, callbacks, System.nanoTime()));
                 links = kept.toArray(PeerLink[]::new);
             }
         }

@@ -31,8 +31,8 @@ public final class TcpLivenessFactory implements LivenessFactory {
             throw new TransportException("detector.link = tcp needs addresses; give each member"
                     + " host:port, or set detector.link = none");
         }
-        return TcpLiveness.open(settings.clusterId(), settings.self(), incarnation,
-                listenAddress(address, settings), isUnshared);
+        return TcpLiveness.open(new Handshake(settings.clusterId(), settings.self(), incarnation),
+                settings.keyring(), listenAddress(address, settings), isUnshared);
     }
 
     /** All addresses of this host, if its name means loopback here and another one elsewhere. */
@@ -50,6 +50,6 @@ public final class TcpLivenessFactory implements LivenessFactory {
 
     @Override
     public Liveness watch(final Settings settings) {
-        return TcpLiveness.watch(settings.clusterId());
+        return TcpLiveness.watch(settings.clusterId(), settings.keyring(), PeerAddress::resolve);
     }
 }

@@ -15,13 +15,13 @@ final class WatcherListener {
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final ServerSocketChannel channel;
-    private final WatcherConnection.Registry watchers;
+    private final WatcherConnections watchers;
     private final SelectionKey key;
     private boolean isPaused;
     private long resumeNs;
 
     WatcherListener(final ServerSocketChannel channel, final Selector selector,
-            final WatcherConnection.Registry watchers) throws IOException {
+            final WatcherConnections watchers) throws IOException {
         this.channel = channel;
         this.watchers = watchers;
         key = channel.register(selector, SelectionKey.OP_ACCEPT, this);
@@ -30,7 +30,7 @@ final class WatcherListener {
     /** Accepts a connection when the selector reports one. */
     void onReady(final long nowNs) {
         try {
-            watchers.accept(channel.accept());
+            watchers.accept(channel.accept(), nowNs);
         } catch (final IOException e) {
             isPaused = true;
             resumeNs = nowNs + RETRY_NS;

@@ -3,6 +3,8 @@ package io.quorate.liveness;
 import io.quorate.ThreadEnd;
 import io.quorate.linux.LinuxCalls;
 import io.quorate.linux.SystemCallFilter;
+import io.quorate.security.Keyring;
+import io.quorate.security.LinkNumbers;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
@@ -15,7 +17,7 @@ import org.agrona.CloseHelper;
 
 /**
  * Accepts the connections of the processes that watch this one, as
- * {@link WatcherConnection.Registry} does, but on a thread with a file descriptor table of its own.
+ * {@link WatcherConnections} does, but on a thread with a file descriptor table of its own.
  *
  * <p>A process that is killed frees its memory first, and closes what its threads share after that:
  * 20 to 130 ms later. A table that one thread has alone is closed when that thread ends, which is
@@ -31,7 +33,7 @@ final class WatcherServer {
     private static final int CONTROL = 0;                // places in the list for poll
     private static final int LISTENER = 1;
     private static final int FIRST = 2;
-    private static final int PLACES = FIRST + WatcherConnection.Registry.WATCHERS_MAX;
+    private static final int PLACES = FIRST + WatcherPlaces.PLACES;
     private static final int PLACE_LENGTH = 8;           // int fd; short events; short revents
     private static final int EVENTS = 4;
     private static final int RETURNED_EVENTS = 6;
@@ -44,6 +46,7 @@ final class WatcherServer {
     private final LinuxCalls linux;
     private final TcpKeepAlive keepAlive;
     private final Handshake self;
+    private final WatcherPlaces watchers;
     private final Pipe.SinkChannel control;   // a byte closes connections, its end the server
     private final Thread thread;
     private final CompletableFuture<Boolean> isServing = new CompletableFuture<>();
@@ -54,16 +57,16 @@ final class WatcherServer {
     private final long receivedAddress = BufferUtil.address(received);
     private final long handshakeAddress = BufferUtil.address(handshake);
     private final int[] receivedBytes = new int[PLACES];
-    private int count = FIRST;                           // no place from here on was ever taken
 
-    private WatcherServer(final Handshake self, final LinuxCalls linux, final int listener,
-            final Pipe pipe) throws ReflectiveOperationException {
+    private WatcherServer(final Handshake self, final Keyring keyring, final LinuxCalls linux,
+            final int listener, final Pipe pipe) throws ReflectiveOperationException {
         this.self = self;
         this.linux = linux;
         keepAlive = new TcpKeepAlive(linux);
         keepAlive.enable(FREE);                          // fails, and links what it calls
         control = pipe.sink();
-        handshake.put(self.encode());
+        watchers = new WatcherPlaces(self, keyring, this::closeSocket);
+        self.encode(LinkNumbers.NONE, handshake);        // links what it calls
         place(CONTROL, LinuxCalls.descriptorOf(pipe.source()));
         place(LISTENER, listener);
         thread = new Thread(this::run, "quorate-watchers-" + self.member());
@@ -78,14 +81,16 @@ final class WatcherServer {
      * Takes over a listening socket that no selector knows, and closes the channel. Returns null,
      * and leaves the channel as it is, if this JVM or host does not allow such a thread.
      */
-    static WatcherServer start(final Handshake self, final ServerSocketChannel listener) {
+    static WatcherServer start(final Handshake self, final Keyring keyring,
+            final ServerSocketChannel listener) {
         try {
             final LinuxCalls linux = new LinuxCalls();
             linux.rehearse();
             final int descriptor = LinuxCalls.descriptorOf(listener);
             final Pipe pipe = Pipe.open();
             try {
-                final WatcherServer server = new WatcherServer(self, linux, descriptor, pipe);
+                final WatcherServer server =
+                        new WatcherServer(self, keyring, linux, descriptor, pipe);
                 server.thread.start();
                 if (server.isServing.join()) {
                     CloseHelper.quietClose(listener);
@@ -172,7 +177,9 @@ final class WatcherServer {
         boolean isAccepting = true;
         while (true) {
             places.putShort(LISTENER * PLACE_LENGTH + EVENTS, isAccepting ? POLLIN : 0);
-            final int ready = linux.poll(placesAddress, count, isAccepting ? -1 : RETRY_MS);
+            final int waitMs = watchers.closeOverdue(System.nanoTime());
+            final int ready = linux.poll(placesAddress, FIRST + watchers.count(),
+                    isAccepting ? waitMs : RETRY_MS);
             isAccepting = true;
             if (ready < 0) {
                 linux.poll(0, 0, 1);                     // a signal, or a lowered limit of files
@@ -184,14 +191,12 @@ final class WatcherServer {
                 if (linux.read(descriptor(CONTROL), receivedAddress, 1) <= 0) {
                     return;
                 }
-                for (int place = FIRST; place < count; place++) {
-                    close(place);
-                }
+                watchers.closeAll();
                 continue;
             }
-            for (int place = FIRST; place < count; place++) {
-                if (isReady(place)) {
-                    onReady(place);
+            for (int watcher = 0; watcher < watchers.count(); watcher++) {
+                if (isReady(FIRST + watcher)) {
+                    onReady(watcher);
                 }
             }
             isAccepting = !isReady(LISTENER) || accept();
@@ -204,58 +209,38 @@ final class WatcherServer {
         if (descriptor < 0) {
             return false;
         }
-        int place = FIRST;
-        while (place < count && descriptor(place) != FREE) {
-            place++;
-        }
-        if (place == PLACES) {
+        final int watcher = watchers.take(System.nanoTime());
+        if (watcher == WatcherPlaces.NONE) {
             linux.close(descriptor);
         } else {
             keepAlive.enable(descriptor);
-            place(place, descriptor);
-            receivedBytes[place] = 0;
-            count = Math.max(count, place + 1);
+            place(FIRST + watcher, descriptor);
+            receivedBytes[watcher] = 0;
         }
         return true;
     }
 
     /** Reads the handshake; whatever comes after it ends the connection. */
-    private void onReady(final int place) {
-        final int before = receivedBytes[place];
-        final int length = before == Handshake.LENGTH ? 0 : linux.receive(descriptor(place),
-                receivedAddress + (long) place * Handshake.LENGTH + before,
-                Handshake.LENGTH - before);
-        receivedBytes[place] = before + length;
-        if (length <= 0 || receivedBytes[place] == Handshake.LENGTH && !onHandshake(place)) {
-            close(place);
+    private void onReady(final int watcher) {
+        final int socket = descriptor(FIRST + watcher);
+        final int offset = watcher * Handshake.LENGTH;
+        final int before = receivedBytes[watcher];
+        final int length = before == Handshake.LENGTH ? 0 : linux.receive(socket,
+                receivedAddress + offset + before, Handshake.LENGTH - before);
+        receivedBytes[watcher] = before + length;
+        if (length <= 0 || before + length == Handshake.LENGTH
+                && !(watchers.admit(watcher, received, offset, handshake) && answer(socket))) {
+            watchers.close(watcher);
         }
     }
 
-    private boolean onHandshake(final int place) {
-        return Handshake.isOf(self.clusterId(), received, place * Handshake.LENGTH)
-                && (!isClient(place) || clients() <= WatcherConnection.Registry.CLIENTS_MAX)
-                && linux.send(descriptor(place), handshakeAddress,
-                        Handshake.LENGTH) == Handshake.LENGTH;
+    private boolean answer(final int socket) {
+        return linux.send(socket, handshakeAddress, Handshake.LENGTH) == Handshake.LENGTH;
     }
 
-    private int clients() {
-        int clients = 0;
-        for (int place = FIRST; place < count; place++) {
-            clients += isClient(place) ? 1 : 0;
-        }
-        return clients;
-    }
-
-    private boolean isClient(final int place) {
-        return descriptor(place) != FREE && receivedBytes[place] == Handshake.LENGTH
-                && Handshake.memberAt(received, place * Handshake.LENGTH) == Handshake.CLIENT;
-    }
-
-    private void close(final int place) {
-        if (descriptor(place) != FREE) {
-            linux.close(descriptor(place));
-            place(place, FREE);
-        }
+    private void closeSocket(final int watcher) {
+        linux.close(descriptor(FIRST + watcher));
+        place(FIRST + watcher, FREE);
     }
 
     private void place(final int place, final int descriptor) {

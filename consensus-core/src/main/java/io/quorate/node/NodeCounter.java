@@ -156,6 +156,8 @@ public enum NodeCounter {
     DENIED("security: denied requests"),
     /** Members and clients that are connected in clear text although security is on. */
     CLEAR_TEXT("security: connections in clear text"),
+    /** Dropped frames: damaged, repeated, sealed with no listed key, or in forbidden clear text. */
+    TRANSPORT_REJECTED("security: rejected frames"),
     /** New lists of keys that were refused. */
     KEY_LISTS_REFUSED("security: refused lists");
 

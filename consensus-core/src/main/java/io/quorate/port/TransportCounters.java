@@ -13,8 +13,9 @@ public final class TransportCounters {
     private static final int REFUSED = 1;
     private static final int RECONNECTS = 2;
     private static final int ERRORS = 3;
+    private static final int REJECTED = 4;
 
-    private final long[] counts = new long[4];
+    private final long[] counts = new long[5];
 
     /** Frames that were dropped because the peer was not connected. */
     public long lost() {
@@ -34,6 +35,19 @@ public final class TransportCounters {
     /** Errors that the transport's media driver or sockets have reported. */
     public long errors() {
         return get(ERRORS);
+    }
+
+    /**
+     * Frames that a member with keys has dropped unread: damaged, repeated, sealed with no listed
+     * key, or in clear text where that is not accepted.
+     */
+    public long rejected() {
+        return get(REJECTED);
+    }
+
+    /** Counts a rejected frame. */
+    public void onRejected() {
+        increment(REJECTED);
     }
 
     /** Counts a lost frame. */

@@ -22,6 +22,7 @@ public final class Keyring {
     private final SecurityMode clients;
     private final OwnKey own;                            // null if off
     private final CurrentList current;                   // null if off
+    private final LinkNumbers linkNumbers = new LinkNumbers();
 
     private Keyring(final SecurityMode members, final SecurityMode clients, final OwnKey own,
             final CurrentList current) {
@@ -144,6 +145,12 @@ public final class Keyring {
                 current.removeUser(guard);
             }
         };
+    }
+
+    /** What the transport tells the TCP links of the same member or client. */
+    @Internal
+    public LinkNumbers linkNumbers() {
+        return linkNumbers;
     }
 
     /** Names the modes and the public key. */

@@ -115,6 +115,11 @@ public abstract class Message {
         return frame.getLong(offset + CLUSTER_ID, LITTLE_ENDIAN);
     }
 
+    /** The sender of a frame that has at least {@link #HEADER_LENGTH} bytes, unchecked. */
+    public static int senderOf(final DirectBuffer frame, final int offset) {
+        return frame.getInt(offset + FROM, LITTLE_ENDIAN);
+    }
+
     private static int checksum(final DirectBuffer frame, final int offset, final int fixed) {
         return Crc32c.of(frame, offset, CRC, offset + CRC + 4, fixed - CRC - 4);
     }

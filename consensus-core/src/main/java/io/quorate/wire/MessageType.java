@@ -39,6 +39,8 @@ public final class MessageType {
     /** {@link AddressReport}. */
     public static final int ADDRESS_REPORT = 15;
 
+    // 16 to 19 are the frames of sealed connections, which transports take off.
+
     private MessageType() {
     }
 

@@ -18,6 +18,7 @@ import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
 import io.quorate.port.Durability;
 import io.quorate.port.StateMachine;
+import io.quorate.security.Keyring;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,6 +44,8 @@ public abstract class NetworkedClientContract {
     private static final int WINDOW = 64;
     private static final int ROUNDS = 5;
     private static final int OFFERED = 30_000;
+    // For each command, if a frame and its reply carried only four: the JDK's cipher allocates.
+    private static final int CIPHER_BYTES = 512;
     private static final int LONGEST = 1 << 20;
     private static final StateMachine ECHO = new StateMachine() {
         @Override
@@ -71,6 +74,11 @@ public abstract class NetworkedClientContract {
     /** The addresses of three members. */
     protected abstract Map<Integer, String> members();
 
+    /** The keys of a member, or of a client (0). */
+    protected Keyring keyringOf(final int member) {
+        return Keyring.OFF;
+    }
+
     @BeforeEach
     void launch() {
         launch("256MiB", "256KiB", "1KiB", id -> {
@@ -87,7 +95,7 @@ public abstract class NetworkedClientContract {
                     .storage("memory", Durability.MEMORY).transport(transport()).bootstrap(true)
                     .set("writes", id == 3 ? "redirect" : "forward")
                     .set("breaker.in-flight", inFlight).set("max-command", maxCommand)
-                    .set("max-reply", maxReply);
+                    .set("max-reply", maxReply).security(keyringOf(id));
             members.forEach(config::member);
             nodes.add(RaftNode.launch(config.build(), stateMachines.apply(id)));
         }
@@ -98,12 +106,16 @@ public abstract class NetworkedClientContract {
         nodes.forEach(RaftNode::close);
     }
 
+    private ClientBuilder builder() {
+        return QuorateClient.builder(clusterId).transport(transport()).security(keyringOf(0));
+    }
+
     private QuorateClient connect() {
         return connect(Duration.ofSeconds(1));
     }
 
     private QuorateClient connect(final Duration responseTimeout) {
-        final ClientBuilder builder = QuorateClient.builder(clusterId).transport(transport())
+        final ClientBuilder builder = builder()
                 .callTimeout(Duration.ofMinutes(2)).responseTimeout(responseTimeout)
                 .deadTimeout(Duration.ofMillis(500), Duration.ofSeconds(5));
         members.forEach(builder::member);
@@ -115,7 +127,7 @@ public abstract class NetworkedClientContract {
         nodes.forEach(RaftNode::close);
         nodes.clear();
         launch("49B", "1B", "1KiB", id -> ECHO);         // one command at a time
-        final ClientBuilder builder = QuorateClient.builder(clusterId).transport(transport())
+        final ClientBuilder builder = builder()
                 .failOnOverload();
         members.forEach(builder::member);
         try (QuorateClient client = builder.connect()) {
@@ -157,7 +169,7 @@ public abstract class NetworkedClientContract {
     @Test
     void offeredCommandsAreExecutedInOrderAndAllocateNothing() {
         final long[] answered = new long[1];
-        final ClientBuilder builder = QuorateClient.builder(clusterId).transport(transport())
+        final ClientBuilder builder = builder()
                 .window(WINDOW).callTimeout(Duration.ofMinutes(2))
                 .inline((number, outcome, index, reply, offset, length) -> {
                     assertEquals(Outcome.COMMITTED, outcome);
@@ -173,7 +185,8 @@ public abstract class NetworkedClientContract {
                 offer(client, answered, (long) round * OFFERED);
                 least = Math.min(least, THREADS.getCurrentThreadAllocatedBytes() - before);
             }
-            assertEquals(0, least / OFFERED);
+            assertTrue(least / OFFERED <= (keyringOf(0).isOn() ? CIPHER_BYTES : 0),
+                    least / OFFERED + " bytes a command");
         }
     }
 

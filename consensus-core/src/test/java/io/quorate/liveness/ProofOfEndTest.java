@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.Await;
 import io.quorate.node.FreePorts;
 import io.quorate.port.TransportFactory.Peer;
+import io.quorate.security.Keyring;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,7 @@ class ProofOfEndTest {
     private final List<TcpLiveness> opened = new ArrayList<>();
     private final List<Integer> lost = new ArrayList<>();
     private final CompletableFuture<InetSocketAddress> answer = new CompletableFuture<>();
-    private final TcpLiveness watcher = TcpLiveness.watch(CLUSTER,
+    private final TcpLiveness watcher = TcpLiveness.watch(CLUSTER, Keyring.OFF,
             address -> address.startsWith("mute") ? answer.join() : PeerAddress.resolve(address));
 
     @AfterEach

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.Await;
 import io.quorate.JvmFlags;
+import io.quorate.security.Keyring;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -77,7 +78,7 @@ class WatcherServerTest {
             final long pipes = count(COMMON, "pipe:");
             final long sockets = count(COMMON, "socket:");
             try (FileChannel before = create(directory.resolve("before"))) {
-                final WatcherServer server = WatcherServer.start(SELF, listener);
+                final WatcherServer server = WatcherServer.start(SELF, Keyring.OFF, listener);
                 if (server == null) {
                     System.exit(REFUSED);
                 }

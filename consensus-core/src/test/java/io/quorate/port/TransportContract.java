@@ -27,6 +27,7 @@ public abstract class TransportContract {
             (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final int MEGABYTE = 1 << 20;
     private static final int BODY = 100 << 10;
+    private static final int FRAMES_OF_EXCHANGE = 80;
     private static final long LONG_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final TransportTestCluster cluster = new TransportTestCluster(this::open);
@@ -308,13 +309,18 @@ public abstract class TransportContract {
             final long startNs = System.nanoTime();
             final long before = allocatedBytes();
             cluster.exchange(1, 2, 20);
-            if (allocatedBytes() == before) {
+            if (allocatedBytes() - before <= FRAMES_OF_EXCHANGE * bytesAllocatedPerFrame()) {
                 inARow[0]++;
             } else if (System.nanoTime() - startNs < LONG_NS) {
                 inARow[0] = 0;
             }
             return inARow[0] == 10;
         });
+    }
+
+    /** What the libraries below the transport allocate for a frame, at both ends together. */
+    protected long bytesAllocatedPerFrame() {
+        return 0;
     }
 
     private static long allocatedBytes() {

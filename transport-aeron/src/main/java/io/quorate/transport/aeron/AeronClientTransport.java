@@ -54,6 +54,11 @@ final class AeronClientTransport implements ClientTransport {
     }
 
     @Override
+    public boolean isSealing() {
+        return true;
+    }
+
+    @Override
     public boolean canChangeMembers() {
         return true;
     }

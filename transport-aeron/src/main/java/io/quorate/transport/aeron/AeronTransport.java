@@ -6,6 +6,8 @@ import io.quorate.port.Transport;
 import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
+import io.quorate.security.ClearText;
+import io.quorate.security.TrustedKey;
 import io.quorate.wire.Message;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -131,6 +133,31 @@ public final class AeronTransport implements Transport {
         } finally {
             Interrupts.restore(wasInterrupted);
         }
+    }
+
+    @Override
+    public boolean isSealing() {
+        return true;
+    }
+
+    @Override
+    public TrustedKey clientKey(final long client) {
+        return connections == null ? null : connections.clients().keyOf(client);
+    }
+
+    @Override
+    public String clientAddress(final long client) {
+        return connections == null ? "" : connections.clients().addressOf(client);
+    }
+
+    @Override
+    public TrustedKey memberKey(final int memberId) {
+        return connections == null ? null : connections.keyOf(memberId);
+    }
+
+    @Override
+    public List<ClearText> clearText() {
+        return connections == null ? List.of() : connections.clearText();
     }
 
     private boolean lost() {

@@ -10,6 +10,7 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.FragmentHandler;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
+import io.quorate.sealing.Envelope;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.Message;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +24,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * A client's connection to one member: a publication for requests and a subscription for replies.
  * It connects when the client first sends, and again after the member was lost. The first message,
  * {@link ClientRequest#CONNECT}, carries the address for replies and is repeated until the member
- * has connected back.
+ * has connected back. With keys, the handshake of {@link ClientSealing} does that.
  *
  * <p>While it does not connect it tries new sockets, and looks whether this host has another
  * address by now.
@@ -43,7 +44,8 @@ final class ClientConnection {
     private final ErrorHandler errors;
     private final SendSockets sockets;
     private final ReplyPorts ports;
-    private final FragmentAssembler assembler;
+    private final FragmentHandler reader;
+    private final ClientSealing sealing;   // null without keys
     private final ClientRequest connect = ClientRequest.allocated();
     private final UnsafeBuffer endpoint = new UnsafeBuffer(0, 0);
     private ReplyPorts.Replies port;
@@ -80,16 +82,19 @@ final class ClientConnection {
     /**
      * Subscribes to the member's replies; the first {@link #send} connects.
      *
-     * @param driver receives the driver's errors; the connection is tried again later
+     * @param driver  receives the driver's errors; the connection is tried again later
+     * @param sealing null without keys
      */
     ClientConnection(final DriverConnection driver, final Target target, final ReplyPorts ports,
-            final long clusterId, final FragmentHandler onFrame) {
+            final long clusterId, final FragmentHandler onFrame, final ClientSealing sealing) {
         aeron = driver.aeron();
         errors = driver.errors();
         sockets = driver.driver().sendSockets();
         this.target = target;
         this.ports = ports;
-        assembler = new FragmentAssembler(new MessagePieces.Assembler(onFrame));
+        this.sealing = sealing;
+        reader = sealing == null ? new FragmentAssembler(new MessagePieces.Assembler(onFrame))
+                : sealing;
         connect.speaker(clusterId, 0, 0);
         listen();
     }
@@ -134,13 +139,27 @@ final class ClientConnection {
     }
 
     int poll(final int limit) {
-        return replies.poll(assembler, limit);
+        if (sealing != null && sealing.isUnderWay()) {
+            tendKeys(System.nanoTime());
+        }
+        return replies.poll(reader, limit);
     }
 
     /** Does what is due some times a second. */
     void tend(final long nowNs) {
         if (former != null && nowNs - requestedNs > LATE_ANSWERS_NS) {
             closeFormer();
+        }
+        if (sealing != null) {
+            tendKeys(nowNs);
+        }
+    }
+
+    private void tendKeys(final long nowNs) {
+        if (sealing.hasEnded()) {
+            connect(nowNs);
+        } else if (isConnected()) {
+            sealing.tend(publication, replies, port.endpoint(), nowNs);
         }
     }
 
@@ -156,13 +175,18 @@ final class ClientConnection {
             final int length, final long nowNs) {
         final DirectBuffer head = message.buffer();
         final int headLength = message.fixedLength();
-        if (headLength + length > termLength / MESSAGES_PER_TERM) {
-            lengthen(headLength + length, nowNs);
+        final int frameLength = headLength + length + (sealing == null ? 0 : Envelope.OVERHEAD);
+        if (frameLength > termLength / MESSAGES_PER_TERM) {
+            lengthen(frameLength, nowNs);
         }
         if (!ensureConnected(nowNs)) {
             return hasWaited(nowNs);                   // then it counts as sent, and is lost
         }
         isWaiting = false;
+        if (sealing != null && !sealing.keys().isClear()) {
+            return sealing.keys().offer(message, body, offset,
+                    length) != Publication.BACK_PRESSURED;
+        }
         long position = publication.offer(head, 0, headLength, body, offset, length);
         if (position == Publication.ADMIN_ACTION) {
             position = publication.offer(head, 0, headLength, body, offset, length);
@@ -207,6 +231,9 @@ final class ClientConnection {
         if (registrationId != NO_REQUEST) {
             awaitDriver();
         }
+        if (sealing != null && !sealing.isReady()) {
+            tendKeys(nowNs);
+        }
         if (isConnected()) {
             hasConnected = true;
             return ensureAnswered(nowNs);
@@ -228,16 +255,18 @@ final class ClientConnection {
 
     /** Whether the member has connected back; asks it to until it has. */
     private boolean ensureAnswered(final long nowNs) {
-        if (!isConnectSent || !replies.isConnected() && nowNs - connectSentNs > CONNECT_RETRY_NS) {
+        final boolean isAnswered = sealing == null ? replies.isConnected() : sealing.isReady();
+        if ((sealing == null || sealing.needsConnect())
+                && (!isConnectSent || !isAnswered && nowNs - connectSentNs > CONNECT_RETRY_NS)) {
             connectSentNs = nowNs;
             connect.seal(endpoint.capacity());
             isConnectSent |= publication.offer(connect.buffer(), 0, connect.fixedLength(), endpoint,
                     0, endpoint.capacity()) > 0;
         }
-        if (replies.isConnected()) {
+        if (isAnswered) {
             isUnanswered = false;
             silences = 0;
-            return isConnectSent;
+            return isConnectSent || sealing != null;
         }
         if (!isUnanswered) {
             isUnanswered = true;
@@ -259,6 +288,10 @@ final class ClientConnection {
             ports.abandon(port);
             listenAnew();
             connect(nowNs);
+        } else if (silences == 2 && sealing != null && sealing.whySilent() != null) {
+            AeronErrors.warn("this client has no sealed connection with member "
+                    + target.member().id() + " at " + target.endpoint() + ": "
+                    + sealing.whySilent());
         } else if (silences == 2 && !port.endpoint().isEmpty()) {
             AeronErrors.warn("member " + target.member().id() + " at " + target.endpoint()
                     + " receives this client's requests, but no reply arrives at UDP "
@@ -279,6 +312,9 @@ final class ClientConnection {
     }
 
     private void connect(final long nowNs) {
+        if (sealing != null) {
+            sealing.reset();
+        }
         hasSent = true;
         isConnectSent = false;
         hasConnected = false;

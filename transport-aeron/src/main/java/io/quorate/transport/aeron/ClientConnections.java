@@ -4,6 +4,8 @@ import io.aeron.logbuffer.Header;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.quorate.port.Transport.FrameHandler;
 import io.quorate.port.TransportFactory.Peer;
+import io.quorate.sealing.Envelope;
+import io.quorate.sealing.Sealing;
 import io.quorate.wire.Message;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -27,6 +29,7 @@ final class ClientConnections implements Connections {
     private final AeronDriver driver;
     private final DriverInvocations invocations;
     private final int frameCapacity;
+    private final Sealing sealing;               // null without keys
     private final Int2ObjectHashMap<ClientConnection> linkByMember = new Int2ObjectHashMap<>();
     private ClientConnection[] links = {};
     private BiFunction<Peer, String, ClientConnection> newLink;
@@ -43,11 +46,14 @@ final class ClientConnections implements Connections {
     /**
      * Creates it without connections; {@link #members} adds them.
      *
-     * @param mtu the length of a datagram in bytes
+     * @param mtu     the length of a datagram in bytes
+     * @param sealing null without keys
      */
-    ClientConnections(final DriverConnection connection, final int mtu) {
+    ClientConnections(final DriverConnection connection, final int mtu, final Sealing sealing) {
         this.connection = connection;
-        frameCapacity = mtu - DataHeaderFlyweight.HEADER_LENGTH;
+        this.sealing = sealing;
+        frameCapacity =
+                mtu - DataHeaderFlyweight.HEADER_LENGTH - (sealing == null ? 0 : Envelope.OVERHEAD);
         driver = connection.driver();
         invocations = new DriverInvocations(driver, connection.aeron(), 0);
     }
@@ -148,6 +154,9 @@ final class ClientConnections implements Connections {
             return;
         }
         connection.countClients(nowNs);
+        if (sealing != null) {
+            sealing.tend(nowNs);
+        }
         if (nowNs - lookUpAtNs >= 0) {
             lookUpAtNs = nowNs + LOOK_UP_NS;
             lookUpLost(nowNs);

@@ -1,8 +1,10 @@
 package io.quorate.transport.aeron;
 
 import io.aeron.logbuffer.FragmentHandler;
+import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
+import io.quorate.sealing.Sealing;
 
 /**
  * Opens a client's connections. A member that cannot be resolved or reached is tried again while
@@ -14,6 +16,7 @@ final class ClientTransportStartup {
     private final MemberAddresses endpoints;
     private final DriverLease lease;
     private DriverConnection connection;
+    private Sealing sealing;                     // null without keys
 
     ClientTransportStartup(final Settings settings, final AeronOptions options,
             final MemberAddresses endpoints, final DriverLease lease) {
@@ -39,7 +42,13 @@ final class ClientTransportStartup {
             SharedMemorySpace.require(lease.driver().directory(), name(settings),
                     settings.members().size(),
                     2 * SharedMemorySpace.ofStream(StreamIds.CLIENT_TERM), 0);
-            final ClientConnections opened = new ClientConnections(connection, options.mtu());
+            if (settings.keyring().isOn()) {
+                sealing = new Sealing(settings.keyring(), new TransportCounters(),
+                        lease.driver().selector()::wake,
+                        text -> AeronErrors.warn(name(settings) + ": " + text));
+            }
+            final ClientConnections opened =
+                    new ClientConnections(connection, options.mtu(), sealing);
             final ReplyPorts ports = new ReplyPorts(connection, endpoints);
             opened.members(settings.members(),
                     new PeerAddressLookups(endpoints::lookUp, endpoints::isNumber,
@@ -56,7 +65,8 @@ final class ClientTransportStartup {
             final ReplyPorts ports, final FragmentHandler onFrame) {
         endpoints.put(member, memberEndpoint);
         return new ClientConnection(connection, target(member, memberEndpoint), ports,
-                settings.clusterId(), onFrame);
+                settings.clusterId(), onFrame, sealing == null ? null : new ClientSealing(sealing,
+                        lease.driver(), settings.clusterId(), member.id(), onFrame));
     }
 
     private ClientConnection.Target target(final Peer member, final String endpoint) {

@@ -38,8 +38,8 @@ final class ListenAddressWatch {
     void look(final PeerConnection[] links) {
         boolean isAnyHeard = false;
         for (final PeerConnection link : links) {
-            isAnyHeard |= link.isReceiving();
-            if (link.isReceiving() || !link.isConnected()) {
+            isAnyHeard |= link.isReached();
+            if (link.isReached() || !link.isConnected()) {
                 unheardLooks.remove(link.peer());
             } else {
                 onUnheard(link.peer());

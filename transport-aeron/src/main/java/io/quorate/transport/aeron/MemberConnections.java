@@ -6,7 +6,12 @@ import io.quorate.port.ClientHandler;
 import io.quorate.port.Transport.FrameHandler;
 import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportFactory.Peer;
+import io.quorate.sealing.Envelope;
+import io.quorate.sealing.Sealing;
+import io.quorate.security.ClearText;
+import io.quorate.security.TrustedKey;
 import io.quorate.wire.Message;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -31,6 +36,7 @@ final class MemberConnections implements Connections {
     private final DriverInvocations invocations;
     private final TransportCounters counters;
     private final int frameCapacity;
+    private final Sealing sealing;                       // null without keys
     private PeerConnection[] links = {};
     private final Int2ObjectHashMap<PeerConnection> linkByPeer = new Int2ObjectHashMap<>();
 
@@ -50,16 +56,19 @@ final class MemberConnections implements Connections {
     /**
      * Creates it without peers.
      *
-     * @param mtu  the length of a datagram in bytes
-     * @param self the member's id
+     * @param mtu     the length of a datagram in bytes
+     * @param self    the member's id
+     * @param sealing null without keys
      */
     MemberConnections(final DriverConnection connection, final TransportCounters counters,
-            final int mtu, final int self) {
+            final int mtu, final int self, final Sealing sealing) {
         this.connection = connection;
         driver = connection.driver();
         invocations = new DriverInvocations(driver, connection.aeron(), self);
         this.counters = counters;
-        this.frameCapacity = mtu - DataHeaderFlyweight.HEADER_LENGTH;
+        this.sealing = sealing;
+        frameCapacity =
+                mtu - DataHeaderFlyweight.HEADER_LENGTH - (sealing == null ? 0 : Envelope.OVERHEAD);
     }
 
     /** Sets which peers are connected at first, and how new and moved ones are connected. */
@@ -142,6 +151,34 @@ final class MemberConnections implements Connections {
         clients = endpoint;
     }
 
+    ClientEndpoint clients() {
+        return clients;
+    }
+
+    /** Makes the next poll tend the connections, as a handshake goes on. */
+    void hurry() {
+        isConnecting = true;
+    }
+
+    /** Implements {@link io.quorate.port.Transport#memberKey}. */
+    TrustedKey keyOf(final int member) {
+        final PeerConnection link = linkByPeer.get(member);
+        return link == null || sealing == null ? null : link.sealing().key();
+    }
+
+    /** Implements {@link io.quorate.port.Transport#clearText}. */
+    List<ClearText> clearText() {
+        final List<ClearText> clear = new ArrayList<>();
+        for (final PeerConnection link : links) {
+            final String reason = sealing == null ? null : link.sealing().whyClear();
+            if (reason != null) {
+                clear.add(new ClearText(link.peer(), link.toPeer().address(), reason));
+            }
+        }
+        clear.addAll(clients.clearText());
+        return clear;
+    }
+
     /** Sets what notices that the member is not reached where it listens. */
     void watchBy(final ListenAddressWatch watch) {
         listenWatch = watch;
@@ -188,7 +225,7 @@ final class MemberConnections implements Connections {
             return;
         }
         connection.tend(nowNs);
-        isConnecting = false;
+        isConnecting = sealing != null && clients.tend(nowNs, sealing.tend(nowNs));
         if (nowNs - lookUpAtNs >= 0) {
             lookUpAtNs = nowNs + LOOK_UP_NS;
             lookUpLost(nowNs);
@@ -198,7 +235,8 @@ final class MemberConnections implements Connections {
             lookups.pollResolved(nowNs, this::link);
         }
         for (final PeerConnection link : links) {
-            isConnecting |= link.tend(nowNs);
+            final boolean isUnderWay = link.tend(nowNs);     // which may call hurry()
+            isConnecting |= isUnderWay;
         }
     }
 

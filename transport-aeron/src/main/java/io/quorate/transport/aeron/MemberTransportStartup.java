@@ -9,6 +9,7 @@ import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
+import io.quorate.sealing.Sealing;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -43,6 +44,7 @@ final class MemberTransportStartup {
     private final int incarnation = StreamIds.newIncarnation();
     private final Map<Integer, Integer> publicationsByStream = new HashMap<>();
     private DriverConnection connection;
+    private Sealing sealing;                             // null without keys
 
     /**
      * Prepares it; {@link #open} does the work.
@@ -92,8 +94,13 @@ final class MemberTransportStartup {
     }
 
     private MemberConnections connect() {
-        final MemberConnections opened =
-                new MemberConnections(connection, counters, options.mtu(), settings.self());
+        if (settings.keyring().isOn()) {
+            sealing = new Sealing(settings.keyring(), counters, lease.driver().selector()::wake,
+                    text -> AeronErrors.warn(name + ": " + text));
+            Sealing.rehearse();
+        }
+        final MemberConnections opened = new MemberConnections(connection, counters, options.mtu(),
+                settings.self(), sealing);
         final List<Peer> others = settings.members().stream()
                 .filter(member -> member.id() != settings.self()).toList();
         final int ends = endpoints.isUdp() ? 2 : 1;
@@ -110,9 +117,9 @@ final class MemberTransportStartup {
             endpoints.put(peer, endpoint);
             links.add(new PeerConnection(peer, endpoint));
         });
-        links.forEach(link -> listen(link, opened::onFrame));
+        links.forEach(link -> listen(link, opened));
         links.forEach(this::publish);
-        opened.clients(clientEndpoint());
+        opened.clients(clientEndpoint(opened));
         opened.watchBy(new ListenAddressWatch(endpoints.self(), endpoints, AeronErrors::warn));
         if (endpoints.loopbackEndpoint() != null) {
             System.getLogger(getClass().getPackageName()).log(System.Logger.Level.INFO, name + ": "
@@ -129,7 +136,7 @@ final class MemberTransportStartup {
     private PeerConnection link(final Peer peer, final String endpoint,
             final MemberConnections opened) {
         final PeerConnection link = new PeerConnection(peer, endpoint);
-        listen(link, opened::onFrame);
+        listen(link, opened);
         publishAt(link, endpoint);
         return link;
     }
@@ -142,26 +149,39 @@ final class MemberTransportStartup {
                 publication(link, StreamIds.BULK, bulkTerm(settings)), System.nanoTime());
     }
 
-    private ClientEndpoint clientEndpoint() {
+    private ClientEndpoint clientEndpoint(final MemberConnections opened) {
         lease.driver().shareAmongClients(StreamIds.streamId(settings.clusterId(), 0,
                 settings.self(), StreamIds.CLIENTS));
+        final ReplyPublications replies = new ReplyPublications(connection.aeron(), endpoints,
+                options.mtu(), counters, connection.errors());
+        final ClientEndpoint clients = sealing == null
+                ? new ClearClients(endpoints, replies, settings.clusterId())
+                : new SealedClients(endpoints, replies, settings.clusterId(), sealing,
+                        lease.driver(), opened::hurry);
         try {
-            return new ClientEndpoint(connection.aeron(), endpoints, settings.clusterId(),
-                    settings.self(), options.mtu(), counters, connection.errors());
+            return clients.listen(connection.aeron(), settings.self());
         } catch (final AeronException refused) {
             throw new TransportException(endpoints.describe(settings.self())
                     + " cannot be listened on for clients: " + reason(refused), refused);
         }
     }
 
-    private void listen(final PeerConnection link, final FragmentHandler frames) {
+    private void listen(final PeerConnection link, final MemberConnections opened) {
         final String channel = endpoints.channel(settings.self()).build();
+        final FragmentHandler frames = opened::onFrame;
+        if (sealing != null) {
+            link.sealBy(new PeerSealing(sealing, connection, endpoints, settings, link.peer(),
+                    opened::hurry));
+        }
         final PeerSubscription control = subscription(link, StreamIds.CONTROL, channel, frames);
         try {
             link.subscribe(control, subscription(link, StreamIds.BULK, channel, frames));
         } catch (final TransportException refused) {
             control.close();
             throw refused;
+        }
+        if (sealing != null) {
+            link.sealing().listen(channel);
         }
     }
 
@@ -174,7 +194,8 @@ final class MemberTransportStartup {
         while (true) {
             try {
                 return new PeerSubscription(connection.aeron(), channel, streamId, frames,
-                        link::onPeerConnected);
+                        link::onPeerConnected,
+                        sealing == null ? null : link.sealing().receiving(lane, frames));
             } catch (final AeronException refused) {
                 if (!isPassing(refused) || System.nanoTime() - startNs > TIMEOUT_NS) {
                     throw new TransportException(endpoints.describe(settings.self())
@@ -221,7 +242,7 @@ final class MemberTransportStartup {
         final int streamId =
                 StreamIds.streamId(settings.clusterId(), settings.self(), link.peer(), lane);
         return new PeerPublication(connection, channel, streamId, () -> nextSession(streamId),
-                counters);
+                counters, sealing == null ? null : link.sealing().sending(lane));
     }
 
     /** The next session id on that stream, also after a peer was removed and added again. */

@@ -15,6 +15,7 @@ final class PeerConnection {
     private PeerPublication bulkPublication;
     private PeerSubscription control;
     private PeerSubscription bulk;
+    private PeerSealing sealing;                 // null without keys
     private int answeredIncarnation = StreamIds.NO_INCARNATION;
     private boolean isPeerNew;
 
@@ -54,6 +55,16 @@ final class PeerConnection {
         endpoint = next;
     }
 
+    /** Sets the handshakes, before subscriptions and publications are made. */
+    void sealBy(final PeerSealing handshakes) {
+        sealing = handshakes;
+    }
+
+    /** The handshakes; null without keys. */
+    PeerSealing sealing() {
+        return sealing;
+    }
+
     /** Sets the subscriptions. */
     void subscribe(final PeerSubscription controlHearing, final PeerSubscription bulkHearing) {
         control = controlHearing;
@@ -83,6 +94,9 @@ final class PeerConnection {
         bulkPublication.close();
         control.close();
         bulk.close();
+        if (sealing != null) {
+            sealing.close();
+        }
     }
 
     /** Notes that the peer has connected; {@link #tend} then connects back if needed. */
@@ -114,6 +128,7 @@ final class PeerConnection {
 
     /** Connects what is not connected; returns whether that is still going on. */
     boolean tend(final long nowNs) {
+        final boolean isAnswering = sealing != null && sealing.tend(nowNs);
         if (endpoint == null) {
             isPeerNew = false;
             answeredIncarnation = control.incarnation();
@@ -127,7 +142,7 @@ final class PeerConnection {
         controlPublication.tendSocket(nowNs, true);
         bulkPublication.tendSocket(nowNs, isReceiving);   // too much memory for a peer that is gone
         final boolean isControlUnderWay = controlPublication.tend(nowNs, isReceiving);
-        return bulkPublication.tend(nowNs, isReceiving) || isControlUnderWay;
+        return bulkPublication.tend(nowNs, isReceiving) || isControlUnderWay || isAnswering;
     }
 
     private void connectBack(final long nowNs) {
@@ -146,8 +161,13 @@ final class PeerConnection {
         return controlPublication.isConnected();
     }
 
+    /** Whether the peer's datagrams arrive, whether or not its keys are accepted. */
+    boolean isReached() {
+        return control.hasImage() || bulk.hasImage();
+    }
+
     /** Whether this member receives from the peer. */
-    boolean isReceiving() {
+    private boolean isReceiving() {
         return control.isConnected() || bulk.isConnected();
     }
 }

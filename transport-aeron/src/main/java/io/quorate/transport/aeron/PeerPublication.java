@@ -6,6 +6,7 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Publication;
 import io.aeron.exceptions.AeronException;
 import io.quorate.port.TransportCounters;
+import io.quorate.sealing.Envelope;
 import io.quorate.wire.Message;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
@@ -20,6 +21,7 @@ import org.agrona.ErrorHandler;
  * <p>A message that cannot arrive counts as sent, so that no sender waits for a peer that is gone.
  * If the publication is full, {@link #offer} refuses for now. It also refuses entries while it
  * reconnects to a peer that is alive: a leader that took them for sent would wait for an answer.
+ * With keys it refuses all messages for the moment that a handshake takes.
  */
 final class PeerPublication {
     private static final long NO_REQUEST = Aeron.NULL_VALUE;
@@ -41,6 +43,7 @@ final class PeerPublication {
     private final TransportCounters counters;
     private final ErrorHandler errors;
     private final SendSockets sockets;
+    private final PeerSealing.Lane sealing;     // null without keys
     private ExclusivePublication publication;
     private long registrationId = NO_REQUEST;
     private long requestedNs;
@@ -57,9 +60,11 @@ final class PeerPublication {
      *
      * @param driver   receives its errors; the publication is added again later
      * @param sessions gives each publication a session id that was not used on this stream
+     * @param sealing  null without keys
      */
     PeerPublication(final DriverConnection driver, final ChannelUriStringBuilder channel,
-            final int streamId, final IntSupplier sessions, final TransportCounters counters) {
+            final int streamId, final IntSupplier sessions, final TransportCounters counters,
+            final PeerSealing.Lane sealing) {
         aeron = driver.aeron();
         errors = driver.errors();
         sockets = driver.driver().sendSockets();
@@ -67,6 +72,7 @@ final class PeerPublication {
         this.streamId = streamId;
         this.sessions = sessions;
         this.counters = counters;
+        this.sealing = sealing;
     }
 
     /** Adds the first publication and waits for the driver; throws if that refuses. */
@@ -87,9 +93,17 @@ final class PeerPublication {
             aeron.asyncRemovePublication(registrationId);
             registrationId = NO_REQUEST;
         }
+        revoke();
+    }
+
+    /** Ends the publication at once: its unsent messages must not arrive after newer ones. */
+    private void revoke() {
         if (publication != null) {
             publication.revoke();
             publication = null;
+        }
+        if (sealing != null) {
+            sealing.reset();
         }
     }
 
@@ -100,10 +114,7 @@ final class PeerPublication {
         }
         counters.onReconnect();
         requestedNs = nowNs;
-        if (publication != null) {
-            publication.revoke();   // its unsent messages must not arrive after newer ones
-            publication = null;
-        }
+        revoke();
         request();
     }
 
@@ -154,7 +165,22 @@ final class PeerPublication {
             isConnectingBack &= isPeerConnected;
             reconnect(nowNs);
         }
-        return isConnectingBack || registrationId != NO_REQUEST;
+        final boolean isShakingHands = sealing != null && tendKeys(nowNs);
+        return isConnectingBack || registrationId != NO_REQUEST || isShakingHands;
+    }
+
+    /** A peer that has lost the connection has lost its keys with it. */
+    private boolean tendKeys(final long nowNs) {
+        if (!isConnected()) {
+            sealing.reset();
+            return false;
+        }
+        final boolean isUnderWay = sealing.tend(publication, nowNs);
+        if (sealing.keys().isSpent()) {
+            isConnectingBack = true;
+            reconnect(nowNs);
+        }
+        return isUnderWay;
     }
 
     /**
@@ -205,6 +231,9 @@ final class PeerPublication {
         if (open == null) {
             return lost();
         }
+        if (needsKeys()) {
+            return offerSealed(message, null, 0, 0);
+        }
         final DirectBuffer header = message.buffer();
         final int headerLength = message.fixedLength();
         long position = open.offer(header, 0, headerLength);
@@ -228,13 +257,31 @@ final class PeerPublication {
         }
         final DirectBuffer header = message.buffer();
         final int headerLength = message.fixedLength();
-        if (headerLength + length > open.maxMessageLength()) {
-            return lengthenTerms(headerLength + length);
+        final int frameLength = headerLength + length + (sealing == null ? 0 : Envelope.OVERHEAD);
+        if (frameLength > open.maxMessageLength()) {
+            return lengthenTerms(frameLength);
+        }
+        if (needsKeys()) {
+            return offerSealed(message, body, offset, length);
         }
         long position = open.offer(header, 0, headerLength, body, offset, length);
         if (position == Publication.ADMIN_ACTION) {
             position = open.offer(header, 0, headerLength, body, offset, length);
         }
+        return position > 0 || onRefusal(position);
+    }
+
+    private boolean needsKeys() {
+        return sealing != null && (sealing.keys() == null || !sealing.keys().isClear());
+    }
+
+    private boolean offerSealed(final Message message, final DirectBuffer body, final int offset,
+            final int length) {
+        final SealedPublication keys = sealing.keys();
+        if (keys == null || !keys.isSealed()) {
+            return (keys == null ? isConnected() : sealing.isWaiting()) ? refused() : lost();
+        }
+        final long position = keys.offer(message, body, offset, length);
         return position > 0 || onRefusal(position);
     }
 

@@ -15,10 +15,13 @@ import org.agrona.DirectBuffer;
  *
  * <p>An older process that goes on sending beside a newer one is passed on, too. One of them is a
  * clone, and only the node can tell which.
+ *
+ * <p>With keys, {@link SealedImages} reads the fragments, and tells which images count at all.
  */
 final class PeerSubscription {
     private final FragmentAssembler assembler;
-    private final FragmentHandler newest = this::onFragment;
+    private final FragmentHandler reader;
+    private final SealedImages sealed;           // null without keys
     private final Runnable onNewest;
     private final Subscription subscription;
     private Image image;
@@ -30,25 +33,46 @@ final class PeerSubscription {
      *
      * @param frames   receives the frames
      * @param onNewest runs each time that the peer has connected
+     * @param sealed   null without keys
      */
     PeerSubscription(final Aeron aeron, final String channel, final int streamId,
-            final FragmentHandler frames, final Runnable onNewest) {
+            final FragmentHandler frames, final Runnable onNewest, final SealedImages sealed) {
         this.assembler = new FragmentAssembler(frames);
         this.onNewest = onNewest;
+        this.sealed = sealed;
+        reader = sealed == null ? this::onFragment : sealed;
+        if (sealed != null) {
+            sealed.attach(this);
+        }
         this.subscription = aeron.addSubscription(channel, streamId, this::onAvailable,
                 this::onUnavailable);
     }
 
     private void onAvailable(final Image available) {
-        if (!isConnected() || !StreamIds.isOlder(available.sessionId(), sessionId)) {
-            follow(available);
+        if (sealed != null) {
+            sealed.add(available);
         }
+        consider(available);
+    }
+
+    /** Follows an image if it counts and is the newest. */
+    void consider(final Image other) {
+        if (other != image && counts(other)
+                && (!isConnected() || !StreamIds.isOlder(other.sessionId(), sessionId))) {
+            follow(other);
+        }
+    }
+
+    private boolean counts(final Image other) {
+        return sealed == null || sealed.counts(other);
     }
 
     private void onUnavailable(final Image unavailable) {
         assembler.freeSessionBuffer(unavailable.sessionId());
-        if (unavailable == image) {
-            subscription.forEachImage(this::onAvailable);
+        if (sealed != null) {
+            sealed.remove(unavailable);
+        } else if (unavailable == image) {
+            subscription.forEachImage(this::consider);
         }
     }
 
@@ -63,18 +87,23 @@ final class PeerSubscription {
 
     private void onFragment(final DirectBuffer buffer, final int offset, final int length,
             final Header header) {
-        final int session = header.sessionId();
-        if (session == sessionId || !isDraining && isOfSecondProcess(session)) {
+        if (isPassedOn(header.sessionId())) {
             assembler.onFragment(buffer, offset, length, header);
         }
+    }
+
+    /** Whether the frames of a session are passed on. */
+    boolean isPassedOn(final int session) {
+        return session == sessionId || !isDraining && isOfSecondProcess(session);
     }
 
     /** Whether it is the newest session of another process than the newest. */
     private boolean isOfSecondProcess(final int session) {
         final int process = StreamIds.incarnation(session);
         for (int i = 0; i < subscription.imageCount(); i++) {
-            final int other = subscription.imageAtIndex(i).sessionId();
-            if (StreamIds.incarnation(other) == process && StreamIds.isOlder(session, other)) {
+            final Image other = subscription.imageAtIndex(i);
+            if (StreamIds.incarnation(other.sessionId()) == process
+                    && StreamIds.isOlder(session, other.sessionId()) && counts(other)) {
                 return false;
             }
         }
@@ -88,14 +117,24 @@ final class PeerSubscription {
     }
 
     int poll(final int limit) {
-        final int fragments = subscription.poll(newest, limit);
+        final int fragments = subscription.poll(reader, limit);
         isDraining &= fragments > 0 || limit == 0;
         return fragments;
     }
 
     /** Whether the peer's newest session is open. */
     boolean isConnected() {
-        return image != null && !image.isClosed();
+        return image != null && !image.isClosed() && counts(image);
+    }
+
+    /** Whether any session is open, also one that does not count. */
+    boolean hasImage() {
+        return subscription.isConnected();
+    }
+
+    /** The image of the peer's newest session; null before the first. */
+    Image image() {
+        return image;
     }
 
     /** The peer's last known process incarnation, or {@link StreamIds#NO_INCARNATION}. */

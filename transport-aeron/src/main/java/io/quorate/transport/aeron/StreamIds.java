@@ -43,6 +43,11 @@ final class StreamIds {
         return (int) mix(mix(mix(clusterId) + from) + 2L * to + lane);
     }
 
+    /** The stream for the answers to handshakes. */
+    static int ofAnswers(final long clusterId, final int from, final int to) {
+        return streamId(~clusterId, from, to, CONTROL);
+    }
+
     /** Spreads what differs in any bit over all bits (the finalizer of SplitMix64). */
     private static long mix(final long value) {
         final long once = (value ^ value >>> 30) * 0xbf58476d1ce4e5b9L;

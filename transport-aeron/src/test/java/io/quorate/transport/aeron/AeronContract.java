@@ -5,6 +5,7 @@ import io.quorate.port.Transport;
 import io.quorate.port.TransportContract;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
+import io.quorate.security.Keyring;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -25,8 +26,12 @@ abstract class AeronContract extends TransportContract {
 
     @Override
     protected Transport open(final int member) {
-        return new AeronTransportFactory(driver)
-                .open(new Settings(name, 77, member, members, Map.of()));
+        return new AeronTransportFactory(driver).open(new Settings(name, 77, member, members,
+                Map.of(), Settings.BODY_MAX, keyringOf(member)));
+    }
+
+    Keyring keyringOf(final int member) {
+        return Keyring.OFF;
     }
 
     @Override

@@ -1,0 +1,86 @@
+package io.quorate.liveness;
+
+import io.quorate.security.Keyring;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+
+/**
+ * The accepted connections of the processes that watch this one, on a selector. Each stays open
+ * until either side ends; its end tells the other side that the process is gone. For one thread.
+ */
+final class WatcherConnections {
+    private final Selector selector;
+    private final WatcherPlaces places;
+    private final Watcher[] watchers = new Watcher[WatcherPlaces.PLACES];
+    private final ByteBuffer answer = Handshake.buffer();
+
+    /** One connection; it is attached to its key. */
+    record Watcher(int place, SocketChannel channel, ByteBuffer received) {
+    }
+
+    WatcherConnections(final Handshake self, final Keyring keyring, final Selector selector) {
+        this.selector = selector;
+        places = new WatcherPlaces(self, keyring, this::closeChannel);
+    }
+
+    void accept(final SocketChannel channel, final long nowNs) throws IOException {
+        if (channel == null) {
+            return;
+        }
+        final int place = places.take(nowNs);
+        if (place == WatcherPlaces.NONE) {
+            channel.close();
+            return;
+        }
+        watchers[place] = new Watcher(place, channel, Handshake.buffer());
+        try {
+            channel.configureBlocking(false);
+            TcpKeepAlive.enable(channel);
+            channel.register(selector, SelectionKey.OP_READ, watchers[place]);
+        } catch (final IOException e) {
+            places.close(place);
+        }
+    }
+
+    /** Reads the handshake; whatever comes after it ends the connection. */
+    void onReady(final Watcher watcher) {
+        final ByteBuffer received = watcher.received();
+        try {
+            if (!received.hasRemaining() || watcher.channel().read(received) < 0) {
+                places.close(watcher.place());
+            } else if (!received.hasRemaining()) {
+                onHandshake(watcher);
+            }
+        } catch (final IOException e) {
+            places.close(watcher.place());
+        }
+    }
+
+    private void onHandshake(final Watcher watcher) throws IOException {
+        if (places.admit(watcher.place(), watcher.received(), 0, answer)) {
+            watcher.channel().write(answer);
+        } else {
+            places.close(watcher.place());
+        }
+    }
+
+    /** Closes what may not stay; returns the nanoseconds until the next call. */
+    long closeOverdue(final long nowNs) {
+        final int waitMs = places.closeOverdue(nowNs);
+        return waitMs < 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(waitMs);
+    }
+
+    private void closeChannel(final int place) {
+        CloseHelper.quietClose(watchers[place].channel());
+        watchers[place] = null;
+    }
+
+    void close() {
+        places.closeAll();
+    }
+}

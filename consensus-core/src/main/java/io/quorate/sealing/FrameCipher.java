@@ -1,0 +1,98 @@
+package io.quorate.sealing;
+
+import static java.nio.ByteOrder.BIG_ENDIAN;
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+import java.security.GeneralSecurityException;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Seals or opens the frames of one direction of a connection, with AES-256-GCM. Each frame has a
+ * number, which is its nonce. Sealing spends a number whether or not the frame is sent. A receiver
+ * takes only numbers above the last that it has opened, so no frame counts twice. For one thread.
+ */
+final class FrameCipher {
+    static final String TRANSFORMATION = "AES/GCM/NoPadding";
+    static final int NONCE_LENGTH = 12;
+    /** The result of {@link #open} for a frame that is damaged, forged or repeated. */
+    static final int REJECTED = -1;
+
+    private static final int TEXT = Envelope.LENGTH + Long.BYTES;
+
+    private final int keyId;
+    private final SecretKeySpec key;
+    private final Cipher cipher = Cipher.getInstance(TRANSFORMATION);
+    private final UnsafeBuffer nonce = new UnsafeBuffer(new byte[NONCE_LENGTH]);
+    private long nextNumber;
+
+    /** The arrays that the JDK's cipher works on; it would copy direct buffers in pieces. */
+    static final class Buffers {
+        final ExpandableArrayBuffer input = new ExpandableArrayBuffer();
+        final ExpandableArrayBuffer output = new ExpandableArrayBuffer();
+    }
+
+    FrameCipher(final int keyId, final byte[] key) throws GeneralSecurityException {
+        this.keyId = keyId;
+        this.key = new SecretKeySpec(key, "AES");
+        init(Cipher.DECRYPT_MODE, 0);            // finds the provider, off the duty cycle
+    }
+
+    int keyId() {
+        return keyId;
+    }
+
+    /** Seals a head and a body as one frame in the output; returns the frame's length. */
+    int seal(final DirectBuffer head, final int headLength, final DirectBuffer body,
+            final int offset, final int length, final Buffers buffers) {
+        final long number = nextNumber++;
+        final int plainLength = headLength + length;
+        buffers.input.putBytes(0, head, 0, headLength);
+        if (length > 0) {
+            buffers.input.putBytes(headLength, body, offset, length);
+        }
+        buffers.output.checkLimit(plainLength + Envelope.OVERHEAD);
+        Envelope.write(buffers.output, Envelope.SEALED, keyId, 0);
+        buffers.output.putLong(Envelope.LENGTH, number, LITTLE_ENDIAN);
+        try {
+            init(Cipher.ENCRYPT_MODE, number);
+            return TEXT + cipher.doFinal(buffers.input.byteArray(), 0, plainLength,
+                    buffers.output.byteArray(), TEXT);
+        } catch (final GeneralSecurityException e) {
+            throw new IllegalStateException("the JDK's " + TRANSFORMATION + " has failed", e);
+        }
+    }
+
+    /**
+     * Opens a frame of the type {@link Envelope#SEALED}.
+     *
+     * @return the length of its message in the output, or {@link #REJECTED}
+     */
+    int open(final DirectBuffer frame, final int offset, final int length, final Buffers buffers) {
+        final long number = frame.getLong(offset + Envelope.LENGTH, LITTLE_ENDIAN);
+        if (number < nextNumber || number == Long.MAX_VALUE) {
+            return REJECTED;
+        }
+        buffers.input.putBytes(0, frame, offset + TEXT, length - TEXT);
+        buffers.output.checkLimit(length);
+        try {
+            init(Cipher.DECRYPT_MODE, number);
+            final int plainLength = cipher.doFinal(buffers.input.byteArray(), 0, length - TEXT,
+                    buffers.output.byteArray(), 0);
+            nextNumber = number + 1;
+            return plainLength;
+        } catch (final GeneralSecurityException wrongTag) {
+            return REJECTED;
+        }
+    }
+
+    private void init(final int mode, final long number) throws GeneralSecurityException {
+        nonce.putLong(NONCE_LENGTH - Long.BYTES, number, BIG_ENDIAN);
+        cipher.init(mode, key,
+                new GCMParameterSpec(NoiseHandshake.TAG_LENGTH * Byte.SIZE, nonce.byteArray()));
+    }
+}

@@ -1,0 +1,45 @@
+package io.quorate.sealing;
+
+import io.quorate.security.KeyList;
+import io.quorate.security.TrustedKey;
+import java.security.GeneralSecurityException;
+
+/** What one handshake has yielded: a cipher for each direction, and who is at the other end. */
+final class SessionKeys {
+    final FrameCipher sending;
+    final FrameCipher receiving;
+    private final int peerId;
+    private TrustedKey peer;
+
+    /** For a peer that speaks as the member {@code peerId}, or as a {@link Route#CLIENT}. */
+    SessionKeys(final int keyId, final byte[] sendingKey, final byte[] receivingKey,
+            final TrustedKey peer, final int peerId) throws GeneralSecurityException {
+        sending = new FrameCipher(keyId, sendingKey);
+        receiving = new FrameCipher(keyId, receivingKey);
+        this.peer = peer;
+        this.peerId = peerId;
+    }
+
+    /** Whether those keys exist and have that id. */
+    static boolean match(final SessionKeys keys, final int keyId) {
+        return keys != null && keys.id() == keyId;
+    }
+
+    /** The keys with their peer's line of that list; null if the list does not allow them. */
+    static SessionKeys ifListed(final SessionKeys keys, final KeyList list) {
+        final TrustedKey listed = keys == null ? null : list.find(keys.peer.key());
+        if (listed == null || keys.peerId != Route.CLIENT && listed.memberId() != keys.peerId) {
+            return null;
+        }
+        keys.peer = listed;
+        return keys;
+    }
+
+    int id() {
+        return sending.keyId();
+    }
+
+    TrustedKey peer() {
+        return peer;
+    }
+}

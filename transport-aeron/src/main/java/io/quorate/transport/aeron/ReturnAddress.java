@@ -1,0 +1,28 @@
+package io.quorate.transport.aeron;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.nio.ByteBuffer;
+
+/**
+ * Where the initiator of a handshake listens for the answer. It is sealed into the HELLO.
+ *
+ * @param endpoint an IP address and a port; empty over IPC
+ */
+record ReturnAddress(String endpoint, int streamId) {
+    byte[] encode() {
+        final byte[] text = endpoint.getBytes(US_ASCII);
+        return ByteBuffer.allocate(Integer.BYTES + text.length).putInt(streamId).put(text).array();
+    }
+
+    /** Null if those bytes are no address of this transport. */
+    static ReturnAddress decode(final byte[] bytes, final MemberAddresses addresses) {
+        if (bytes.length < Integer.BYTES) {
+            return null;
+        }
+        final String endpoint =
+                new String(bytes, Integer.BYTES, bytes.length - Integer.BYTES, US_ASCII);
+        return addresses.isEndpointOfClient(endpoint)
+                ? new ReturnAddress(endpoint, ByteBuffer.wrap(bytes).getInt()) : null;
+    }
+}

@@ -1,0 +1,112 @@
+package io.quorate.transport.aeron;
+
+import io.aeron.Image;
+import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.logbuffer.Header;
+import io.quorate.sealing.Envelope;
+import io.quorate.sealing.Responder;
+import io.quorate.sealing.Route;
+import io.quorate.sealing.Sealing;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+
+/**
+ * One Aeron image at a member that has keys. Anybody can open an image, so nothing of it counts
+ * until its {@link Responder} has opened a frame, or clear text is accepted. Until then it gets no
+ * memory for the fragments of long frames.
+ */
+abstract class SealedImage {
+    private static final int NOT_BEGUN = -1;
+
+    final Image image;
+    final Responder responder;
+    private final Sealing sealing;
+    private final int sender;
+    private final boolean acceptsClear;
+    private ExpandableArrayBuffer fragments;     // null before the first long frame
+    private int assembled = NOT_BEGUN;
+    private boolean wasSealed;
+
+    SealedImage(final Sealing sealing, final Image image, final Route route,
+            final boolean acceptsClear) {
+        this.sealing = sealing;
+        this.image = image;
+        this.acceptsClear = acceptsClear;
+        sender = route.from();
+        responder = new Responder(sealing, route, image.sourceIdentity(), System.nanoTime());
+    }
+
+    /** A handshake is confirmed: the sender is there, and has a listed key. */
+    abstract void onSealed();
+
+    /** Receives a message of the sender: sealed, or in clear text where that is accepted. */
+    abstract void onMessage(DirectBuffer buffer, int offset, int length);
+
+    /** Receives any other frame with an envelope, such as one of a handshake. */
+    abstract void onOther(DirectBuffer frame, int offset, int length);
+
+    /** Whether its sender has proved a key that is still listed. */
+    final boolean isSealed() {
+        return responder.peer() != null;
+    }
+
+    /** Whether it takes clear text. One that was sealed never does, though its key is withdrawn. */
+    final boolean isClear() {
+        return acceptsClear && !wasSealed;
+    }
+
+    /** Takes a fragment, and handles the frame that it completes. */
+    final void onFragment(final DirectBuffer buffer, final int offset, final int length,
+            final Header header) {
+        if ((header.flags() & FrameDescriptor.UNFRAGMENTED) == FrameDescriptor.UNFRAGMENTED) {
+            onFrame(buffer, offset, length);
+            return;
+        }
+        final int whole = assemble(buffer, offset, length, header.flags());
+        if (whole > 0) {
+            onFrame(fragments, 0, whole);
+        }
+    }
+
+    /** Returns the length of the frame if this fragment completes it, else 0. */
+    private int assemble(final DirectBuffer buffer, final int offset, final int length,
+            final byte flags) {
+        final int at = (flags & FrameDescriptor.BEGIN_FRAG_FLAG) != 0 ? 0 : assembled;
+        assembled = NOT_BEGUN;
+        if (at == NOT_BEGUN) {
+            return 0;                            // the rest of a frame that was rejected
+        }
+        if (at + length > Envelope.FRAME_MAX || !isSealed() && !isClear()) {
+            sealing.reject();
+            return 0;
+        }
+        if (fragments == null) {
+            fragments = new ExpandableArrayBuffer();
+        }
+        fragments.putBytes(at, buffer, offset, length);
+        if ((flags & FrameDescriptor.END_FRAG_FLAG) != 0) {
+            return at + length;
+        }
+        assembled = at + length;
+        return 0;
+    }
+
+    private void onFrame(final DirectBuffer frame, final int offset, final int length) {
+        final int opened = responder.open(frame, offset, length);
+        if (opened >= 0) {
+            if (!wasSealed || opened == 0) {
+                wasSealed = true;
+                onSealed();
+            }
+            if (opened > 0 && sealing.isFrom(sender, sealing.opened(), 0, opened)) {
+                onMessage(sealing.opened(), 0, opened);
+            }
+        } else if (!Envelope.isClear(frame, offset, length)) {
+            onOther(frame, offset, length);
+        } else if (!isClear()) {
+            responder.refuse("it sends clear text, and security is required", System.nanoTime());
+        } else if (sealing.isFrom(sender, frame, offset, length)) {
+            onMessage(frame, offset, length);
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package io.quorate.transport.aeron;
+
+import io.aeron.ExclusivePublication;
+import io.aeron.Publication;
+import io.quorate.sealing.FrameSink;
+import io.quorate.sealing.Initiator;
+import io.quorate.sealing.Route;
+import io.quorate.sealing.Sealing;
+import io.quorate.security.SecurityMode;
+import io.quorate.wire.Message;
+import org.agrona.DirectBuffer;
+
+/**
+ * The keys of one Aeron publication, from its first handshake to its end. Nothing is sent before
+ * there are keys. Under {@code security = accepted} it goes on in clear text once it is known that
+ * the two ends have no keys in common, and is sealed as soon as they have. It never goes back.
+ */
+final class SealedPublication implements FrameSink {
+    final ExclusivePublication publication;
+    final Initiator initiator;
+    private final Sealing sealing;
+    private final AeronDriver driver;
+    private final Route route;
+    private final boolean acceptsClear;
+    private boolean isClear;
+    private boolean wasSealed;
+
+    /** The route's session is that of the publication. */
+    SealedPublication(final Sealing sealing, final AeronDriver driver,
+            final ExclusivePublication publication, final Route route, final ReturnAddress address,
+            final long nowNs) {
+        this.sealing = sealing;
+        this.driver = driver;
+        this.publication = publication;
+        this.route = route;
+        acceptsClear = sealing.keyring().members() == SecurityMode.ACCEPTED;
+        initiator = new Initiator(sealing, route, address.encode(), nowNs);
+    }
+
+    /**
+     * Does the next steps of a handshake.
+     *
+     * @param seemsKeyless whether the other end behaves like one with {@code security = off}
+     * @return whether it should be called again at once
+     */
+    boolean tend(final long nowNs, final boolean seemsKeyless) {
+        final boolean isUnderWay = initiator.tend(nowNs, this);
+        if (isSealed()) {
+            wasSealed = true;
+            isClear = false;
+        } else if (acceptsClear && !wasSealed && !isClear
+                && (initiator.whyNoKeys() != null || seemsKeyless && initiator.hasCalled())) {
+            isClear = true;
+            sealing.keyring().linkNumbers().remove(route.clusterId(), route.from(), route.to());
+            if (initiator.whyNoKeys() == null) {
+                initiator.keepQuiet();
+            }
+        }
+        return isUnderWay;
+    }
+
+    boolean isSealed() {
+        return initiator.peer() != null;
+    }
+
+    boolean isClear() {
+        return isClear;
+    }
+
+    /** Whether a key was withdrawn, and only another publication could go on in clear text. */
+    boolean isSpent() {
+        return acceptsClear && wasSealed && (!isSealed() || initiator.whyNoKeys() != null);
+    }
+
+    /** Why it is in clear text. */
+    String whyClear() {
+        final String known = initiator.whyNoKeys();
+        return known == null ? "it has security = off, or is of an older build" : known;
+    }
+
+    /** Seals and sends a message; returns what Aeron does. Only if it {@link #isSealed}. */
+    long offer(final Message message, final DirectBuffer body, final int offset, final int length) {
+        if (publication.availableWindow() <= 0 && publication.isConnected()) {
+            return Publication.BACK_PRESSURED;   // saves the sealing
+        }
+        final int sealed =
+                initiator.seal(message.buffer(), message.fixedLength(), body, offset, length);
+        return offerWhole(publication, sealing.sealed(), sealed);
+    }
+
+    @Override
+    public boolean offer(final DirectBuffer frame, final int length) {
+        final boolean isSent = offerWhole(publication, frame, length) > 0;
+        if (isSent) {
+            driver.onOffered(route.to());
+        }
+        return isSent;
+    }
+
+    /** Offers a frame, and once more if the term was full: that try succeeds. */
+    static long offerWhole(final ExclusivePublication to, final DirectBuffer frame,
+            final int length) {
+        final long position = to.offer(frame, 0, length);
+        return position == Publication.ADMIN_ACTION ? to.offer(frame, 0, length) : position;
+    }
+}
