@@ -264,6 +264,19 @@ class SkippedEntryTest {
     }
 
     @Test
+    void aSkipThatIsAskedForAgainSucceeds() {
+        try (InlineCluster all = open(SnapshotPolicy.OFF)) {
+            final long entry = poison(1);
+            List.of(1, 2, 3).forEach(id -> startAgain(id, List.of(entry)));
+            until(() -> all.nodes.stream().allMatch(node -> node.appliedIndex() == entry - 1));
+            assertEquals(Outcome.ANSWERED, ask(ClientRequest.SKIP, 0, entry).outcome());
+            assertAllAreAlike();
+
+            assertEquals("agreed before", ask(ClientRequest.SKIP, 0, entry).text());
+        }
+    }
+
+    @Test
     void aMemberThatExecutedItStopsAtTheDecisionAndCanSkipItThen() {
         immune = 3;
         try (InlineCluster all = open(SnapshotPolicy.OFF)) {

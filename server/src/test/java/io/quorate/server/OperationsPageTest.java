@@ -169,6 +169,7 @@ class OperationsPageTest {
                 if (isKilling && !hasChange && isMiddle && !task.equals(FOUND)) {
                     hosts.awaitReady();
                     crash(hosts.leader());
+                    hosts.awaitReady();
                 }
             }
         }
