@@ -125,7 +125,13 @@ public enum Fault {
     /** The production client had commands executed over the simulated network. */
     CLIENT(0.3),
     /** A standalone member paused or stopped while empty members that list it ran beside it. */
-    EMPTY_BESIDE_OLD(0.08);
+    EMPTY_BESIDE_OLD(0.08),
+    /** A leader refused a command, as the state had reached {@code max-state}. */
+    FULL_STATE(0.1),
+    /** A repeated command went without its reply, as sessions held all {@code session.replies}. */
+    UNKEPT_REPLY(0.1),
+    /** Some members had keys, and a command of a session with an owner was executed. */
+    SESSION_OWNERS(0.1);
 
     private final double share;
     private final boolean hasSwitch;

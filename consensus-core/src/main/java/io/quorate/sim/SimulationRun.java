@@ -86,7 +86,7 @@ final class SimulationRun {
         final int longest = sim.faults.has(Fault.MIXED_TRAFFIC) ? MixedSizeLoad.LONGEST : 2048;
         sim.ingress = new IngressConfig(longest, simulation.maxReply, 1 << 15)
                 .withStaleness(ReadClients.stalenessNs(conditions.cluster()))
-                .with(SessionClients.limits(sim.faults))
+                .with(sim.unkeptReplies.limit(SessionClients.limits(sim.faults)))
                 .with(RandomAdmissionLimits.draw(randomOf(OVERLOADS), longest));
         answers = new ReplyChecker(sim, workload);
         sim.checks.answers(answers);

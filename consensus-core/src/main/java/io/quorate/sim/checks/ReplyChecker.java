@@ -113,6 +113,7 @@ public final class ReplyChecker {
         }
         open--;
         countOverload(outcome);
+        sim.fullState.onAnswer(node, outcome, reply);
         workload.onAnswer(id, outcome, reply);
         sim.note(Event.ANSWER, node, outcome.name(), id, appliedAt[id], 0, 0);
     }

@@ -47,6 +47,7 @@ public final class SessionClients implements SessionReplyListener {
         private final long session;
         private final long seq;
         private final byte[] bytes;
+        private int attempts;
 
         Command(final int client, final long session, final long seq, final byte[] bytes) {
             this.client = client;
@@ -171,6 +172,7 @@ public final class SessionClients implements SessionReplyListener {
 
     private void send(final int number, final SimulatedNode node) {
         final Command command = commands.get(number - 1);
+        command.attempts++;
         buffer.putLong(0, -number);
         buffer.putBytes(StateMachineFactory.PREFIX_LENGTH, command.bytes);
         request.kind(ClientRequest.COMMAND, 0).correlation(number)
@@ -204,7 +206,9 @@ public final class SessionClients implements SessionReplyListener {
         final Command command = commands.get(number - 1);
         sim.note(Event.ANSWER, node, answer.outcome().name(), -number,
                 appliedAt.get(number - 1), 0, 0);
-        sim.longAnswers.check(node, -number, answer.outcome());
+        if (!sim.unkeptReplies.isUnkept(node, answer, command.attempts)) {
+            sim.longAnswers.check(node, -number, answer.outcome());
+        }
         if (answer.outcome() == Outcome.COMMITTED
                 || answer.outcome() == Outcome.ANSWER_TOO_LONG) {
             committed(node, number, answer);

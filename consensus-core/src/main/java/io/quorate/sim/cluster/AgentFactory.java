@@ -29,6 +29,8 @@ public final class AgentFactory {
                 plant.stateMachine(node, machines.next(node)),
                 plant.clocks(node, node.crashPoints().clocks(node.clock().both())), counters);
         sim.builds.onStarted(node, next);
+        sim.fullState.limit(next);
+        sim.owners.secure(node, next, wire, counters);
         next.watchHealth(sim.health);
         next.watchDisk(sim.probes.of(node));
         next.watchProcesses(sim.links.of(node));

@@ -1,6 +1,8 @@
 package io.quorate.sim.cluster;
 
 import io.quorate.port.ForwardingStateMachine;
+import io.quorate.port.GrowingStateMachine;
+import io.quorate.port.SenderListener;
 import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
@@ -19,6 +21,7 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
     private final SimulationContext sim;
     private final SimulatedNode node;
     private long dateMs = Long.MIN_VALUE;                // as it was told last
+    private String sender;                               // likewise
 
     ObservedStateMachine(final SimulationContext sim, final SimulatedNode node,
             final StateMachine machine) {
@@ -30,21 +33,32 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
     @Override
     public int apply(final long index, final DirectBuffer command, final int offset,
             final int length, final MutableDirectBuffer reply) {
-        final int replied =
-                machine.apply(index, command, offset + StateMachineFactory.PREFIX_LENGTH,
-                        length - StateMachineFactory.PREFIX_LENGTH, reply);
-        node.clock().spend(sim.conditions.load().applyNs());
         final long number = command.getLong(offset);
+        final int replied = sim.unkeptReplies.pad(number, reply,
+                machine.apply(index, command, offset + StateMachineFactory.PREFIX_LENGTH,
+                        length - StateMachineFactory.PREFIX_LENGTH, reply));
+        node.clock().spend(sim.conditions.load().applyNs());
         sim.checks.onApply(node, index, number, hash(reply, replied));
+        sim.fullState.onApply(node, index, number);
+        sim.owners.onApply(node, index, number, sender);
         if (sim.checks.dates().isOn()) {
             sim.checks.dates().onApply(node, index, dateMs);
         }
         return sim.longAnswers.isOf(number) ? sim.longAnswers.write(reply) : replied;
     }
 
-    /** Asks for the date in runs that check it, and passes it on if the machine needs it, too. */
+    /**
+     * Asks for date and senders in runs that check them, and passes them on if the machine needs
+     * them, too. In a run with a full state it tells that size instead of the machine's own.
+     */
     @Override
     public <T> T ability(final Class<T> type) {
+        if (type == GrowingStateMachine.class && sim.fullState.isOn()) {
+            return type.cast(sim.fullState.sizeOf(node));
+        }
+        if (type == SenderListener.class && sim.owners.isOn()) {
+            return type.cast(senderObserver(machine.ability(SenderListener.class)));
+        }
         if (type != TimedStateMachine.class || !sim.checks.dates().isOn()) {
             return super.ability(type);
         }
@@ -56,6 +70,15 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
             }
         };
         return type.cast(observer);
+    }
+
+    private SenderListener senderObserver(final SenderListener within) {
+        return name -> {
+            sender = name;
+            if (within != null) {
+                within.onSender(name);
+            }
+        };
     }
 
     /** An empty query asks only how far the answer's entry lies, of any state machine. */

@@ -13,10 +13,13 @@ import io.quorate.sim.checks.InvariantChecker;
 import io.quorate.sim.clients.OversizedReplies;
 import io.quorate.sim.clients.SessionReplyListener;
 import io.quorate.sim.disk.SimulatedDiskProbes;
+import io.quorate.sim.faults.FullState;
 import io.quorate.sim.faults.JointConfigTrigger;
 import io.quorate.sim.faults.LongOutages;
 import io.quorate.sim.faults.MembershipChurn;
+import io.quorate.sim.faults.SessionOwners;
 import io.quorate.sim.faults.SlowRestores;
+import io.quorate.sim.faults.UnkeptReplies;
 import io.quorate.sim.network.SimulatedLiveness;
 import io.quorate.sim.network.SimulatedNetwork;
 import io.quorate.sim.settings.FaultSwitches;
@@ -43,6 +46,12 @@ public final class SimulationContext {
     public final List<SimulatedNode> nodes = new ArrayList<>();
     /** What is answered at more length than it may be. */
     public final OversizedReplies longAnswers;
+    /** The size of the state, and its limit. */
+    public final FullState fullState;
+    /** Replies that sessions have no room for. */
+    public final UnkeptReplies unkeptReplies;
+    /** Which members have keys, and who sent each command. */
+    public final SessionOwners owners;
     /** Which state machines take seconds to restore. */
     public final SlowRestores slowRestores;
     /** Lets hours pass. */
@@ -90,6 +99,9 @@ public final class SimulationContext {
         this.trace = trace;
         checks = new InvariantChecker(this);
         longAnswers = new OversizedReplies(this);
+        fullState = new FullState(this);
+        unkeptReplies = new UnkeptReplies(this);
+        owners = new SessionOwners(this);
         slowRestores = new SlowRestores(this);
         outages = new LongOutages(this);
         settings = new MemberSettings(this);

@@ -50,7 +50,7 @@ public final class MemberLimits {
     private SessionLimits sessions(final SessionLimits usual) {
         return new SessionLimits(usual.maxSessions() + random.below(3) - 1,
                 SESSION_WINDOW_MIN + random.below(8),
-                random.between(usual.timeoutMs() / 2, usual.timeoutMs()));
+                random.between(usual.timeoutMs() / 2, usual.timeoutMs()), usual.replyBytes());
     }
 
     /** The Raft settings of a process that starts, with its own windows. */
