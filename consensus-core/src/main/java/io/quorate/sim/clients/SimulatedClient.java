@@ -80,7 +80,8 @@ public final class SimulatedClient extends SimulatedClientChannel {
         if (isOver) {
             return;
         }
-        if (open < WINDOW && random.chance(0.05)) {
+        final boolean isSubmitting = open < WINDOW && random.chance(0.05);
+        if (isSubmitting) {
             for (int left = 1 + random.below(WINDOW - open); left > 0; left--) {
                 submit();
             }
@@ -89,7 +90,8 @@ public final class SimulatedClient extends SimulatedClientChannel {
         if (violation != null) {
             throw violation;
         }
-        final boolean isSilent = random.chance(open == 0 ? 0.0005 : 0.003);
+        // Silence right after it has sent commands leaves them executed and unanswered.
+        final boolean isSilent = random.chance(isSubmitting ? 0.1 : open == 0 ? 0.0005 : 0.002);
         if (isSilent) {
             silentUntilNs = sim.time.nowNs() + SILENCE_NS;
             isDeaf = random.chance(0.5);
