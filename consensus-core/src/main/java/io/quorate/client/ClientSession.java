@@ -16,9 +16,14 @@ final class ClientSession {
     private int window;
     private boolean isEnded;
     private long endedNs;
+    private boolean awaitsReply;         // to a request that opens the session or keeps it open
+    private long requestedNs;
+    private long lastSentNs;
 
     /** Records a new session; what is sent from that round on may belong to it. */
-    void open(final ClientReply reply, final long inRound, final int windowMax) {
+    void open(final ClientReply reply, final long inRound, final int windowMax,
+            final long nowNs) {
+        lastSentNs = nowNs;
         final int at = ClientReply.bodyOffset();
         id = reply.index();
         round = inRound;
@@ -69,9 +74,36 @@ final class ClientSession {
         return round;
     }
 
+    /** Commands were sent, which keep it open. */
+    void onSent(final long nowNs) {
+        lastSentNs = nowNs;
+    }
+
+    /** A request about the session itself was sent. */
+    void onRequested(final long nowNs) {
+        awaitsReply = true;
+        requestedNs = nowNs;
+        lastSentNs = nowNs;
+    }
+
+    /** That request was answered, or is no longer waited for. */
+    void forgetRequest() {
+        awaitsReply = false;
+    }
+
+    /** Whether that request has waited for its reply for longer than the limit. */
+    boolean isOverdue(final long nowNs, final long limitNs) {
+        return awaitsReply && nowNs - requestedNs > limitNs;
+    }
+
+    /** Whether a session that is not open may be asked for now. */
+    boolean mayBeOpened() {
+        return !isEnded && !awaitsReply;
+    }
+
     /** Whether the cluster ends it soon unless it gets a keep-alive. */
-    boolean needsKeepAlive(final long lastSentNs, final long nowNs) {
-        return nowNs - lastSentNs > timeoutNs / 3;
+    boolean needsKeepAlive(final long nowNs) {
+        return !awaitsReply && nowNs - lastSentNs > timeoutNs / 3;
     }
 
     /** How many commands may be unanswered at a time. */

@@ -5,7 +5,6 @@ import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -27,25 +26,18 @@ final class ClusterConnection {
     private final ClientSettings settings;
     private final AskedMembers asked;
     private final ClientRequest request;
-    private final SessionlessCalls stateless;
+    private final SessionlessCalls sessionless;
     private final ClientEffort effort = new ClientEffort();
     private final Deque<Call> waiting = new ArrayDeque<>();
     private final CommandWindow window;
     private final CommandSender commands;
     private final RetryDelay retryDelay;
     private final Channel.ReplyHandler onReply = this::onReply;
-    private Map<Integer, String> members;        // as the channel last had them
-    private DeadMemberList deadMembers;
-    private long nowNs;
-    private int target;
-    private long targetRound = 1;        // the round in which it became the target
+    private final TargetChooser members;
     private final ClientSession session = new ClientSession();
-    private long lastReplyNs;            // to any request
-    private long commandReplyNs;         // the last one about a command or the session
-    private long statelessReplyNs;       // the last one to another request
-    private long sessionRequestNs;       // when the unanswered request about the session was sent
-    private boolean awaitsSessionReply;
-    private long lastSentNs;
+    private final ReplyTimes replies;
+    private long nowNs;
+    private long targetRound = 1;        // the round in which the target was chosen
 
     ClusterConnection(final Channel channel, final ClientSettings settings,
             final AskedMembers asked, final long nowNs) {
@@ -54,22 +46,18 @@ final class ClusterConnection {
         this.settings = settings;
         this.nowNs = nowNs;
         retryDelay = new RetryDelay(settings.pauseNs(), nowNs);
-        lastReplyNs = nowNs;
-        commandReplyNs = nowNs;
-        statelessReplyNs = nowNs;
-        members = channel.members();
-        deadMembers = new DeadMemberList(idsOf(settings.members()), settings.deadNsMin(),
-                settings.deadNsMax());
-        target = deadMembers.nextAfter(0, nowNs);
-        request = ClientRequest.allocated();
-        request.speaker(settings.clusterId(), 0, 0);
+        members = new TargetChooser(channel, settings, nowNs);
+        request = requestOf(settings);
         window = new CommandWindow(settings.window());
-        commands = new CommandSender(request, channel, window, effort);
-        stateless = new SessionlessCalls(request, channel, settings.retriesOverload());
+        commands = new CommandSender(requestOf(settings), channel, window, effort);
+        sessionless = new SessionlessCalls(request, channel, settings.retriesOverload());
+        replies = new ReplyTimes(settings.responseNs(), session, window, sessionless, nowNs);
     }
 
-    private static int[] idsOf(final Map<Integer, String> members) {
-        return members.keySet().stream().mapToInt(id -> id).toArray();
+    private static ClientRequest requestOf(final ClientSettings settings) {
+        final ClientRequest request = ClientRequest.allocated();
+        request.speaker(settings.clusterId(), 0, 0);
+        return request;
     }
 
     /** Queues a call; a command waits for a place in the window. */
@@ -77,13 +65,13 @@ final class ClusterConnection {
         if (call.kind == ClientRequest.COMMAND) {
             waiting.add(call);
         } else {
-            stateless.add(call);
+            sessionless.add(call);
         }
     }
 
     /** Calls that are not yet answered. */
     int unanswered() {
-        return waiting.size() + window.size() + stateless.size();
+        return waiting.size() + window.size() + sessionless.size();
     }
 
     /** Runs one duty cycle: handles replies, checks timeouts, and sends what is due. */
@@ -93,10 +81,13 @@ final class ClusterConnection {
         try {
             work += channel.poll(onReply);
         } finally {
-            work += stateless.expire(now);       // calls end in time even if the channel fails
+            work += sessionless.expire(now);       // calls end in time even if the channel fails
             expireCalls();
         }
-        followMembers();
+        final int other = members.followMembers(now);
+        if (other != 0) {
+            switchTo(other);
+        }
         checkTarget();
         if (session.hasEndedBefore(now, settings.responseNs())) {
             leaveSession(true);
@@ -108,19 +99,6 @@ final class ClusterConnection {
         return work;
     }
 
-    /** Takes over the members that the channel has learned of. */
-    @SuppressWarnings("ReferenceEquality")       // the channel keeps the object until they change
-    private void followMembers() {
-        if (channel.members() == members) {
-            return;
-        }
-        members = channel.members();
-        deadMembers = deadMembers.of(idsOf(members));
-        if (!deadMembers.isMember(target)) {
-            switchTo(deadMembers.nextAfter(0, nowNs));
-        }
-    }
-
     // ---- replies --------------------------------------------------------------------------------
 
     private void onReply(final ClientReply reply) {
@@ -128,24 +106,23 @@ final class ClusterConnection {
         if (outcome == null) {
             return;
         }
-        lastReplyNs = nowNs;
         asked.answered(nowNs);
         final long correlation = reply.correlation();
-        if (SessionlessCalls.ownsCorrelation(correlation)) {
-            statelessReplyNs = nowNs;
-            if (stateless.awaits(correlation)) {
-                deadMembers.answered(target);
+        final boolean isSessionless = SessionlessCalls.ownsCorrelation(correlation);
+        replies.onReply(isSessionless, nowNs);
+        if (isSessionless) {
+            if (sessionless.awaits(correlation)) {
+                members.onAnswer();
             }
-            if (!stateless.onReply(outcome, reply)) {
+            if (!sessionless.onReply(outcome, reply)) {
                 retryAfter(outcome, reply);
             }
             return;
         }
-        commandReplyNs = nowNs;
         final long round = CommandSender.round(correlation, window.round());
         final boolean isOfTarget = round >= targetRound;
         if (isOfTarget) {
-            deadMembers.answered(target);
+            members.onAnswer();
         }
         if (!CommandSender.isOfSession(correlation)) {
             onCommand(CommandSender.seq(correlation, window.first()), round, outcome, reply);
@@ -156,21 +133,16 @@ final class ClusterConnection {
 
     /** Switches to the leader that a member has named after it forwarded a command there. */
     private void followLeader(final int leader) {
-        if (isOtherMember(leader) && !deadMembers.isDead(leader, nowNs) && stateless.size() == 0) {
+        if (members.isWorthFollowing(leader, nowNs) && sessionless.size() == 0) {
             switchTo(leader);
         }
     }
 
-    private boolean isOtherMember(final int leader) {
-        return leader != 0 && leader != target && deadMembers.isMember(leader);
-    }
-
     private void onSession(final Outcome outcome, final ClientReply reply) {
-        awaitsSessionReply = false;
+        session.forgetRequest();
         if (outcome == Outcome.COMMITTED && !session.exists()) {
-            session.open(reply, window.round(), window.capacity());
+            session.open(reply, window.round(), window.capacity(), nowNs);
             window.begin();
-            lastSentNs = nowNs;
             followLeader(reply.leaderId());
         } else if (outcome == Outcome.SESSION_EXPIRED) {
             onSessionEnded();
@@ -233,27 +205,29 @@ final class ClusterConnection {
     /** Tries again after a refusal: at the named leader at once, or elsewhere after a delay. */
     private void retryAfter(final Outcome outcome, final ClientReply reply) {
         effort.refused(outcome);
-        asked.refused(target, outcome);
+        asked.refused(target(), outcome);
         final int hint = reply.leaderId();
-        if (outcome == Outcome.NOT_LEADER && isOtherMember(hint)
-                && !deadMembers.hasJustFailed(hint, nowNs, settings.responseNs())) {
+        if (outcome == Outcome.NOT_LEADER && members.isWorthTrying(hint, nowNs)) {
             switchTo(hint);
             return;
         }
         if (outcome == Outcome.NOT_LEADER || outcome == Outcome.STOPPED) {
-            switchTo(deadMembers.nextAfterRefusal(target, nowNs));
+            switchTo(members.afterRefusal(nowNs));
         }
         retryDelay.begin(nowNs, outcome);
     }
 
     private void switchTo(final int member) {
-        target = member;
-        channel.forgetRestart(member);
+        members.switchTo(member);
+        resendCommands();
+        replies.restart(nowNs);
+        sessionless.resendAll();
+    }
+
+    private void resendCommands() {
         window.resendAll();
         targetRound = window.round();
-        awaitsSessionReply = false;
-        lastReplyNs = nowNs;
-        stateless.resendAll();
+        session.forgetRequest();
     }
 
     /**
@@ -262,12 +236,10 @@ final class ClusterConnection {
      */
     void resume(final long now) {
         nowNs = now;
-        lastReplyNs = now;
+        replies.restart(now);
         if (unanswered() > 0) {
-            window.resendAll();
-            targetRound = window.round();
-            awaitsSessionReply = false;
-            stateless.resendRepeatable();
+            resendCommands();
+            sessionless.resendRepeatable();
         }
     }
 
@@ -290,7 +262,7 @@ final class ClusterConnection {
         }
         session.clear();
         targetRound = window.beginRound();
-        awaitsSessionReply = false;
+        session.forgetRequest();
         window.clear((call, seq) -> {
             if (!call.isDone && seq >= firstNotExecuted) {
                 call.forgetAttempts();
@@ -324,44 +296,23 @@ final class ClusterConnection {
         window.expire(nowNs);
     }
 
-    /**
-     * Switches to another member if the target is gone or does not reply in time. If it replies to
-     * requests of one kind only, those of the other kind were lost, and are sent to it again.
-     */
+    /** Switches to another member if the target has failed, or resends what was lost. */
     private void checkTarget() {
-        if (channel.isGone(target) && unanswered() > 0 || isOverdue()) {
-            deadMembers.failed(target, nowNs);
-            asked.silent(target);
+        if (channel.isGone(target()) && unanswered() > 0 || replies.isSilent(nowNs)) {
+            asked.silent(target());
             effort.rested();
             if (session.isEnded()) {
                 leaveSession(true);              // the replies are lost with that member
             }
-            switchTo(deadMembers.nextAfter(target, nowNs));
-            if (deadMembers.isDead(target, nowNs)) {
-                retryDelay.begin(nowNs, Outcome.NOT_LEADER);  // all members have failed
+            switchTo(members.afterFailure(nowNs));
+            if (members.haveAllFailed(nowNs)) {
+                retryDelay.begin(nowNs, Outcome.NOT_LEADER);
             } else {
                 retryDelay.end(nowNs);
             }
-        } else if (areCommandsOverdue() || isStatelessOverdue()) {
-            switchTo(target);
+        } else if (replies.isAnyOverdue(nowNs)) {
+            switchTo(target());
         }
-    }
-
-    private boolean isOverdue() {
-        return nowNs - lastReplyNs > settings.responseNs()
-                && (areCommandsOverdue() || isStatelessOverdue());
-    }
-
-    private boolean areCommandsOverdue() {
-        final long limitNs = settings.responseNs();
-        return nowNs - commandReplyNs > limitNs
-                && (awaitsSessionReply && nowNs - sessionRequestNs > limitNs
-                        || window.isOverdue(nowNs, limitNs));
-    }
-
-    private boolean isStatelessOverdue() {
-        final long limitNs = settings.responseNs();
-        return nowNs - statelessReplyNs > limitNs && stateless.isOverdue(nowNs, limitNs);
     }
 
     /** Whether a retry is due within that time, which is too soon to wait in the kernel. */
@@ -372,18 +323,19 @@ final class ClusterConnection {
     // ---- requests -------------------------------------------------------------------------------
 
     private int sendDue() {
-        int count = stateless.sendDue(target, nowNs);
+        int count = sessionless.sendDue(target(), nowNs);
         if (!session.isOpen()) {
-            return count + (session.isEnded() || awaitsSessionReply || waiting.isEmpty() ? 0
+            return count + (!session.mayBeOpened() || waiting.isEmpty() ? 0
                     : sendSessionRequest(ClientRequest.OPEN_SESSION));
         }
         while (!waiting.isEmpty() && window.size() < session.window()) {
             window.add(waiting.remove());
         }
-        final int sent = commands.send(target, session.id(), nowNs);
+        final int sent = commands.send(target(), session.id(), nowNs);
         count += sent;
-        lastSentNs = sent > 0 ? nowNs : lastSentNs;
-        if (!awaitsSessionReply && session.needsKeepAlive(lastSentNs, nowNs)) {
+        if (sent > 0) {
+            session.onSent(nowNs);
+        } else if (session.needsKeepAlive(nowNs)) {
             count += sendSessionRequest(ClientRequest.KEEP_ALIVE);
         }
         return count;
@@ -392,12 +344,10 @@ final class ClusterConnection {
     private int sendSessionRequest(final int kind) {
         request.kind(kind, 0).correlation(CommandSender.ofSession(window.round()))
                 .session(session.id()).seq(0, window.first()).body(NOTHING, 0, 0);
-        if (!channel.send(target, request, NOTHING, 0, 0)) {
+        if (!channel.send(target(), request, NOTHING, 0, 0)) {
             return 0;
         }
-        awaitsSessionReply = true;
-        sessionRequestNs = nowNs;
-        lastSentNs = nowNs;
+        session.onRequested(nowNs);
         return 1;
     }
 
@@ -408,7 +358,7 @@ final class ClusterConnection {
         }
         window.giveUp(Outcome.STOPPED);
         refuseAll(Outcome.STOPPED);
-        stateless.close();
+        sessionless.close();
         channel.close();
     }
 
@@ -418,6 +368,6 @@ final class ClusterConnection {
 
     /** The member to which requests go: the leader, as far as this client knows. */
     int target() {
-        return target;
+        return members.target();
     }
 }

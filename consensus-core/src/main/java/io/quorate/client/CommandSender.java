@@ -15,6 +15,8 @@ final class CommandSender {
     private static final int ROUND_BITS = 29;
     private static final long ROUND_MASK = (1L << ROUND_BITS) - 1;
     private static final long SESSION = 1L << SEQ_BITS + ROUND_BITS;
+    /** A longer command costs more to copy into a run than to send in a message of its own. */
+    private static final int JOINED_BYTES_MAX = 4 << 10;
 
     private final ClientRequest request;
     private final Channel channel;
@@ -22,7 +24,10 @@ final class CommandSender {
     private final ClientEffort effort;
     private final int capacity;
     private final UnsafeBuffer run;
+    private int builtCount;              // commands in the request that the channel has refused
+    private int builtLength;             // bytes of its body
 
+    /** Creates a sender with a request that nobody else writes to. */
     CommandSender(final ClientRequest request, final Channel channel, final CommandWindow window,
             final ClientEffort effort) {
         this.request = request;
@@ -83,30 +88,49 @@ final class CommandSender {
 
     /** Sends that command and those after it that fit the message; returns 0 if none was taken. */
     private int sendFrom(final long seq, final int target, final long session) {
-        request.correlation(correlation(window.round(), seq)).session(session)
-                .seq(seq, window.first());
+        final int count = countFrom(seq);
+        final long correlation = correlation(window.round(), seq);
+        if (count != builtCount || correlation != request.correlation()
+                || session != request.session()) {
+            build(seq, count);
+        }
+        request.correlation(correlation).session(session).seq(seq, window.first());
+        final boolean isTaken =
+                channel.send(target, request, count > 1 ? run : window.call(seq).body, 0,
+                        builtLength);
+        builtCount = isTaken ? 0 : count;
+        return isTaken ? count : 0;
+    }
+
+    /** How many commands from that one on go into one message; at least 1. */
+    private int countFrom(final long seq) {
         int count = 0;
         int length = 0;
         while (window.isDue(seq + count) && (count == 0 || (seq + count & SEQ_MASK) != 0)
+                && length(seq + count) <= JOINED_BYTES_MAX
                 && length + CommandRun.lengthOf(length(seq + count)) <= capacity) {
-            length = CommandRun.write(run, length, window.call(seq + count).body, 0,
-                    length(seq + count));
+            length += CommandRun.lengthOf(length(seq + count));
             count++;
         }
-        return count > 1 ? sendRun(target, length, count) : sendOne(target, window.call(seq));
+        return Math.max(1, count);
     }
 
     private int length(final long seq) {
         return window.call(seq).length;
     }
 
-    private int sendRun(final int target, final int length, final int count) {
-        request.kind(ClientRequest.COMMANDS, 0).body(run, 0, length);
-        return channel.send(target, request, run, 0, length) ? count : 0;
-    }
-
-    private int sendOne(final int target, final Call call) {
-        request.kind(ClientRequest.COMMAND, 0).body(call.body, 0, call.length);
-        return channel.send(target, request, call.body, 0, call.length) ? 1 : 0;
+    /** Copies and checksums the body, which is done once however often the channel refuses it. */
+    private void build(final long seq, final int count) {
+        if (count == 1) {
+            builtLength = length(seq);
+            request.kind(ClientRequest.COMMAND, 0).body(window.call(seq).body, 0, builtLength);
+            return;
+        }
+        builtLength = 0;
+        for (int i = 0; i < count; i++) {
+            builtLength = CommandRun.write(run, builtLength, window.call(seq + i).body, 0,
+                    length(seq + i));
+        }
+        request.kind(ClientRequest.COMMANDS, 0).body(run, 0, builtLength);
     }
 }

@@ -2,8 +2,6 @@ package io.quorate.client;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.Idle;
-import io.quorate.WaitingIdleStrategy;
 import io.quorate.node.ClusterConfig;
 import io.quorate.node.ConfigException;
 import io.quorate.node.Explanation;
@@ -24,17 +22,12 @@ import io.quorate.raft.Configuration;
 import io.quorate.raft.MembershipChange;
 import io.quorate.security.SecurityStatus;
 import io.quorate.wire.ClientRequest;
-import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.AgentRunner;
-import org.agrona.concurrent.AgentTerminationException;
-import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -54,46 +47,15 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class QuorateClient implements AutoCloseable {
     private static final byte[] NOTHING = {};
-    /** The longest wait in the kernel: timeouts are checked at least this often. */
-    private static final long POLL_NS = 1_000_000;
 
-    private final ManyToOneConcurrentArrayQueue<Call> submitted;
-    private final ArrayDeque<Call> offered = new ArrayDeque<>();
-    private final CallPool pool;                 // null unless there is a listener
-    private final AskedMembers asked;
-    private final ClusterConnection connection;
-    private final long callNs;
-    private final long pauseNs;                  // between two cycles: replies may have been lost
-    private final NanoClock clock;
-    private final Work work;
-    private final WaitingIdleStrategy idle;
-    private final AgentRunner runner;            // null if inline
-    private final Executor callbacks;
-    private Thread thread;                       // completes the calls; only it must see this
-    private volatile Runnable waker;
-    private volatile boolean isClosed;
+    private final ClientAgent agent;
 
     QuorateClient(final Channel channel, final ClientSettings settings, final int queue,
             final boolean isInline, final CommandListener listener, final Executor callbacks,
             final NanoClock clock) {
-        this.clock = clock;
-        this.callbacks = callbacks;
-        pool = listener == null ? null : new CallPool(2 * settings.window(), listener);
-        asked = new AskedMembers(settings, channel, clock);
-        connection = new ClusterConnection(channel, settings, asked, clock.nanoTime());
-        submitted = new ManyToOneConcurrentArrayQueue<>(queue);
-        callNs = settings.callNs();
-        pauseNs = settings.responseNs() / 4 * 3;
-        work = new Work(settings.clusterId());
-        idle = new WaitingIdleStrategy(channel, this::idleNs, Idle.BACKOFF.strategy());
-        waker = idle::wake;
-        runner = isInline ? null : new AgentRunner(idle, QuorateClient::fatal, null, work);
+        agent = new ClientAgent(channel, settings, queue, listener, callbacks, clock);
         if (!isInline) {
-            AgentRunner.startOnThread(runner, task -> {
-                thread = new Thread(task, work.roleName());
-                thread.setDaemon(true);
-                return thread;
-            });
+            agent.startThread();
         }
     }
 
@@ -102,14 +64,7 @@ public final class QuorateClient implements AutoCloseable {
      * message arrives or the {@linkplain #wakeBy waker} runs; in nanoseconds.
      */
     public long idleNs() {
-        return submitted.isEmpty() && offered.isEmpty() && !connection.resumesWithin(POLL_NS)
-                ? POLL_NS : 0;
-    }
-
-    /** Reports an error of the client itself; {@link Call} reports what handlers throw. */
-    private static void fatal(final Throwable thrown) {
-        final Thread thread = Thread.currentThread();
-        thread.getUncaughtExceptionHandler().uncaughtException(thread, thrown);
+        return agent.idleNs();
     }
 
     /** Starts to set up a client, over a network, of the cluster with that id. */
@@ -170,7 +125,7 @@ public final class QuorateClient implements AutoCloseable {
      * @param onReply called once, by the client's thread; it may submit commands
      */
     public void submit(final byte[] command, final Consumer<Reply> onReply) {
-        begin(ClientRequest.COMMAND, 0, command, onReply);
+        agent.begin(ClientRequest.COMMAND, 0, command, onReply);
     }
 
     /**
@@ -186,17 +141,7 @@ public final class QuorateClient implements AutoCloseable {
      */
     public boolean offer(final long correlationId, final DirectBuffer command, final int offset,
             final int length) {
-        if (pool == null) {
-            throw new IllegalStateException("this client has no listener; connect it with"
-                    + " inline(listener) to offer commands");
-        }
-        command.boundsCheck(offset, length);
-        final Call call = isClosed ? null : pool.take();
-        if (call == null) {
-            return false;
-        }
-        offered.add(call.begin(correlationId, command, offset, length));
-        return true;
+        return agent.offer(correlationId, command, offset, length);
     }
 
     /** Runs a query on the state machine, which must not change it. */
@@ -206,7 +151,7 @@ public final class QuorateClient implements AutoCloseable {
 
     /** Runs a query; the client's thread passes the reply to the handler, whatever the outcome. */
     public void read(final ReadLevel level, final byte[] query, final Consumer<Reply> onReply) {
-        begin(ClientRequest.READ, level.code(), query, onReply);
+        agent.begin(ClientRequest.READ, level.code(), query, onReply);
     }
 
     /** The status of the member that this client asks: the leader, if it knows one. */
@@ -329,39 +274,12 @@ public final class QuorateClient implements AutoCloseable {
 
     CompletableFuture<Reply> future(final CallKind kind, final int level,
             final byte[] body) {
-        final ReplyFuture<Reply> future = new ReplyFuture<>(() -> thread);
-        begin(kind.code, level, body, reply -> {
-            final boolean isWhole = reply.outcome().isDone()
-                    && reply.outcome() != Outcome.ANSWER_TOO_LONG;
-            future.completeOn(callbacks, reply, isWhole ? null
-                    : new CallExceptions(kind, reply, asked, connection.target())
-                            .exception(isClosed));
-        });
-        return future;
-    }
-
-    private void begin(final int kind, final int level, final byte[] body,
-            final Consumer<Reply> onReply) {
-        final Call call = new Call(kind, level, body, clock.nanoTime() + callNs,
-                (ended, outcome, index, leaderId, reply, offset, length) -> {
-                    final byte[] bytes = new byte[length];
-                    reply.getBytes(offset, bytes);
-                    onReply.accept(Reply.of(outcome, index, leaderId, bytes));
-                });
-        if (isClosed) {
-            call.giveUp(Outcome.STOPPED);
-        } else if (!submitted.offer(call)) {
-            call.giveUp(Outcome.BACK_PRESSURED);
-        } else if (isClosed) {
-            refuseSubmitted();                   // the thread that would take it may have ended
-        } else {
-            waker.run();
-        }
+        return agent.future(kind, level, body);
     }
 
     /** Counts attempts, retries and refusals so far. */
     public ClientEffort effort() {
-        return connection.effort();
+        return agent.effort();
     }
 
     // ---- work -----------------------------------------------------------------------------------
@@ -371,30 +289,7 @@ public final class QuorateClient implements AutoCloseable {
      * thread is interrupted, the client goes on, and the interrupt is still set afterwards.
      */
     public int doWork() {
-        if (runner != null) {
-            throw new IllegalStateException("this client has a thread of its own; connect it inline"
-                    + " to run it in a loop");
-        }
-        if (isClosed) {
-            return 0;
-        }
-        final boolean isInterrupted = Thread.interrupted();      // transports would end by it
-        thread = Thread.currentThread();
-        try {
-            return work.doWork();
-        } catch (final AgentTerminationException e) {
-            fatal(e);
-            close();
-            return 0;
-        } catch (final RuntimeException e) {
-            fatal(e);
-            return 0;
-        } finally {
-            thread = null;
-            if (isInterrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
+        return agent.runInline();
     }
 
     /**
@@ -404,7 +299,7 @@ public final class QuorateClient implements AutoCloseable {
      * @param workCount what {@link #doWork} has returned
      */
     public void idle(final int workCount) {
-        idle.idle(workCount);
+        agent.idle(workCount);
     }
 
     /**
@@ -412,56 +307,7 @@ public final class QuorateClient implements AutoCloseable {
      * thread that has made a call.
      */
     public void wakeBy(final Runnable next) {
-        waker = next;
-    }
-
-    /** The duty cycle of the client's thread. */
-    private final class Work implements Agent {
-        private final String name;
-        private final Consumer<Call> take = connection::add;
-        private long workedNs = clock.nanoTime();
-
-        Work(final long clusterId) {
-            name = "quorate-client-" + clusterId;
-        }
-
-        @Override
-        public int doWork() {
-            final long nowNs = clock.nanoTime();
-            if (nowNs - workedNs > pauseNs) {
-                connection.resume(nowNs);
-            }
-            workedNs = nowNs;
-            final int taken = submitted.drain(take, submitted.capacity()) + offered.size();
-            while (!offered.isEmpty()) {
-                final Call call = offered.remove();
-                call.deadlineNs = nowNs + callNs;
-                connection.add(call);
-            }
-            final int done = taken + connection.doWork(nowNs);
-            if (runner != null) {
-                Thread.interrupted();            // a handler's; only close() ends this thread
-            }
-            return done;
-        }
-
-        @Override
-        public void onClose() {
-            isClosed = true;
-            connection.close();
-            refuseSubmitted();
-            offered.forEach(call -> call.giveUp(Outcome.STOPPED));
-            offered.clear();
-        }
-
-        @Override
-        public String roleName() {
-            return name;
-        }
-    }
-
-    private synchronized void refuseSubmitted() {
-        submitted.drain(call -> call.giveUp(Outcome.STOPPED));
+        agent.wakeBy(next);
     }
 
     /**
@@ -470,12 +316,6 @@ public final class QuorateClient implements AutoCloseable {
      */
     @Override
     public void close() {
-        final boolean wasClosed = isClosed;
-        isClosed = true;
-        if (runner != null) {
-            runner.close();
-        } else if (!wasClosed) {
-            work.onClose();
-        }
+        agent.close();
     }
 }

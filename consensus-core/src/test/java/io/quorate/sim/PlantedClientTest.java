@@ -24,7 +24,7 @@ class PlantedClientTest {
                     @Override
                     void onCycle(final SimulatedNode node) {
                         final Object talk =
-                                PlantedFields.get(node.sim().clients, "client.connection");
+                                PlantedFields.get(node.sim().clients, "client.agent.connection");
                         if ((boolean) PlantedFields.get(talk, "session.isEnded")) {
                             trustSilence((Object[]) PlantedFields.get(talk, "window.calls"));
                         }

@@ -1,0 +1,219 @@
+package io.quorate.client;
+
+import io.quorate.Idle;
+import io.quorate.WaitingIdleStrategy;
+import io.quorate.node.Outcome;
+import io.quorate.node.Reply;
+import java.util.ArrayDeque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * The duty cycle of a {@link QuorateClient}: it takes calls from any thread, and runs the
+ * {@link ClusterConnection} on a thread of its own or in its owner's loop.
+ */
+final class ClientAgent implements Agent {
+    /** The longest wait in the kernel: timeouts are checked at least this often. */
+    private static final long POLL_NS = 1_000_000;
+
+    private final ManyToOneConcurrentArrayQueue<Call> submitted;
+    private final ArrayDeque<Call> offered = new ArrayDeque<>();
+    private final CallPool pool;                 // null unless there is a listener
+    private final AskedMembers asked;
+    private final ClusterConnection connection;
+    private final Consumer<Call> take;
+    private final String name;
+    private final long callNs;
+    private final long pauseNs;                  // between two cycles: replies may have been lost
+    private final NanoClock clock;
+    private final WaitingIdleStrategy idle;
+    private final Executor callbacks;
+    private long workedNs;
+    private Thread thread;                       // completes the calls; only it must see this
+    private volatile AgentRunner runner;         // null if inline
+    private volatile Runnable waker;
+    private volatile boolean isClosed;
+
+    ClientAgent(final Channel channel, final ClientSettings settings, final int queue,
+            final CommandListener listener, final Executor callbacks, final NanoClock clock) {
+        this.clock = clock;
+        this.callbacks = callbacks;
+        name = "quorate-client-" + settings.clusterId();
+        workedNs = clock.nanoTime();
+        pool = listener == null ? null : new CallPool(2 * settings.window(), listener);
+        asked = new AskedMembers(settings, channel, clock);
+        connection = new ClusterConnection(channel, settings, asked, workedNs);
+        take = connection::add;
+        submitted = new ManyToOneConcurrentArrayQueue<>(queue);
+        callNs = settings.callNs();
+        pauseNs = settings.responseNs() / 4 * 3;
+        idle = new WaitingIdleStrategy(channel, this::idleNs, Idle.BACKOFF.strategy());
+        waker = idle::wake;
+    }
+
+    /** Gives the client a thread of its own. */
+    void startThread() {
+        runner = new AgentRunner(idle, ClientAgent::fatal, null, this);
+        AgentRunner.startOnThread(runner, task -> {
+            thread = new Thread(task, name);
+            thread.setDaemon(true);
+            return thread;
+        });
+    }
+
+    /** Reports an error of the client itself; {@link Call} reports what handlers throw. */
+    private static void fatal(final Throwable thrown) {
+        final Thread thread = Thread.currentThread();
+        thread.getUncaughtExceptionHandler().uncaughtException(thread, thrown);
+    }
+
+    /** Any thread: makes a call whose future fails unless it is carried out. */
+    CompletableFuture<Reply> future(final CallKind kind, final int level, final byte[] body) {
+        final ReplyFuture<Reply> future = new ReplyFuture<>(() -> thread);
+        begin(kind.code, level, body, reply -> {
+            final boolean isWhole = reply.outcome().isDone()
+                    && reply.outcome() != Outcome.ANSWER_TOO_LONG;
+            future.completeOn(callbacks, reply, isWhole ? null
+                    : new CallExceptions(kind, reply, asked, connection.target())
+                            .exception(isClosed));
+        });
+        return future;
+    }
+
+    /** Any thread: makes a call. */
+    void begin(final int kind, final int level, final byte[] body,
+            final Consumer<Reply> onReply) {
+        final Call call = new Call(kind, level, body, clock.nanoTime() + callNs,
+                (ended, outcome, index, leaderId, reply, offset, length) -> {
+                    final byte[] bytes = new byte[length];
+                    reply.getBytes(offset, bytes);
+                    onReply.accept(Reply.of(outcome, index, leaderId, bytes));
+                });
+        if (isClosed) {
+            call.giveUp(Outcome.STOPPED);
+        } else if (!submitted.offer(call)) {
+            call.giveUp(Outcome.BACK_PRESSURED);
+        } else if (isClosed) {
+            refuseSubmitted();                   // the thread that would take it may have ended
+        } else {
+            waker.run();
+        }
+    }
+
+    /** See {@link QuorateClient#offer}. */
+    boolean offer(final long correlationId, final DirectBuffer command, final int offset,
+            final int length) {
+        if (pool == null) {
+            throw new IllegalStateException("this client has no listener; connect it with"
+                    + " inline(listener) to offer commands");
+        }
+        command.boundsCheck(offset, length);
+        final Call call = isClosed ? null : pool.take();
+        if (call == null) {
+            return false;
+        }
+        offered.add(call.begin(correlationId, command, offset, length));
+        return true;
+    }
+
+    /** Runs one duty cycle on the thread of an inline client's owner. */
+    int runInline() {
+        if (runner != null) {
+            throw new IllegalStateException("this client has a thread of its own; connect it inline"
+                    + " to run it in a loop");
+        }
+        if (isClosed) {
+            return 0;
+        }
+        final boolean isInterrupted = Thread.interrupted();      // transports would end by it
+        thread = Thread.currentThread();
+        try {
+            return doWork();
+        } catch (final AgentTerminationException e) {
+            fatal(e);
+            close();
+            return 0;
+        } catch (final RuntimeException e) {
+            fatal(e);
+            return 0;
+        } finally {
+            thread = null;
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    @Override
+    public int doWork() {
+        final long nowNs = clock.nanoTime();
+        if (nowNs - workedNs > pauseNs) {
+            connection.resume(nowNs);
+        }
+        workedNs = nowNs;
+        final int taken = submitted.drain(take, submitted.capacity()) + offered.size();
+        while (!offered.isEmpty()) {
+            final Call call = offered.remove();
+            call.deadlineNs = nowNs + callNs;
+            connection.add(call);
+        }
+        final int done = taken + connection.doWork(nowNs);
+        if (runner != null) {
+            Thread.interrupted();            // a handler's; only close() ends this thread
+        }
+        return done;
+    }
+
+    @Override
+    public void onClose() {
+        isClosed = true;
+        connection.close();
+        refuseSubmitted();
+        offered.forEach(call -> call.giveUp(Outcome.STOPPED));
+        offered.clear();
+    }
+
+    @Override
+    public String roleName() {
+        return name;
+    }
+
+    private synchronized void refuseSubmitted() {
+        submitted.drain(call -> call.giveUp(Outcome.STOPPED));
+    }
+
+    long idleNs() {
+        return submitted.isEmpty() && offered.isEmpty() && !connection.resumesWithin(POLL_NS)
+                ? POLL_NS : 0;
+    }
+
+    void idle(final int workCount) {
+        idle.idle(workCount);
+    }
+
+    void wakeBy(final Runnable next) {
+        waker = next;
+    }
+
+    ClientEffort effort() {
+        return connection.effort();
+    }
+
+    /** Ends the session and all calls. Idempotent. */
+    void close() {
+        final boolean wasClosed = isClosed;
+        isClosed = true;
+        if (runner != null) {
+            runner.close();
+        } else if (!wasClosed) {
+            onClose();
+        }
+    }
+}
