@@ -45,11 +45,15 @@ final class SortedTable {
 
     void setValue(final StoredKey key, final DirectBuffer value, final int offset,
             final int length) {
-        releaseValue(key);
-        key.value = values.store(value, offset, length);
+        if (view == null && ValueBlocks.takeAsMuch(key.valueLength, length)) {
+            values.overwrite(key.value, value, offset, length);
+        } else {
+            releaseValue(key);
+            key.value = values.store(value, offset, length);
+            usedBytes += ValueBlocks.bytesFor(length);
+        }
         key.valueLength = length;
         key.epoch = epoch;
-        usedBytes += ValueBlocks.bytesFor(length);
     }
 
     void remove(final StoredKey key) {

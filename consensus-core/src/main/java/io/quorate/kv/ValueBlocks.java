@@ -58,6 +58,22 @@ final class ValueBlocks {
         return first;
     }
 
+    /** Whether values of these lengths take the same number of blocks. */
+    static boolean takeAsMuch(final int length, final int otherLength) {
+        return blocksFor(length) == blocksFor(otherLength);
+    }
+
+    /** Copies a value into the chain of one that {@linkplain #takeAsMuch takes as much}. */
+    void overwrite(final int first, final DirectBuffer value, final int offset, final int length) {
+        int block = first;
+        for (int done = 0; done < length; done += DATA_BYTES) {
+            final UnsafeBuffer page = page(block);
+            final int at = at(block);
+            block = page.getInt(at);
+            page.putBytes(at + DATA, value, offset + done, part(length, done));
+        }
+    }
+
     /** Copies a value out of its chain. */
     void copy(final int first, final int length, final MutableDirectBuffer target,
             final int offset) {
