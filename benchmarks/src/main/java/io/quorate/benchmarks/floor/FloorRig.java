@@ -108,7 +108,7 @@ public final class FloorRig implements LoadTarget, AutoCloseable {
                 .initialWindowLength(2 << 20)
                 .socketRcvbufLength(2 << 20)
                 .socketSndbufLength(2 << 20)
-                .mtuLength(32 << 10)
+                .mtuLength(65_504)
                 .ipcMtuLength(32 << 10);
     }
 

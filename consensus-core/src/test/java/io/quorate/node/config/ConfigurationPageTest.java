@@ -22,10 +22,10 @@ class ConfigurationPageTest {
 
             | key | range | default | meaning |
             |---|---|---|---|
-            | `transport.aeron.mtu` | 256B to 65504B, a multiple of 32B | `1408B`, or `32KiB` on \
-            one host | Bytes of a datagram. The default fits any Ethernet. Where the addresses \
-            of all members are loopback ones, longer datagrams save system calls. On a network \
-            with jumbo frames, `8KiB` does so too. |
+            | `transport.aeron.mtu` | 256B to 65504B, a multiple of 32B | `1408B`, or up to \
+            `65504B` on one host | Bytes of a datagram. The default fits any Ethernet. Where the \
+            addresses of all members are loopback ones, longer datagrams save system calls. On a \
+            network with jumbo frames, `8KiB` does so too. |
             | `transport.aeron.threading` | shared or invoker | by processors | Whether the \
             embedded media driver has a thread of its own, or is run by the threads of the \
             members and clients that use it: `invoker` on fewer than four processors, `shared` \

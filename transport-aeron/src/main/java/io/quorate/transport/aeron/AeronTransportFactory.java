@@ -28,8 +28,9 @@ import org.agrona.concurrent.SystemNanoClock;
  * {@code     backoff} (the default) parks up to 50 us, {@code yield}, {@code spin}. If it is set,
  * the     driver has its own thread by default.
  * <li>{@code transport.aeron.mtu}: the length of a datagram, 256B to 65504B; entry batches are
- * limited     to it. By default 1408B, which any Ethernet carries; 32KiB where all members'
- * addresses are     loopback ones. More suits a network with jumbo frames.
+ * limited to it. By default 1408B, which any Ethernet carries; where all members' addresses are
+ * loopback ones 65504B, or 32KiB if sockets hold less than 1 MiB. More than 1408B suits a network
+ * with jumbo frames.
  * </ul>
  */
 public final class AeronTransportFactory implements TransportFactory {

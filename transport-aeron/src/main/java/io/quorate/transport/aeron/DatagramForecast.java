@@ -13,7 +13,12 @@ import java.util.concurrent.TimeUnit;
 final class DatagramForecast {
     /** How long a socket counts as empty to which others send data; and how late one's own is. */
     static final long EMPTY_NS = TimeUnit.MICROSECONDS.toNanos(20);
-    /** How long another socket does. Status messages may come so late: windows are large. */
+    /**
+     * How long the sockets count as empty that a wait did not name: as long as it takes to answer a
+     * message. A thread without work waits again by then, which tells of all sockets in one call.
+     */
+    static final long AFTER_WAIT_NS = TimeUnit.MICROSECONDS.toNanos(60);
+    /** How long any other socket does. Status messages may come so late: windows are large. */
     static final long QUIET_NS = TimeUnit.MICROSECONDS.toNanos(200);
     /** How long another driver counts as sending; it sends a heartbeat every 100 ms. */
     static final long SENDER_NS = TimeUnit.SECONDS.toNanos(1);

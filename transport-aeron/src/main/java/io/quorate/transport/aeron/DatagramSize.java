@@ -10,14 +10,17 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /**
- * Chooses the default length of datagrams: 32 KiB if all members are on this host, else what any
- * Ethernet carries unfragmented, as many networks drop fragments.
+ * Chooses the default length of datagrams: up to 64 KiB if all members are on this host, else what
+ * any Ethernet carries unfragmented, as many networks drop fragments.
  */
 final class DatagramSize {
     /** Fits a frame of 1,500 bytes, with room for the headers of a tunnel. */
     static final int ETHERNET = 1408;
     /** Fewer system calls for much data. The loopback interface fragments none of that length. */
     static final int ONE_HOST = 32 << 10;
+    /** The same where sockets hold many of them: it has room for three commands of 16 KiB. */
+    static final int LONGEST = 65_504;
+    private static final int LONGEST_IN_SOCKET = 16;
     // On the own host a datagram arrives at once or not at all.
     private static final int TIMEOUT_MS = 200;
     private static final Pattern LOOPBACK =
@@ -36,8 +39,15 @@ final class DatagramSize {
                 return ETHERNET;
             }
         }
-        return !settings.members().isEmpty() && isCarried(hostOf(settings.members().get(0)))
-                ? ONE_HOST : ETHERNET;
+        if (settings.members().isEmpty()) {
+            return ETHERNET;
+        }
+        final String host = hostOf(settings.members().get(0));
+        if (DriverSettings.grantedBuffer() >= LONGEST_IN_SOCKET * LONGEST
+                && isCarried(host, LONGEST)) {
+            return LONGEST;
+        }
+        return isCarried(host, ONE_HOST) ? ONE_HOST : ETHERNET;
     }
 
     private static String hostOf(final Peer member) {
@@ -45,13 +55,13 @@ final class DatagramSize {
     }
 
     /** Whether a datagram of that length really arrives at that address; sends one to find out. */
-    private static boolean isCarried(final String host) {
+    private static boolean isCarried(final String host, final int length) {
         try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getByName(host))) {
-            final byte[] sent = new byte[ONE_HOST];
+            final byte[] sent = new byte[length];
             Arrays.fill(sent, (byte) socket.getLocalPort());
             socket.setSoTimeout(TIMEOUT_MS);
             socket.send(new DatagramPacket(sent, sent.length, socket.getLocalSocketAddress()));
-            final DatagramPacket received = new DatagramPacket(new byte[ONE_HOST], ONE_HOST);
+            final DatagramPacket received = new DatagramPacket(new byte[length], length);
             socket.receive(received);
             return Arrays.equals(sent, received.getData());
         } catch (final IOException notCarried) {

@@ -153,7 +153,7 @@ final class DriverSelector implements AutoCloseable {
             return false;
         }
         final boolean isWaitedFor = waits > 0 && hasOneClient();
-        return isWaitedFor && nowNs - waitedNs < DatagramForecast.EMPTY_NS
+        return isWaitedFor && nowNs - waitedNs < DatagramForecast.AFTER_WAIT_NS
                 || socket.isEmpty(nowNs, isWaitedFor);
     }
 

@@ -237,7 +237,7 @@ final class MemberTransportStartup {
     private PeerPublication publication(final PeerConnection link, final int lane,
             final int termLength) {
         final ChannelUriStringBuilder channel = endpoints.channel(link.peer())
-                .mtu(options.mtu())
+                .mtu(lane == StreamIds.CONTROL ? controlMtu() : options.mtu())
                 .termLength(termLength);
         final int streamId =
                 StreamIds.streamId(settings.clusterId(), settings.self(), link.peer(), lane);
@@ -253,7 +253,12 @@ final class MemberTransportStartup {
 
     private int controlTerm() {
         return Math.max(CONTROL_TERM,
-                BitUtil.findNextPositivePowerOfTwo(FRAMES_PER_TERM * options.mtu()));
+                BitUtil.findNextPositivePowerOfTwo(FRAMES_PER_TERM * controlMtu()));
+    }
+
+    /** Its messages are short, and longer datagrams would need longer terms. */
+    private int controlMtu() {
+        return Math.min(options.mtu(), DatagramSize.ONE_HOST);
     }
 
     /**

@@ -53,10 +53,10 @@
  * <p><b>A member with a driver of its own sends within the cycle.</b> {@code Transport.flush} runs
  * the driver once after the messages to members and once after the replies, and such a run reads no
  * socket. One cycle of a driver sends one datagram of each stream, so a run goes on until nothing
- * is left to send; otherwise the rest would wait for the next message. Sockets without a datagram,
- * as a wait or a read has shown, are left out for 20 us. So all a follower does in the kernel for a
- * commit is to wait, to receive and to send. Shards flush once a round, so that messages of all
- * groups share datagrams.
+ * is left to send; otherwise the rest would wait for the next message. Sockets without a datagram
+ * are left out for 60 us after a wait has shown that, and for 20 us after a read. So all a follower
+ * does in the kernel for a commit is to wait, to receive and to send. Shards flush once a round, so
+ * that messages of all groups share datagrams.
  *
  * <p><b>Wall-clock steps are harmless.</b> An embedded driver and its clients use a clock that
  * starts at wall-clock time and continues monotonically. Programs that clean up after killed

@@ -37,11 +37,12 @@ class AeronOptionsTest {
     /** On a network that dropped IP fragments heartbeats arrived, and entries did not. */
     @Test
     void theDefaultMtuFitsAnyEthernetUnlessAllMembersAreOnThisHost() {
+        final int oneHost = DriverSettings.grantedBuffer() >= 1 << 20 ? 65_504 : 32 << 10;
         assertEquals(1_408, mtu(Map.of(), "10.0.0.1:9001", "10.0.0.2:9001"));
         assertEquals(1_408, mtu(Map.of(), "127.0.0.1:9001", "10.0.0.2:9001"));
         assertEquals(1_408, mtu(Map.of(), "alpha:9001"));
-        assertEquals(32 << 10, mtu(Map.of(), "127.0.0.1:9001", "127.0.0.2:9001"));
-        assertEquals(32 << 10, mtu(Map.of(), "localhost:9001", "localhost:9002"));
+        assertEquals(oneHost, mtu(Map.of(), "127.0.0.1:9001", "127.0.0.2:9001"));
+        assertEquals(oneHost, mtu(Map.of(), "localhost:9001", "localhost:9002"));
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 
 /** The settings that the media drivers of all members and clients have. */
 final class ClusterMediaDriver {
-    private static final int MTU = 32 << 10;
+    private static final int MTU = 65_504;
     private static final int SOCKET_BYTES = 2 << 20;
     private static final long TIMER_NS = TimeUnit.MILLISECONDS.toNanos(10);
 

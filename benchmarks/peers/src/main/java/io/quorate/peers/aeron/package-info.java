@@ -1,7 +1,7 @@
 /**
  * Aeron Cluster.
  *
- * <p><b>Tuning.</b> MTU 32 KiB (as Quorate on one host), terms of 1 MiB, 2 MiB sockets and receiver
+ * <p><b>Tuning.</b> MTU 64 KiB (as Quorate on one host), terms of 1 MiB, 2 MiB sockets and receiver
  * window, sparse term files, no storage checks, no recording events, 500 fragments in a cycle;
  * followers' services sleep, all else yields. File sync level 1 is fsync. The members of one
  * process share a media driver.
