@@ -102,7 +102,7 @@ class QuorateScriptTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"node", "client", "status", "members", "recover", "keygen"})
+    @ValueSource(strings = {"node", "client", "status", "members", "recover", "backup", "keygen"})
     void aServerRunsWithoutTheBenchmarks(final String verb) throws Exception {
         Files.delete(home.resolve("benchmarks/target/benchmarks.jar"));
         write(home.resolve("benchmarks/src/main/Source.java"), "newer");

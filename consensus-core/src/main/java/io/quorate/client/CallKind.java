@@ -10,6 +10,7 @@ enum CallKind {
     STATUS(ClientRequest.STATUS, "request for the status"),
     MEMBERS(ClientRequest.MEMBERS, "request for the members"),
     SNAPSHOT(ClientRequest.SNAPSHOT, "request for a snapshot"),
+    BACKUP(ClientRequest.BACKUP, "request for a back-up"),
     CHANGE(ClientRequest.CHANGE, "change of members"),
     TRANSFER(ClientRequest.TRANSFER, "transfer of leadership"),
     FOUND(ClientRequest.FOUND, "order to found the cluster"),
@@ -32,7 +33,7 @@ enum CallKind {
             case CHANGE -> "look at the members before you ask again";
             case TRANSFER, FOUND, SKIP -> "look at the members' status before you ask again";
             case UPGRADE -> "ask again, which does no harm";
-            case READ, CHECK, STATUS, MEMBERS, SNAPSHOT -> null;
+            case READ, CHECK, STATUS, MEMBERS, SNAPSHOT, BACKUP -> null;
         };
     }
 

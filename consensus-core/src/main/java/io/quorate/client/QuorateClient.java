@@ -2,6 +2,7 @@ package io.quorate.client;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.quorate.Internal;
 import io.quorate.node.ClusterConfig;
 import io.quorate.node.ConfigException;
 import io.quorate.node.Explanation;
@@ -245,6 +246,12 @@ public final class QuorateClient implements AutoCloseable {
      */
     public CompletableFuture<Reply> snapshot() {
         return future(CallKind.SNAPSHOT, 0, NOTHING);
+    }
+
+    /** One request of {@code io.quorate.backup.Backup}. */
+    @Internal
+    public CompletableFuture<Reply> backupRequest(final int level, final byte[] body) {
+        return future(CallKind.BACKUP, level, body);
     }
 
     /**

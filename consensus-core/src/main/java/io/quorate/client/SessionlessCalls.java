@@ -108,7 +108,8 @@ final class SessionlessCalls {
 
     private static boolean isRepeatable(final Call call) {
         return call.kind == ClientRequest.READ || call.kind == ClientRequest.STATUS
-                || call.kind == ClientRequest.MEMBERS || call.kind == ClientRequest.SNAPSHOT;
+                || call.kind == ClientRequest.MEMBERS || call.kind == ClientRequest.SNAPSHOT
+                || call.kind == ClientRequest.BACKUP;
     }
 
     /** Queues again what was sent, as another member is asked now. Changes end as in doubt. */

@@ -109,6 +109,11 @@ public final class ShardedClient implements AutoCloseable {
         return builder;
     }
 
+    /** How many shards there are. */
+    public int shards() {
+        return clients.size();
+    }
+
     /** The shard of a key, from 0. */
     public int shardOf(final byte[] key) {
         return ShardMap.shardOf(key, clients.size());

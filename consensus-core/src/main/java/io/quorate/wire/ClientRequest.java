@@ -55,6 +55,8 @@ public final class ClientRequest extends Message {
     public static final int UPGRADE = 14;
     /** Founds the cluster without the listed members that do not answer. */
     public static final int FOUND = 20;
+    /** Fetches a snapshot for a back-up; see {@link SnapshotOffer}. */
+    public static final int BACKUP = 27;
     /** A write that a member forwards with its sender's name; {@link #level} is its own kind. */
     public static final int ON_BEHALF = 21;
 
@@ -81,7 +83,7 @@ public final class ClientRequest extends Message {
 
     /** Whether the body is intact and all fields are possible. Check it before any other use. */
     public boolean isSound() {
-        return kind() >= OPEN_SESSION && (kind() <= UPGRADE || kind() == FOUND
+        return kind() >= OPEN_SESSION && (kind() <= UPGRADE || kind() == FOUND || kind() == BACKUP
                 || kind() == ON_BEHALF) && level() >= 0
                 && session() >= 0 && seq() >= 0 && firstOutstanding() >= 0
                 && buffer().getInt(BODY_CRC, LITTLE_ENDIAN)

@@ -51,6 +51,14 @@ public final class SnapshotBuilder {
         seal();
     }
 
+    /** Adds a whole block of records from another snapshot. */
+    public void copyBlock(final int ofSection, final DirectBuffer body, final int offset,
+            final int byteCount) {
+        open(ofSection);
+        putBytes(body, offset, byteCount);
+        seal();
+    }
+
     /** Starts a section: the records that follow belong to it. */
     public void section(final int of) {
         seal();

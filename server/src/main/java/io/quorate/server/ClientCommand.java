@@ -13,6 +13,7 @@ import picocli.CommandLine.ScopeType;
     StoreCommand.Delete.class, ListCommand.class,
     StatusCommand.class, ExplainCommand.class, CountersCommand.class, ReportCommand.class,
     MembersCommand.class, TransferCommand.class, SnapshotCommand.class,
+    BackupSaveCommand.Parent.class,
     FoundCommand.class, UpgradeCommand.class, SkipCommand.class},
         header = "Puts, gets, and looks after the members of a running cluster.",
         synopsisHeading = "%nUsage: ",

@@ -12,7 +12,7 @@ import picocli.CommandLine;
 /** Runs one member of a cluster, or asks a running cluster: the command line of the server. */
 @Command(name = "quorate",
         subcommands = {NodeCommand.class, ClientCommand.class, RecoverCommand.class,
-    KeygenCommand.class},
+    BackupCommand.class, KeygenCommand.class},
         header = "A replicated store of keys and values, built on the Raft core Quorate.",
         synopsisHeading = "%nUsage: ",
         customSynopsis = "quorate VERB ...",

@@ -99,11 +99,15 @@ final class OperatedCluster implements AutoCloseable {
 
     /** Starts a member, with those further lines in its file. */
     void start(final int id, final String... lines) {
-        final Path file = write(id + ".properties", members() + SETTINGS + "member.id = " + id
+        launch(id, file(id, lines));
+    }
+
+    /** Writes a member's file, with those further lines. */
+    Path file(final int id, final String... lines) {
+        return write(id + ".properties", members() + SETTINGS + "member.id = " + id
                 + "\ndirectory = " + home.resolve("disk-" + id + "-" + disks.getOrDefault(id, 0))
                 + "\nmax-command = " + maxCommands.getOrDefault(id, "4KiB") + "\n"
                 + String.join("\n", lines));
-        launch(id, file);
     }
 
     /**
@@ -130,11 +134,16 @@ final class OperatedCluster implements AutoCloseable {
 
     /** Starts {@code quorate node}, which appends what it prints to the log. */
     static Process launch(final Path file, final Path log) {
+        return process(log, "node", file.toString());
+    }
+
+    /** Runs {@code quorate} with those words in a process of its own. */
+    static Process process(final Path log, final String... words) {
         final List<String> command = new ArrayList<>(JvmFlags.list());
         command.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-cp",
-                System.getProperty("java.class.path"), Main.class.getName(), "node",
-                file.toString()));
+                System.getProperty("java.class.path"), Main.class.getName()));
+        command.addAll(List.of(words));
         try {
             return new ProcessBuilder(command).redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())).start();

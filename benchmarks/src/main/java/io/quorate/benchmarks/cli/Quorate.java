@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.results.ResultsException;
+import io.quorate.server.BackupCommand;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ClientCommand;
 import io.quorate.server.CommandRunner;
@@ -57,7 +58,7 @@ import picocli.CommandLine;
               paper, detectors        published experiments repeated; failure detectors compared
               selftest                checks the instruments of the suite
               keygen                  a private key, and its line for the list of trusted keys
-              recover                 goes on after a majority is lost
+              backup, recover         checks or restores a back-up; goes on after a lost majority
               status, members         the same as client FILE status, client FILE members""")
 public final class Quorate {
     /** The first page of the help, in the order in which people need them. */
@@ -67,7 +68,7 @@ public final class Quorate {
     private static final List<Class<? extends Verb>> MORE_VERBS = List.of(SweepCommand.class,
             GateCommand.class, PublishCommand.class, RecoverCommand.class, ListCommand.class,
             SimCommand.class, DoctorCommand.class, ClientHistoryCommand.class, EndureCommand.class,
-            ScenarioCommand.class, KeygenCommand.class);
+            ScenarioCommand.class, KeygenCommand.class, BackupCommand.class);
     private static final List<Class<? extends Verb>> VERBS =
             Stream.concat(FIRST_VERBS.stream(), MORE_VERBS.stream()).toList();
     /** Verbs that the launcher hands to other jars. */

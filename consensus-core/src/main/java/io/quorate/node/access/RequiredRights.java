@@ -52,6 +52,7 @@ final class RequiredRights {
             case ClientRequest.CHANGE -> "change the members";
             case ClientRequest.TRANSFER -> "transfer leadership";
             case ClientRequest.SNAPSHOT -> "take a snapshot";
+            case ClientRequest.BACKUP -> "save a back-up";
             case ClientRequest.SKIP -> "skip an entry";
             case ClientRequest.UPGRADE -> "upgrade the cluster";
             case ClientRequest.FOUND -> "found the cluster";

@@ -54,6 +54,7 @@ public final class AdminRequests {
     private final int replyCapacity;
     private final AdminMailbox mailbox = new AdminMailbox();
     private final MemberChanges changes;
+    private final BackupRequests backups;
 
     /** What the node has for its administration. */
     public record Parts(Raft raft, LogStorage log, RequestPipeline pipeline,
@@ -71,6 +72,7 @@ public final class AdminRequests {
         explanation = parts.explanation;
         replyCapacity = limits.replyCapacity();
         changes = new MemberChanges(raft, parts.addresses, mailbox);
+        backups = new BackupRequests(raft, snapshots, pipeline.router);
     }
 
     /** Takes the tasks of other threads. */
@@ -79,7 +81,8 @@ public final class AdminRequests {
     }
 
     /** Runs the tasks; returns how much was done. Call it after {@link Raft#onTime}. */
-    public int runTasks() {
+    public int runTasks(final long nowNs) {
+        backups.onTime(nowNs);
         final long lastIndex = raft.lastIndex();
         changes.recordMoves();
         return mailbox.poll() + (raft.lastIndex() == lastIndex ? 0 : 1);
@@ -135,6 +138,7 @@ public final class AdminRequests {
             case ClientRequest.STATUS -> now(describe(request));
             case ClientRequest.MEMBERS -> now(members(request));
             case ClientRequest.SNAPSHOT -> now(snapshot());
+            case ClientRequest.BACKUP -> now(backups.answer(request));
             default -> mailbox.size() < TASKS_MAX ? begin(request) : now(Outcome.BACK_PRESSURED);
         };
     }

@@ -27,9 +27,10 @@ public final class ShardCountFile {
      * Checks that a directory, if it holds a member, was founded with that many shards.
      *
      * @param directory null for a member that keeps no files
-     * @throws ConfigException if it was founded with another number
+     * @throws ConfigException if it was founded with another number, or is being restored
      */
     public static void require(final Path directory, final int shards) {
+        RestoreMark.requireNone(directory);
         final int founded = directory == null ? 0 : of(directory);
         if (founded != 0 && founded != shards) {
             throw new ConfigException("shards = " + shards + ", but the member in " + directory
@@ -41,13 +42,13 @@ public final class ShardCountFile {
     /** Checks the number as {@link #require} does, and stores it in a directory without one. */
     public static void found(final Path directory, final int shards) {
         require(directory, shards);
-        if (directory == null || of(directory) != 0) {
-            return;
+        if (directory != null && of(directory) == 0) {
+            Uninterrupted.run(() -> store(directory, shards));
         }
-        Uninterrupted.run(() -> store(directory, shards));
     }
 
-    private static void store(final Path directory, final int shards) {
+    /** Durably stores the number, and checks nothing. */
+    public static void store(final Path directory, final int shards) {
         try {
             DurableFiles.createDirectories(directory);
             DurableFiles.publish(Files.writeString(directory.resolve(FILE + ".new"), shards + "\n"),

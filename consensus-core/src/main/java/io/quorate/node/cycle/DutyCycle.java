@@ -110,7 +110,7 @@ public final class DutyCycle {
     private int act() {
         pipeline.reads.watch().checkForSuspend(nowNs);                 // was the machine suspended?
         int work = raft.onTime(nowNs);                           // elections, heartbeats
-        work += admin.runTasks();                                // what operators ask for
+        work += admin.runTasks(nowNs);                           // what operators ask for
         work += health.checkHealth(nowNs,
                 apply.applier.appliedIndex());    // is this member fit to lead?
         peerAddresses.refresh(nowNs);                            // where are the members?

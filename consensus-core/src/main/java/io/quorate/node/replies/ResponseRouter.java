@@ -54,12 +54,17 @@ public final class ResponseRouter {
         toClients = new RemoteReplyBatch(transport, counters, toClient, unsent, longestToRemote);
     }
 
+    /** The bytes of the longest reply that reaches that requester uncut. */
+    public int longestReplyTo(final long requester) {
+        return Requester.isSubmitter(requester) ? longestToLocal : longestToRemote;
+    }
+
     /** Answers a request. The reply's bytes are copied before this returns. */
     public void send(final long requester, final long correlation, final Outcome outcome,
             final int leaderId, final long index, final DirectBuffer reply, final int length) {
         counters.countAnswer(outcome);
         final boolean isLocal = Requester.isSubmitter(requester);
-        final int longest = isLocal ? longestToLocal : longestToRemote;
+        final int longest = longestReplyTo(requester);
         Outcome told = outcome;
         DirectBuffer body = reply;
         int bytes = Math.min(length, longest);

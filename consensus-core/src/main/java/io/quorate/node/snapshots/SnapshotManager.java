@@ -19,6 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class SnapshotManager {
     private static final int RETAINED = 4;    // newer snapshots that may be taken during a transfer
 
+    private final long clusterId;
     private final Storage storage;
     private final Raft raft;
     private final Applier applier;
@@ -37,6 +38,7 @@ public final class SnapshotManager {
     public SnapshotManager(final SnapshotPolicy policy, final long clusterId, final Storage storage,
             final Raft raft, final Applier applier, final SnapshotContents contents,
             final NanoClock clock, final DutyCycleLogger notices) {
+        this.clusterId = clusterId;
         this.storage = storage;
         this.raft = raft;
         this.applier = applier;
@@ -86,6 +88,31 @@ public final class SnapshotManager {
     /** The last entry that the newest snapshot covers; 0 while there is none. */
     public long newestIndex() {
         return schedule.newestIndex();
+    }
+
+    /** The newest snapshot; null while there is none. */
+    public Snapshot newest() {
+        return storage.snapshots().newest();
+    }
+
+    /** The cluster id in the snapshots. */
+    public long clusterId() {
+        return clusterId;
+    }
+
+    /** The last entry that a snapshot would cover if it was begun now. */
+    public long appliedIndex() {
+        return applier.appliedIndex();
+    }
+
+    /** The bytes that are written of the snapshot that is being taken; 0 if none is. */
+    public long writtenBytes() {
+        return taker.writtenBytes();
+    }
+
+    /** Whether the state machine has turned out to take no snapshots. */
+    public boolean takesNone() {
+        return takesNone;
     }
 
     /** How far a snapshot is received or restored. */

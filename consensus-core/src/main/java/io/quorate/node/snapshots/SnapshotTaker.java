@@ -50,6 +50,10 @@ public final class SnapshotTaker {
         return writer != null;
     }
 
+    long writtenBytes() {
+        return writer == null ? 0 : writer.written();
+    }
+
     /** Whether the next slice can be written at once. */
     boolean isBusy() {
         return view != null || offered < builder.length();

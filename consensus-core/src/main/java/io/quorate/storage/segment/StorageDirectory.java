@@ -35,7 +35,7 @@ final class StorageDirectory implements AutoCloseable {
      */
     private static final Set<String> BEFORE_BEGINNING = Set.of(DirectoryLock.FILE, LOG, SNAPSHOTS,
             HARD_STATE + ".new", "counters.dat", "health.probe", "lost+found",
-            RebootCheckByClocks.FILE, "transport");
+            RebootCheckByClocks.FILE, "transport", "unfinished-restore");
 
     private final Path path;
     private final OperatorAdvice advice;

@@ -1,0 +1,14 @@
+package io.quorate.backup;
+
+/** Learns how far the work on a back-up is. It is called often, on a thread of that work. */
+@FunctionalInterface
+public interface BackupProgress {
+    /**
+     * Tells of the step that is under way.
+     *
+     * @param step       in words, such as "shard 2: fetching"
+     * @param doneBytes  how much of it is done
+     * @param totalBytes how much there is; 0 if that is not known
+     */
+    void onProgress(String step, long doneBytes, long totalBytes);
+}

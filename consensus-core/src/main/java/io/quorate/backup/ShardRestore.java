@@ -1,0 +1,94 @@
+package io.quorate.backup;
+
+import io.quorate.node.Adapters;
+import io.quorate.node.NodeConfig;
+import io.quorate.port.Durability;
+import io.quorate.port.SnapshotWriter;
+import io.quorate.port.Storage;
+import io.quorate.port.StorageFactory;
+import io.quorate.raft.Configuration;
+import io.quorate.raft.RestoredStart;
+import io.quorate.wire.SnapshotBlock;
+import io.quorate.wire.SnapshotBuilder;
+import io.quorate.wire.SnapshotOffer;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.DirectBuffer;
+
+/** Writes the storage of one Raft group of one member, from the snapshot of a back-up. */
+final class ShardRestore {
+    private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(200);
+
+    private final NodeConfig group;
+    private final SnapshotOffer offer;
+    private final RestoredStart start;
+    private final Storage storage;
+    private final SnapshotWriter writer;
+    private final SnapshotBuilder builder = new SnapshotBuilder();
+
+    /** Begins in storage that is new and open. */
+    ShardRestore(final NodeConfig group, final SnapshotOffer offer, final RestoredStart start,
+            final Storage storage) {
+        this.group = group;
+        this.offer = offer;
+        this.start = start;
+        this.storage = storage;
+        writer = storage.snapshots().begin(offer.lastIndex(), offer.lastTerm());
+    }
+
+    /** Creates the storage of a group, with short segments: the member makes its own later. */
+    static Storage create(final NodeConfig group) {
+        return Adapters.storage(group.disk().storage()).open(new StorageFactory.Settings(
+                group.disk().directory().toAbsolutePath(), group.clusterId(), group.memberId(),
+                Durability.FSYNC, true, StorageFactory.segmentBytesFor(Configuration.LENGTH_MAX),
+                Configuration.LENGTH_MAX));
+    }
+
+    /** Writes the next block of the back-up, with the new cluster's id and members. */
+    void write(final DirectBuffer block) {
+        final int section = SnapshotBlock.section(block, 0);
+        switch (section) {
+            case SnapshotBlock.BEGIN -> builder.begin(group.clusterId(), offer.lastIndex(),
+                    offer.lastTerm(), offer.lastIndex());
+            case SnapshotBlock.CONFIGURATION ->
+                putMembers(RestoredStart.isUpgraded(block, SnapshotBlock.HEADER_LENGTH));
+            case SnapshotBlock.END -> builder.end();
+            default -> builder.copyBlock(section, block, SnapshotBlock.HEADER_LENGTH,
+                    SnapshotBlock.bodyLength(block, 0));
+        }
+        int offered = 0;
+        while (offered < builder.length()) {
+            final int taken = writer.offer(builder.buffer(), offered, builder.length() - offered);
+            offered += taken;
+            if (taken == 0) {
+                pause();
+            }
+        }
+        builder.clear();
+    }
+
+    private void putMembers(final boolean isUpgraded) {
+        while (isUpgraded && !storage.votes().markUpgraded()) {
+            pause();
+        }
+        final DirectBuffer members = start.snapshotConfiguration(isUpgraded);
+        builder.configuration(members, 0, members.capacity());
+    }
+
+    /** Waits until the snapshot is durable, and begins the log behind it. */
+    void finish() {
+        writer.finish();
+        while (writer.state() != SnapshotWriter.State.DURABLE) {
+            pause();
+        }
+        start.beginLog(storage);
+    }
+
+    private void pause() {
+        if (writer.state() == SnapshotWriter.State.DAMAGED) {
+            throw new BackupException(group.disk().directory() + " cannot take the snapshot of "
+                    + offer.length() + " bytes; make room or check the disk, and restore again");
+        }
+        LockSupport.parkNanos(PAUSE_NS);
+    }
+}

@@ -1,0 +1,99 @@
+package io.quorate.server;
+
+import io.quorate.backup.Backup;
+import io.quorate.backup.BackupException;
+import io.quorate.node.ClusterConfig;
+import io.quorate.node.ConfigException;
+import io.quorate.node.NodeConfig;
+import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate backup}: checks a back-up, or makes a new cluster's directories from it. */
+@Command(name = "backup", subcommands = {BackupCommand.Check.class, BackupCommand.Restore.class},
+        header = "Checks or restores a back-up.", synopsisHeading = "%nUsage: ",
+        customSynopsis = "quorate backup check|restore OUT [FILE...] [--json]",
+        commandListHeading = "%nActions:%n",
+        description = "\"quorate client FILE backup save OUT\" makes one.",
+        footer = """
+        Examples:
+          quorate backup check monday.backup
+          quorate backup restore monday.backup 1.properties 2.properties 3.properties
+          quorate backup restore monday.backup 2.properties --name tuesday     on each host""")
+public final class BackupCommand extends Verb {
+    @Override
+    public Integer call() {
+        throw new BadInputException("say what to do: check or restore; \"quorate client FILE backup"
+                + " save OUT\" makes a back-up");
+    }
+
+    /** An action on a file, which needs no running cluster. */
+    abstract static class Action extends Verb {
+        @Parameters(index = "0", paramLabel = "OUT", description = "The back-up.")
+        private Path file;
+
+        @Option(names = "--json", description = "Prints the answer as one line of JSON.")
+        private boolean isJson;
+
+        abstract void run(Backup backup, Output out);
+
+        @Override
+        public final Integer call() {
+            final Output out = new Output(out(), spec.commandLine().getErr(), isJson);
+            try {
+                run(Backup.at(file).reportingTo(new BackupText(out, System::nanoTime)), out);
+                out.endAsDone();
+                return ExitCode.OK;
+            } catch (final ConfigException | BackupException e) {
+                final Failure failure =
+                        e instanceof ConfigException ? Failure.BAD_INPUT : Failure.FAILED;
+                out.endAsFailed(failure, e.getMessage());
+                out.note("quorate: " + e.getMessage());
+                return failure.exitCode(isJson);
+            }
+        }
+    }
+
+    /** {@code quorate backup check}. */
+    @Command(name = "check", synopsisHeading = "%nUsage: ",
+            header = "Reads a back-up whole, and tells what it holds.")
+    static final class Check extends Action {
+        @Override
+        void run(final Backup backup, final Output out) {
+            BackupText.print("whole", backup.check(), out);
+        }
+    }
+
+    /** {@code quorate backup restore}. */
+    @Command(name = "restore", synopsisHeading = "%nUsage: ",
+            header = "Makes the first directories of a new cluster from a back-up.",
+            description = """
+            The members, their addresses and cluster.id may be any; shards must be as it was. The
+            new cluster has an identity of its own, so it never talks to the original. Each
+            directory must be empty or absent. If the command was killed, give it again.
+            """)
+    static final class Restore extends Action {
+        @Parameters(index = "1..*", arity = "1..*", paramLabel = "FILE",
+                description = "The configuration of each member.")
+        private List<Path> files;
+
+        @Option(names = "--name", paramLabel = "NAME",
+                description = "Needed if each host restores its own member: the same word on all"
+                + " hosts, and a new one for each restore.")
+        private String name;
+
+        @Override
+        void run(final Backup backup, final Output out) {
+            final List<NodeConfig> members = files.stream().map(ClusterConfig::loadNode).toList();
+            BackupText.print("restored", backup.restore(members, name), out);
+            for (final NodeConfig member : members) {
+                final String directory = member.disk().directory().toString();
+                out.print("member " + member.memberId() + " can start on " + directory);
+                out.add("members",
+                        new Json().with("id", member.memberId()).with("directory", directory));
+            }
+        }
+    }
+}
