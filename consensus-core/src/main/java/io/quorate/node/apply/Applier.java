@@ -148,7 +148,7 @@ public final class Applier {
         int at = 0;
         boolean isInTime = true;
         while (isInTime && at < run.capacity() && appliedIndex < limit) {
-            at = onNextCommand(at);
+            at = applyNext(at);
             isInTime = !(isAwaited && nth == 0) && (!isTimeToLook() || look(deadlineNs));
         }
         return isInTime;
@@ -184,7 +184,7 @@ public final class Applier {
     }
 
     /** Applies the next entry or commands; returns the offset of the frame that is to follow. */
-    private int onNextCommand(final int at) {
+    private int applyNext(final int at) {
         final int count = EntryFrame.count(run, at);
         return count == 1 ? applyFrame(at) : applyCommands(at, count);
     }
