@@ -37,6 +37,7 @@
     <module>storage-chronicle</module>
     <module>micrometer</module>
     <module>junit</module>
+    <module>locks</module>
     <module>server</module>
     <module>results</module>
     <module>benchmarks</module>
@@ -149,6 +150,11 @@
         <scope>import</scope>
       </dependency>
 
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-locks</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>consensus-core</artifactId>
@@ -618,7 +624,7 @@
                 </goals>
                 <configuration>
                   <skip>${maven.deploy.skip}</skip>
-                  <excludePackageNames>io.quorate.linux:io.quorate.node.*:io.quorate.sim.*:io.quorate.storage</excludePackageNames>
+                  <excludePackageNames>io.quorate.linux:io.quorate.locks.*:io.quorate.node.*:io.quorate.sim.*:io.quorate.storage</excludePackageNames>
                   <doclint>none</doclint>
                   <detectJavaApiLink>false</detectJavaApiLink>
                   <notimestamp>true</notimestamp>

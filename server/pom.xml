@@ -25,6 +25,10 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>quorate-locks</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>transport-aeron</artifactId>
       <scope>runtime</scope>
     </dependency>

@@ -32,6 +32,7 @@ final class BundleTest {
             "storage-chronicle", "storage.chronicle",
             "quorate-micrometer", "io.quorate.micrometer",
             "quorate-junit", "io.quorate.junit",
+            "quorate-locks", "io.quorate.locks",
             "quorate-server", "io.quorate.server");
     private static final List<String> REQUIRED = List.of("groupId", "artifactId", "version", "name",
             "description", "url", "licenses/license/name", "developers/developer/name", "scm/url",

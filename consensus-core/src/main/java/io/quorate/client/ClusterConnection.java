@@ -133,7 +133,7 @@ final class ClusterConnection {
 
     /** Switches to the leader that a member has named after it forwarded a command there. */
     private void followLeader(final int leader) {
-        if (members.isWorthFollowing(leader, nowNs) && sessionless.size() == 0) {
+        if (members.isWorthFollowing(leader, nowNs) && sessionless.areAllQueries()) {
             switchTo(leader);
         }
     }

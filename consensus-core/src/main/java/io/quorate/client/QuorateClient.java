@@ -23,6 +23,7 @@ import io.quorate.raft.Configuration;
 import io.quorate.raft.MembershipChange;
 import io.quorate.security.SecurityStatus;
 import io.quorate.wire.ClientRequest;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -50,11 +51,13 @@ public final class QuorateClient implements AutoCloseable {
     private static final byte[] NOTHING = {};
 
     private final ClientAgent agent;
+    private final Duration responseTimeout;
 
     QuorateClient(final Channel channel, final ClientSettings settings, final int queue,
             final boolean isInline, final CommandListener listener, final Executor callbacks,
             final NanoClock clock) {
         agent = new ClientAgent(channel, settings, queue, listener, callbacks, clock);
+        responseTimeout = Duration.ofNanos(settings.responseNs());
         if (!isInline) {
             agent.startThread();
         }
@@ -282,6 +285,11 @@ public final class QuorateClient implements AutoCloseable {
     CompletableFuture<Reply> future(final CallKind kind, final int level,
             final byte[] body) {
         return agent.future(kind, level, body);
+    }
+
+    /** The silence after which it asks another member, as the builder has set it. */
+    public Duration responseTimeout() {
+        return responseTimeout;
     }
 
     /** Counts attempts, retries and refusals so far. */

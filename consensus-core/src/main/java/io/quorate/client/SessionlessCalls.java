@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.Stream;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
@@ -47,6 +48,12 @@ final class SessionlessCalls {
     /** Calls without an answer, sent or not. */
     int size() {
         return due.size() + unanswered.size();
+    }
+
+    /** Whether all unanswered calls are queries, which may wait long and go to any member. */
+    boolean areAllQueries() {
+        return size() == 0 || Stream.concat(due.stream(), unanswered.values().stream())
+                .allMatch(call -> call.kind == ClientRequest.READ);
     }
 
     /** Sends the queued calls to that member until it takes no more; returns how many it sent. */

@@ -2,7 +2,6 @@ package io.quorate.kv;
 
 import static io.quorate.kv.KeyValue.REPLY_HEAD;
 import static io.quorate.kv.KeyValue.answer;
-import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.kv.KeyValue.Status;
 import io.quorate.port.SnapshotView;
@@ -140,15 +139,12 @@ public final class KeyValueMachine implements StateMachine {
 
     @Override
     public void restore(final DirectBuffer record, final int offset, final int length) {
-        int at = offset;
-        while (at < offset + length) {
-            final int keyLength = record.getInt(at, LITTLE_ENDIAN);
-            final int valueLength = record.getInt(at + 4, LITTLE_ENDIAN);
-            final int key = at + KeyValueSnapshot.ENTRY_HEAD;
-            table.insert(-1 - table.find(record, key, keyLength), record, key, keyLength,
-                    valueLength);
-            at = key + keyLength + valueLength;
-        }
+        KeyValueSnapshot.read(record, offset, length, this::restoreEntry);
+    }
+
+    private void restoreEntry(final DirectBuffer record, final int key, final int keyLength,
+            final int valueLength) {
+        table.insert(-1 - table.find(record, key, keyLength), record, key, keyLength, valueLength);
     }
 
     /** How many keys there are. */

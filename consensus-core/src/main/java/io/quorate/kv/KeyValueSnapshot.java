@@ -4,6 +4,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotView;
+import org.agrona.DirectBuffer;
 import org.agrona.ExpandableDirectByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -22,9 +23,28 @@ final class KeyValueSnapshot implements SnapshotView {
     private int next;
     private boolean isClosed;
 
+    /** Takes the entries of a record. */
+    @FunctionalInterface
+    interface EntryHandler {
+        /** The key begins at that offset, and its value follows it. */
+        void onEntry(DirectBuffer record, int key, int keyLength, int valueLength);
+    }
+
     KeyValueSnapshot(final KeyValueTable table) {
         this.table = table;
         pages = table.freeze();
+    }
+
+    /** Passes each entry of a record to the handler. */
+    static void read(final DirectBuffer record, final int offset, final int length,
+            final EntryHandler handler) {
+        int at = offset;
+        while (at < offset + length) {
+            final int keyLength = record.getInt(at, LITTLE_ENDIAN);
+            final int valueLength = record.getInt(at + Integer.BYTES, LITTLE_ENDIAN);
+            handler.onEntry(record, at + ENTRY_HEAD, keyLength, valueLength);
+            at += ENTRY_HEAD + keyLength + valueLength;
+        }
     }
 
     @Override

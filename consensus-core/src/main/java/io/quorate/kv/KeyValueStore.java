@@ -1,15 +1,16 @@
 package io.quorate.kv;
 
-import static java.nio.ByteOrder.LITTLE_ENDIAN;
-
 import io.quorate.kv.KeyValue.Status;
 import io.quorate.port.CloseableStateMachine;
 import io.quorate.port.GrowingStateMachine;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
 import io.quorate.port.UpgradeListener;
+import java.util.Arrays;
+import java.util.function.BiPredicate;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The store of {@code quorate node}: keys and values of any length that a command holds, with get,
@@ -35,9 +36,24 @@ public final class KeyValueStore
     private final StoredKey prefix = new StoredKey();
     private final StoredKey after = new StoredKey();
     private long upgradeIndex = Long.MAX_VALUE;
+    private Listener listener;                           // null while there is none
+
+    /** Learns of each change that a command makes, within that command. */
+    public interface Listener {
+        /** A key got a value, which follows it in the buffer. Both are valid only in the call. */
+        void onPut(DirectBuffer buffer, int keyOffset, int keyLength, int valueLength);
+
+        /** A key was removed. It is valid only in the call. */
+        void onDelete(DirectBuffer buffer, int keyOffset, int keyLength);
+    }
 
     /** Creates an empty store. */
     public KeyValueStore() {
+    }
+
+    /** Sets the listener, for a state machine that is built on this store; null for none. */
+    public void listen(final Listener next) {
+        listener = next;
     }
 
     @Override
@@ -61,7 +77,7 @@ public final class KeyValueStore
             return value(Status.OK, key, reply);
         }
         if (op == KeyValue.DELETE) {
-            return KeyValue.answer(delete(key), reply);
+            return KeyValue.answer(delete(key, command, offset), reply);
         }
         if (op == KeyValue.CAS && !isAsExpected(key, command, offset, length)) {
             return key == null ? KeyValue.answer(Status.MISMATCH, reply)
@@ -92,14 +108,20 @@ public final class KeyValueStore
         }
         table.setValue(key == null ? table.addMissed() : key, command,
                 offset + KeyValue.HEAD_LENGTH + keyLength, valueLength);
+        if (listener != null) {
+            listener.onPut(command, offset + KeyValue.HEAD_LENGTH, keyLength, valueLength);
+        }
         return Status.OK;
     }
 
-    private Status delete(final StoredKey key) {
+    private Status delete(final StoredKey key, final DirectBuffer command, final int offset) {
         if (key == null) {
             return Status.NOT_FOUND;
         }
         table.remove(key);
+        if (listener != null) {
+            listener.onDelete(command, offset + KeyValue.HEAD_LENGTH, key.length());
+        }
         return Status.OK;
     }
 
@@ -126,11 +148,40 @@ public final class KeyValueStore
             case KeyValue.LIST -> {
                 prefix.set(query, key, keyLength);
                 after.set(query, key + keyLength, KeyValue.valueLength(query, offset));
-                yield KeyPage.write(after.compareTo(prefix) < 0 ? table.keys().tailSet(prefix, true)
-                        : table.keys().tailSet(after, false), prefix, reply);
+                yield KeyPage.write(keysFromPrefix(), prefix, reply);
             }
             default -> KeyValue.answer(Status.MALFORMED, reply);
         };
+    }
+
+    /** The keys behind {@link #after}, from {@link #prefix} on. */
+    private Iterable<StoredKey> keysFromPrefix() {
+        return after.compareTo(prefix) < 0 ? table.keys().tailSet(prefix, true)
+                : table.keys().tailSet(after, false);
+    }
+
+    /**
+     * Shows copies of the keys that have a prefix, and of their values, in order.
+     *
+     * @param afterKey the key to begin behind; empty to begin with the first
+     * @param visitor  returns whether to go on; it must not change the store
+     * @return whether the visitor has taken all
+     */
+    public boolean scan(final byte[] keyPrefix, final byte[] afterKey,
+            final BiPredicate<byte[], byte[]> visitor) {
+        prefix.set(new UnsafeBuffer(keyPrefix), 0, keyPrefix.length);
+        after.set(new UnsafeBuffer(afterKey), 0, afterKey.length);
+        for (final StoredKey key : keysFromPrefix()) {
+            if (!key.startsWith(prefix)) {
+                break;
+            }
+            final byte[] value = new byte[key.valueLength];
+            table.values().copy(key.value, value.length, new UnsafeBuffer(value), 0);
+            if (!visitor.test(Arrays.copyOf(key.bytes(), key.length()), value)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** How many keys there are. */
@@ -173,16 +224,14 @@ public final class KeyValueStore
 
     @Override
     public void restore(final DirectBuffer record, final int offset, final int length) {
-        int at = offset;
-        while (at < offset + length) {
-            final int keyLength = record.getInt(at, LITTLE_ENDIAN);
-            final int valueLength = record.getInt(at + Integer.BYTES, LITTLE_ENDIAN);
-            final int key = at + KeyValueSnapshot.ENTRY_HEAD;
-            final StoredKey found = table.find(record, key, keyLength);
-            table.setValue(found == null ? table.addMissed() : found, record, key + keyLength,
-                    valueLength);
-            at = key + keyLength + valueLength;
-        }
+        KeyValueSnapshot.read(record, offset, length, this::restoreEntry);
+    }
+
+    private void restoreEntry(final DirectBuffer record, final int key, final int keyLength,
+            final int valueLength) {
+        final StoredKey found = table.find(record, key, keyLength);
+        table.setValue(found == null ? table.addMissed() : found, record, key + keyLength,
+                valueLength);
     }
 
     /** The memory outside the heap that the store holds, in use or not. */

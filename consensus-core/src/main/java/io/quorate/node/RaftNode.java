@@ -78,11 +78,25 @@ public final class RaftNode implements AutoCloseable {
      */
     public static RaftNode launch(final NodeConfig config, final StateMachine stateMachine,
             final NodeParts parts, final ErrorHandler onFailure) {
+        final RaftNode node;
         try {
-            return Uninterrupted.get(() -> new RaftNode(config, parts.groupOf(config),
+            node = Uninterrupted.get(() -> new RaftNode(config, parts.groupOf(config),
                     new NodeLauncher(config, parts).launch(stateMachine, onFailure)));
         } catch (final RuntimeException | Error e) {
             new StateMachineCloser(stateMachine).closeAfter(e);
+            throw e;
+        }
+        return node.announceTo(stateMachine.ability(LaunchListener.class));
+    }
+
+    private RaftNode announceTo(final LaunchListener listener) {
+        try {
+            if (listener != null) {
+                listener.onLaunched(this);
+            }
+            return this;
+        } catch (final RuntimeException | Error e) {
+            close();
             throw e;
         }
     }

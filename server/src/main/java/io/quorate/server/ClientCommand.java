@@ -12,6 +12,7 @@ import picocli.CommandLine.ScopeType;
     StoreCommand.Get.class, StoreCommand.Put.class, StoreCommand.Cas.class,
     StoreCommand.Delete.class, ListCommand.class,
     StatusCommand.class, ExplainCommand.class, CountersCommand.class, ReportCommand.class,
+    LockCommand.class, LeadCommand.class, WatchCommand.class,
     MembersCommand.class, TransferCommand.class, SnapshotCommand.class,
     BackupSaveCommand.Parent.class,
     FoundCommand.class, UpgradeCommand.class, SkipCommand.class},
@@ -38,7 +39,7 @@ import picocli.CommandLine.ScopeType;
             Answers go to standard output; reasons, warnings and progress to standard error.
             Exit codes: 0 done; 1 not done; 2 what was typed, or FILE, is wrong. With --json or
             --exit-codes also: 4 no such key; 5 no leader; 6 a member is down; 7 the value is not
-            the expected one; 8 it may or may not be done.""")
+            the expected one; 8 it may or may not be done; 9 a lock was lost, or not free.""")
 public final class ClientCommand extends Verb {
     @Parameters(index = "0", paramLabel = "FILE", description = "Names the members.")
     private Path file;
@@ -53,7 +54,7 @@ public final class ClientCommand extends Verb {
     private boolean isJson;
 
     @Option(names = "--exit-codes", scope = ScopeType.INHERIT,
-            description = "Tells failures apart by the exit codes 4 to 8.")
+            description = "Tells failures apart by the exit codes from 4 on.")
     private boolean hasExitCodes;
 
     @Override

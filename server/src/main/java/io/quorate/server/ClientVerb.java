@@ -34,6 +34,11 @@ abstract class ClientVerb implements Callable<Integer> {
         return TIMEOUT;
     }
 
+    /** The exit code after {@link #run} has returned. */
+    int exitCodeWhenDone() {
+        return ExitCode.OK;
+    }
+
     @Override
     public final Integer call() {
         final ClientCommand client = client();
@@ -42,7 +47,7 @@ abstract class ClientVerb implements Callable<Integer> {
         try {
             run(client.cluster(usualTimeout()), out);
             out.endAsDone();
-            return ExitCode.OK;
+            return exitCodeWhenDone();
         } catch (final RuntimeException e) {
             out.endAsFailed(Failure.of(e), e.getMessage());
             new CommandRunner(line.getOut(), line.getErr(), UnaryOperator.identity()).report(e);

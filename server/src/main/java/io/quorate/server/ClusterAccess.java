@@ -190,6 +190,11 @@ final class ClusterAccess {
         return cluster.connectTo(member, timeout);
     }
 
+    /** A client of this shard that follows the members wherever they are. */
+    QuorateClient connect() {
+        return connectThrough(cluster.members());
+    }
+
     /** A client that starts with those members, and learns of the others. */
     private QuorateClient connectThrough(final List<Peer> members) {
         return RemoteCluster.connect(cluster.client(shard).callTimeout(timeout), members);

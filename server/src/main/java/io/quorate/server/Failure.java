@@ -20,6 +20,8 @@ enum Failure {
     MISMATCH(7),
     /** The request may or may not have taken effect. */
     IN_DOUBT(8),
+    /** A lock was lost, or not granted in time. */
+    NOT_LOCKED(9),
     /** The key of the file lacks the right; nothing was done. */
     MISSING_RIGHT(10);
 

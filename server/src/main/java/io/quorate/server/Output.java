@@ -59,6 +59,11 @@ final class Output {
         out.flush();
     }
 
+    /** Whether standard output takes nothing more, as when the reader of its pipe has ended. */
+    boolean isBroken() {
+        return out.checkError();
+    }
+
     /** Prints a reason, a warning or progress. */
     void note(final String words) {
         out.flush();

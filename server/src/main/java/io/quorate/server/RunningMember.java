@@ -1,6 +1,6 @@
 package io.quorate.server;
 
-import io.quorate.kv.KeyValueStore;
+import io.quorate.locks.Coordinator;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.RaftNode;
@@ -31,7 +31,7 @@ interface RunningMember extends AutoCloseable {
     void close();
 
     static RunningMember ofOneGroup(final NodeConfig config) {
-        final RaftNode node = RaftNode.launch(config, new KeyValueStore(), failure -> {
+        final RaftNode node = RaftNode.launch(config, Coordinator.create(), failure -> {
             // the command tells it once the node has stopped
         });
         return new RunningMember() {
@@ -81,7 +81,7 @@ interface RunningMember extends AutoCloseable {
     }
 
     static RunningMember ofShards(final NodeConfig config) {
-        final ShardedNode node = ShardedNode.launch(config, shard -> new KeyValueStore());
+        final ShardedNode node = ShardedNode.launch(config, shard -> Coordinator.create());
         return new RunningMember() {
             @Override
             public int doWork() {

@@ -162,6 +162,20 @@ final class OperatedCluster implements AutoCloseable {
         awaitEnd(running.remove(id).destroyForcibly());
     }
 
+    /** Sends a member a signal, such as STOP. */
+    void signal(final int id, final String name) {
+        signal(running.get(id), name);
+    }
+
+    static void signal(final Process process, final String name) {
+        try {
+            assertEquals(0, awaitEnd(new ProcessBuilder("sh", "-c",
+                    "kill -s " + name + " " + process.pid()).start()));
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     static int awaitEnd(final Process process) {
         return process.onExit().orTimeout(2, TimeUnit.MINUTES).join().exitValue();
     }

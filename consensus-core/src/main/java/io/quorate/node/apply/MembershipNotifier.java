@@ -1,5 +1,6 @@
 package io.quorate.node.apply;
 
+import io.quorate.port.HistoryListener;
 import io.quorate.port.MembershipListener;
 import io.quorate.port.StateMachine;
 import io.quorate.raft.Configuration;
@@ -15,12 +16,14 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class MembershipNotifier {
     private final MembershipListener listener;           // null if the state machine has none
+    private final HistoryListener history;               // likewise
     private List<MembershipListener.Member> members = List.of();
     private DirectBuffer configuration = new UnsafeBuffer(new byte[0]);
     private boolean isTold;
 
     MembershipNotifier(final StateMachine stateMachine) {
         listener = stateMachine.ability(MembershipListener.class);
+        history = stateMachine.ability(HistoryListener.class);
     }
 
     /**
@@ -33,12 +36,15 @@ final class MembershipNotifier {
         isTold = false;
     }
 
-    /** A configuration was applied. */
+    /** A configuration was applied. One that an operator has forced begins a new history. */
     void onConfiguration(final DirectBuffer buffer, final int offset, final int length) {
         final UnsafeBuffer copy = new UnsafeBuffer(new byte[length]);
         copy.putBytes(0, buffer, offset, length);
         configuration = copy;
         isTold = false;
+        if (history != null && Configuration.decode(copy, 0, length).isForced()) {
+            history.onNewHistory();
+        }
         tell();
     }
 

@@ -142,10 +142,12 @@ public final class DutyCycle {
 
     /** When the node has something to do even if no message comes, by its own clock. */
     public long nextDeadlineNs() {
-        return apply.isBusy() ? nowNs
-                : pipeline.timeEntries.nextDeadlineNs(apply.applier.appliedIndex(),
-                        pipeline.forwarded.nextDeadlineNs(
-                                peerAddresses.nextDeadlineNs(health.nextDeadlineNs(nowNs))));
+        if (apply.isBusy()) {
+            return nowNs;
+        }
+        final long ofMemberNs = peerAddresses.nextDeadlineNs(health.nextDeadlineNs(nowNs));
+        return pipeline.timeEntries.nextDeadlineNs(apply.applier.appliedIndex(),
+                pipeline.forwarded.nextDeadlineNs(pipeline.reads.nextDeadlineNs(ofMemberNs)));
     }
 
     /** Any thread: when the newest full cycle began. The cycle does nothing for this. */

@@ -54,6 +54,7 @@ public final class PendingReads {
     private final MessageConsumer onReleased = this::onReleased;
     private final MessageConsumer onRefused = this::onRefused;
     private final ExpandableArrayBuffer record = new ExpandableArrayBuffer();
+    private final HeldQueries held;
     private final ReadGate gate = new ReadGate();
     private final int maxReplyLength;
     private ReplyBuffer reply;                           // null until a query needs it
@@ -74,6 +75,7 @@ public final class PendingReads {
         this.stateMachine = stateMachine;
         this.router = router;
         this.counters = counters;
+        held = new HeldQueries(stateMachine, clocks.monotonic());
         stalenessNs = limits.stalenessNs();
         reads = raft.reads();
         watch = new SuspendDetector(clocks, reads, gate, spanNs);
@@ -97,7 +99,7 @@ public final class PendingReads {
         } else if (!isWhole && level == ReadLevel.LOCAL) {
             refuse(Outcome.BACK_PRESSURED);
         } else if (isWhole && isFree(level)) {
-            answer(query, offset, length);
+            answer(query, offset, length, true);
         } else {
             refuseOutdated();
             answerTo(who, number);
@@ -167,7 +169,24 @@ public final class PendingReads {
             return refused;
         }
         gate.update(reads, applied);
-        return refused + waiting.consume(onReleased, limit);
+        return refused + waiting.consume(onReleased, limit) + answerHeld(limit);
+    }
+
+    private int answerHeld(final int limit) {
+        for (int count = 0; count < limit; count++) {
+            final HeldQueries.Query query = held.poll();
+            if (query == null) {
+                return count;
+            }
+            answerTo(query.requester(), query.correlation());
+            answer(query.bytes(), 0, query.bytes().capacity(), false);
+        }
+        return limit;
+    }
+
+    /** When the wait of a held query runs out; {@code otherwiseNs} if that is earlier. */
+    public long nextDeadlineNs(final long otherwiseNs) {
+        return held.nextDeadlineNs(otherwiseNs);
     }
 
     private boolean onReleased(final MutableDirectBuffer buffer, final int offset,
@@ -176,7 +195,7 @@ public final class PendingReads {
             return false;
         }
         remove(buffer, offset, length);
-        answer(buffer, offset + HEAD_LENGTH, length - HEAD_LENGTH);
+        answer(buffer, offset + HEAD_LENGTH, length - HEAD_LENGTH, true);
         return true;
     }
 
@@ -217,7 +236,8 @@ public final class PendingReads {
         send(outcome, 0, NOTHING, 0);
     }
 
-    private void answer(final DirectBuffer query, final int offset, final int length) {
+    private void answer(final DirectBuffer query, final int offset, final int length,
+            final boolean mayHold) {
         if (reply == null) {
             reply = new ReplyBuffer(maxReplyLength, 0);
         }
@@ -225,6 +245,9 @@ public final class PendingReads {
         try {
             if (senders != null) {
                 senders.announce(requester);
+            }
+            if (mayHold && held.hold(requester, correlation, query, offset, length)) {
+                return;
             }
             replied = stateMachine.query(query, offset, length, reply);
         } catch (final InternalError e) {                // a page of a mapped file that is gone

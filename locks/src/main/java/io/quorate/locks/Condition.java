@@ -1,0 +1,48 @@
+package io.quorate.locks;
+
+import io.quorate.client.QuorateClient;
+import io.quorate.locks.protocol.Op;
+import io.quorate.locks.protocol.Request;
+import io.quorate.locks.protocol.Response;
+import io.quorate.locks.protocol.Status;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * That a lock is held with a token. The cluster checks it when it applies a write, so no pause of
+ * the writer gets around it. It may be passed to other processes.
+ *
+ * @param lock  the name of the lock, or of the leadership
+ * @param token as {@link Lock#token} or {@link Term#token} gave it
+ */
+public record Condition(String lock, long token) {
+    /** Checks the name and the token. */
+    public Condition {
+        Names.check("a lock's name", lock);
+        if (token <= 0) {
+            throw new IllegalArgumentException("a token is above 0, not " + token);
+        }
+    }
+
+    /**
+     * Executes a command of the service's own state machine once, if the condition holds.
+     *
+     * @return the state machine's reply; or, as the cause of a failure, a {@link LockLostException}
+     *         or what {@link QuorateClient#submit(byte[])} fails with
+     */
+    public CompletableFuture<byte[]> submit(final QuorateClient client, final byte[] command) {
+        return client.submit(guard(Request.of(Op.GUARDED).withBody(command)).encode())
+                .thenApply(reply -> Store.bodyOf(check(Connection.decode(reply))));
+    }
+
+    Request guard(final Request request) {
+        return request.withName(lock).withNumber(token);
+    }
+
+    Response check(final Response response) {
+        if (response.status() == Status.NOT_HELD) {
+            throw new LockLostException("the write was refused: the lock '" + lock
+                    + "' is no longer held with token " + token);
+        }
+        return response;
+    }
+}

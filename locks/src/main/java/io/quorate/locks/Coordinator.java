@@ -1,0 +1,244 @@
+package io.quorate.locks;
+
+import io.quorate.kv.KeyValueStore;
+import io.quorate.locks.protocol.Request;
+import io.quorate.locks.protocol.Response;
+import io.quorate.locks.state.Checkpoints;
+import io.quorate.locks.state.Commands;
+import io.quorate.locks.state.OwnerMonitor;
+import io.quorate.locks.state.Queries;
+import io.quorate.locks.state.Snapshots;
+import io.quorate.locks.state.Tables;
+import io.quorate.node.LaunchListener;
+import io.quorate.node.RaftNode;
+import io.quorate.port.CloseableStateMachine;
+import io.quorate.port.ForwardingStateMachine;
+import io.quorate.port.GrowingStateMachine;
+import io.quorate.port.HistoryListener;
+import io.quorate.port.PersistentStateMachine;
+import io.quorate.port.SenderListener;
+import io.quorate.port.SnapshotView;
+import io.quorate.port.StateMachine;
+import io.quorate.port.TimedStateMachine;
+import io.quorate.port.TimerStateMachine;
+import io.quorate.port.Timers;
+import io.quorate.port.UpgradeListener;
+import io.quorate.port.WaitingStateMachine;
+import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+
+/**
+ * The state machine that {@link Session} and {@link Store} talk to. It adds sessions, locks,
+ * watches and a store of keys to a service's own state machine:
+ * <pre>
+ *   RaftNode node = RaftNode.launch(config, Coordinator.around(new Bank()));
+ * </pre>
+ * The service gets all its own commands, queries, timers and snapshots as before, and its directory
+ * opens as it is. Wrap it on all members before the first session is opened. The cluster must be
+ * upgraded, which each new one is.
+ */
+public final class Coordinator extends ForwardingStateMachine
+        implements
+            TimedStateMachine,
+            TimerStateMachine,
+            WaitingStateMachine,
+            GrowingStateMachine,
+            SenderListener,
+            UpgradeListener,
+            HistoryListener,
+            LaunchListener,
+            CloseableStateMachine {
+    private static final Response NOT_UPGRADED = Response.refused("the cluster is not upgraded;"
+            + " run \"quorate client FILE upgrade\" once all members have this build");
+
+    private final KeyValueStore ownStore;                // null if the service is the store
+    private final OwnerMonitor monitor = new OwnerMonitor();
+    private final Tables tables;
+    private final Commands commands;
+    private final Queries queries;
+    private final Snapshots snapshots;
+    private final TimedStateMachine timed;               // these are null if the service is none
+    private final GrowingStateMachine growing;
+    private final WaitingStateMachine waiting;
+    private final SenderListener senders;
+    private String sender = UNKNOWN;
+    private long upgradeIndex = Long.MAX_VALUE;
+
+    private Coordinator(final StateMachine service) {
+        super(service);
+        ownStore = service instanceof KeyValueStore ? null : new KeyValueStore();
+        tables = new Tables(ownStore == null ? (KeyValueStore) service : ownStore, monitor);
+        commands = new Commands(tables, service);
+        queries = new Queries(tables);
+        snapshots = new Snapshots(tables, service);
+        timed = service.ability(TimedStateMachine.class);
+        growing = service.ability(GrowingStateMachine.class);
+        waiting = service.ability(WaitingStateMachine.class);
+        senders = service.ability(SenderListener.class);
+    }
+
+    /** The state machine of {@code quorate node}: a coordinator around a {@link KeyValueStore}. */
+    public static Coordinator create() {
+        return around(new KeyValueStore());
+    }
+
+    /**
+     * Wraps a service's state machine. A {@link PersistentStateMachine} commits the coordinator's
+     * whole state with each checkpoint, so keep few keys in the {@link Store} beside one.
+     */
+    public static Coordinator around(final StateMachine service) {
+        return new Coordinator(service);
+    }
+
+    @Override
+    public void onSender(final String name) {
+        sender = name;
+        if (senders != null) {
+            senders.onSender(name);
+        }
+    }
+
+    @Override
+    public int apply(final long index, final DirectBuffer command, final int offset,
+            final int length, final MutableDirectBuffer reply) {
+        if (!Request.isOne(command, offset, length) || index <= upgradeIndex) {
+            return machine.apply(index, command, offset, length, reply);
+        }
+        return commands.apply(index, Request.decode(command, offset, length), sender, reply);
+    }
+
+    @Override
+    public int query(final DirectBuffer query, final int offset, final int length,
+            final MutableDirectBuffer reply) {
+        if (!Request.isOne(query, offset, length)) {
+            return machine.query(query, offset, length, reply);
+        }
+        return upgradeIndex == Long.MAX_VALUE ? NOT_UPGRADED.write(reply, 0)
+                : queries.answer(Request.decode(query, offset, length), reply);
+    }
+
+    @Override
+    public Wait waitOf(final DirectBuffer query, final int offset, final int length) {
+        if (Request.isOne(query, offset, length)) {
+            return queries.waitOf(Request.decode(query, offset, length));
+        }
+        return waiting == null ? null : waiting.waitOf(query, offset, length);
+    }
+
+    @Override
+    public void useWaker(final Consumer<Object> waker) {
+        tables.useWaker(waker);
+        tell(WaitingStateMachine.class, service -> service.useWaker(waker));
+    }
+
+    @Override
+    public void useTimers(final Timers timers) {
+        tables.useTimers(timers);
+        tell(TimerStateMachine.class, service -> service.useTimers(timers));
+    }
+
+    @Override
+    public void onTime(final long timeMs) {
+        tables.onTime(timeMs);
+        if (timed != null) {
+            timed.onTime(timeMs);
+        }
+    }
+
+    @Override
+    public void onTimer(final long id) {
+        if (!tables.onTimer(id) && machine.ability(TimerStateMachine.class) != null) {
+            machine.ability(TimerStateMachine.class).onTimer(id);
+        }
+    }
+
+    @Override
+    public void onUpgrade(final long index) {
+        upgradeIndex = index;
+        if (ownStore != null) {
+            ownStore.onUpgrade(index);
+        }
+        tell(UpgradeListener.class, service -> service.onUpgrade(index));
+    }
+
+    @Override
+    public void onNewHistory() {
+        tables.onNewHistory();
+        tell(HistoryListener.class, HistoryListener::onNewHistory);
+    }
+
+    @Override
+    public void onLaunched(final RaftNode node) {
+        monitor.start(node);
+        tell(LaunchListener.class, service -> service.onLaunched(node));
+    }
+
+    private <T> void tell(final Class<T> type, final Consumer<T> call) {
+        final T service = machine.ability(type);
+        if (service != null) {
+            call.accept(service);
+        }
+    }
+
+    @Override
+    public long items() {
+        return (growing == null ? 0 : growing.items()) + (ownStore == null ? 0 : ownStore.items());
+    }
+
+    @Override
+    public long usedBytes() {
+        return tables.usedBytes() + (growing == null ? 0 : growing.usedBytes())
+                + (ownStore == null ? 0 : ownStore.usedBytes());
+    }
+
+    @Override
+    public long addedBytes(final DirectBuffer command, final int offset, final int length) {
+        if (Request.isOne(command, offset, length)) {
+            return commands.addedBytes(Request.decode(command, offset, length));
+        }
+        return growing == null ? 0 : growing.addedBytes(command, offset, length);
+    }
+
+    @Override
+    public long replacedBytes(final DirectBuffer command, final int offset, final int length) {
+        if (Request.isOne(command, offset, length)) {
+            return commands.replacedBytes(Request.decode(command, offset, length));
+        }
+        return growing == null ? 0 : growing.replacedBytes(command, offset, length);
+    }
+
+    @Override
+    public SnapshotView snapshot() {
+        return snapshots.snapshot();
+    }
+
+    @Override
+    public void beginRestore() {
+        snapshots.beginRestore();
+    }
+
+    @Override
+    public void restore(final DirectBuffer record, final int offset, final int length) {
+        snapshots.restore(record, offset, length);
+    }
+
+    @Override
+    public <T> T ability(final Class<T> type) {
+        final T found = super.ability(type);
+        return type == PersistentStateMachine.class && found != null
+                ? type.cast(new Checkpoints((PersistentStateMachine) found, snapshots)) : found;
+    }
+
+    @Override
+    public void close() throws Exception {
+        monitor.close();
+        if (ownStore != null) {
+            ownStore.close();
+        }
+        final CloseableStateMachine service = machine.ability(CloseableStateMachine.class);
+        if (service != null) {
+            service.close();
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.quorate.locks;
+
+import java.util.concurrent.CompletableFuture;
+
+/** A lock that a {@link Session} was granted. Any thread may call it. */
+public final class Lock implements AutoCloseable {
+    private final Claim claim;
+    private final Connection connection;
+
+    Lock(final Claim claim) {
+        this.claim = claim;
+        connection = claim.lease.connection;
+    }
+
+    /**
+     * The fencing token: higher than that of every earlier holder.
+     *
+     * @throws LockLostException if the lock is no longer held
+     */
+    public long token() {
+        synchronized (connection) {
+            if (!claim.isHeld()) {
+                throw lost();
+            }
+            return claim.token();
+        }
+    }
+
+    /**
+     * The condition under which the cluster takes a write only while this lock is held.
+     *
+     * @throws LockLostException if the lock is no longer held
+     */
+    public Condition condition() {
+        return new Condition(claim.name, token());
+    }
+
+    /** Whether it is still held. A pause right after the call can end that unnoticed. */
+    public boolean isHeld() {
+        synchronized (connection) {
+            return claim.isHeld();
+        }
+    }
+
+    /**
+     * Releases it, and waits for the cluster for three seconds at most. A second call does nothing.
+     *
+     * @throws LockLostException if it was lost before, so another may have held it meanwhile
+     */
+    @Override
+    public void close() {
+        final CompletableFuture<Void> released = new CompletableFuture<>();
+        synchronized (connection) {
+            final LockLostException lost = claim.isReleased() || claim.isHeld() ? null : lost();
+            claim.release(() -> released.complete(null));
+            if (lost != null) {
+                throw lost;
+            }
+        }
+        Waits.forRelease(released);
+    }
+
+    private LockLostException lost() {
+        return new LockLostException("the lock '" + claim.name + "' is no longer held: "
+                + (claim.isReleased() ? "it was released"
+                        : claim.lease + " has ended, as " + claim.lease.endReason()));
+    }
+
+    @Override
+    public String toString() {
+        return "lock '" + claim.name + "'";
+    }
+}

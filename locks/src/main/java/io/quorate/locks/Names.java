@@ -1,0 +1,26 @@
+package io.quorate.locks;
+
+import io.quorate.locks.state.Commands;
+
+/** Checks the names of owners and locks, and watched keys. */
+final class Names {
+    private Names() {
+    }
+
+    /** Returns a text that is neither empty nor too long. */
+    static String check(final String what, final String text) {
+        if (text.isEmpty()) {
+            throw new IllegalArgumentException(what + " must not be empty");
+        }
+        return checkLength(what, text);
+    }
+
+    /** Returns a text that is not too long. */
+    static String checkLength(final String what, final String text) {
+        if (text.length() > Commands.NAME_LENGTH_MAX) {
+            throw new IllegalArgumentException(what + " must have " + Commands.NAME_LENGTH_MAX
+                    + " characters or less, not " + text.length());
+        }
+        return text;
+    }
+}

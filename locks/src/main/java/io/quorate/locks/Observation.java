@@ -1,0 +1,56 @@
+package io.quorate.locks;
+
+import io.quorate.locks.protocol.Op;
+import io.quorate.locks.protocol.Request;
+import io.quorate.locks.protocol.Response;
+import io.quorate.locks.protocol.Status;
+import java.lang.System.Logger.Level;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Tells an observer who holds a lock, whenever that differs from what it was told last. */
+final class Observation implements Registration {
+    /** A token that no lock has. */
+    static final long UNKNOWN = -1;
+
+    private final Connection connection;
+    private final String name;
+    private final Consumer<Optional<Holder>> observer;
+    private long token = UNKNOWN;
+    private volatile boolean isClosed;
+
+    Observation(final Connection connection, final String name,
+            final Consumer<Optional<Holder>> observer) {
+        this.connection = connection;
+        this.name = name;
+        this.observer = observer;
+    }
+
+    static Optional<Holder> holderOf(final Response response) {
+        return response.number() == 0 ? Optional.empty()
+                : Optional.of(new Holder(response.text(), response.number()));
+    }
+
+    void start() {
+        if (!isClosed) {
+            connection.await(Request.of(Op.HOLDER).withName(name).withNumber(token),
+                    response -> response.number() != token, () -> !isClosed, this::onResponse);
+        }
+    }
+
+    private void onResponse(final Response response) {
+        if (response.status() != Status.OK) {
+            SystemScheduler.LOGGER.log(Level.WARNING,
+                    "'" + name + "' is no longer observed: " + response.text());
+            return;
+        }
+        token = response.number();
+        connection.deliver(() -> SystemScheduler.logged("the observer of '" + name + "'",
+                () -> observer.accept(holderOf(response))), this::start);
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+    }
+}

@@ -1,0 +1,9 @@
+package io.quorate.locks;
+
+/** Something that goes on in the background until it is closed, or its {@link Session} is. */
+@FunctionalInterface
+public interface Registration extends AutoCloseable {
+    /** Ends it. Idempotent. */
+    @Override
+    void close();
+}

@@ -1,0 +1,298 @@
+package io.quorate.locks;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.quorate.client.QuorateClient;
+import io.quorate.locks.protocol.Keys;
+import io.quorate.locks.protocol.Op;
+import io.quorate.locks.protocol.Response;
+import io.quorate.locks.protocol.Status;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * A process's presence in the cluster, which holds locks, leads and watches.
+ * <pre>
+ *   try (Session session = Session.open(client, "worker-17")) {
+ *       session.lead("scheduler", term -&gt; runUntilInterrupted(term.token()));
+ *       try (Lock lock = session.lock("invoice-4711")) {
+ *           Store.of(client).put("invoice-4711", "paid", lock.condition());
+ *       }
+ *       session.watch("config/", change -&gt; reload(change.key(), change.value()));
+ *   }
+ * </pre>
+ * It is kept alive in the background. If that fails for nine tenths of its timeout it is lost for
+ * good, with its locks and keys, and its calls throw {@link SessionLostException}. What
+ * {@link #lead}, {@link #observe} and {@link #watch} have begun goes on until it is closed.
+ *
+ * <p><b>Code that runs on after a pause does not know of the loss.</b> Only a {@link Condition} or
+ * a token stops its writes.
+ *
+ * <p>Any thread may call it but the client's own, as in a callback of the client.
+ */
+public final class Session implements AutoCloseable {
+    private static final long OPEN_SECONDS = 30;
+
+    private final Lease lease;
+    private final Connection connection;
+    private final Store store;
+    private final OwnerListener listener;                // null if it does not listen
+    private final Set<LeaderThread> leaders = new LinkedHashSet<>();
+    private final Set<Registration> readers = new LinkedHashSet<>();
+    private boolean isClosed;
+
+    Session(final Lease lease, final Store store, final OwnerListener listener) {
+        this.lease = lease;
+        this.store = store;
+        this.listener = listener;
+        connection = lease.connection;
+    }
+
+    /**
+     * Opens a session with a timeout of 10 s; see {@link SessionBuilder#open}.
+     *
+     * @param client stays the caller's, and must be closed after the session
+     * @param owner  a name for observers, such as a host's; it need not be unique
+     */
+    public static Session open(final QuorateClient client, final String owner) {
+        return builder(client, owner).open();
+    }
+
+    /** Starts to set up a session. */
+    public static SessionBuilder builder(final QuorateClient client, final String owner) {
+        return new SessionBuilder(client, owner);
+    }
+
+    Session opened() {
+        final CompletableFuture<String> failure = new CompletableFuture<>();
+        synchronized (connection) {
+            lease.onEnd(() -> failure.complete(lease.endReason()));
+            lease.open(() -> failure.complete(null));
+        }
+        final String reason = failure.completeOnTimeout("the cluster has not answered within half"
+                + " its timeout for " + OPEN_SECONDS + " s", OPEN_SECONDS, TimeUnit.SECONDS).join();
+        if (reason != null) {
+            close();
+            throw new IllegalStateException(lease + " was not opened: " + reason);
+        }
+        return this;
+    }
+
+    /** Whether it is neither lost nor closed. A pause right after the call can end it unnoticed. */
+    public boolean isOpen() {
+        synchronized (connection) {
+            return lease.isAlive() && !isClosed;
+        }
+    }
+
+    /** Tells once, on another thread, why the session was lost; also if it is lost already. */
+    public void onLost(final Consumer<String> handler) {
+        synchronized (connection) {
+            lease.onEnd(() -> {
+                final String reason = lease.endReason();
+                if (!isClosed) {
+                    connection.scheduler.execute(() -> handler.accept(reason));
+                }
+            });
+        }
+    }
+
+    /**
+     * Waits for a lock; those who asked first get it first. It is not reentrant: a second call
+     * waits for the first one's release, also in the same session.
+     *
+     * @throws InterruptedException  the place in the queue is given up
+     * @throws IllegalStateException if the cluster refuses, as when its state is full
+     */
+    public Lock lock(final String name) throws InterruptedException {
+        return acquire(name, Op.LOCK, Long.MAX_VALUE).orElseThrow();
+    }
+
+    /** Takes a lock if it is free. */
+    public Optional<Lock> tryLock(final String name) throws InterruptedException {
+        return acquire(name, Op.TRY_LOCK, Long.MAX_VALUE);
+    }
+
+    /** Waits for a lock for that long at most, the way to the cluster and back included. */
+    public Optional<Lock> tryLock(final String name, final Duration timeout)
+            throws InterruptedException {
+        return timeout.isZero() ? tryLock(name)
+                : acquire(name, Op.LOCK, TimeUnit.NANOSECONDS.convert(timeout));
+    }
+
+    private Optional<Lock> acquire(final String name, final Op op, final long timeoutNs)
+            throws InterruptedException {
+        final Claim claim = new Claim(lease, Names.check("a lock's name", name));
+        final CountDownLatch decided = new CountDownLatch(1);
+        synchronized (connection) {
+            requireOpen();
+            claim.request(op, decided::countDown);
+        }
+        try {
+            decided.await(timeoutNs, TimeUnit.NANOSECONDS);
+        } catch (final InterruptedException e) {
+            synchronized (connection) {
+                claim.release(() -> {});
+            }
+            throw e;
+        }
+        return lockOf(claim);
+    }
+
+    private Optional<Lock> lockOf(final Claim claim) {
+        synchronized (connection) {
+            if (claim.isHeld()) {
+                return Optional.of(new Lock(claim));
+            }
+            claim.release(() -> {});
+            requireOpen();
+            if (claim.refusal() != null) {
+                throw new IllegalStateException("the lock '" + claim.name + "' was refused: "
+                        + claim.refusal());
+            }
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Competes to lead, and returns at once. Leadership is the lock of that name. After each term
+     * it queues again, in a new session if this one is lost, but only when the leader has returned.
+     *
+     * @return ends it; that interrupts the leader, and waits for it to return
+     */
+    public Registration lead(final String name, final Leader leader) {
+        final LeaderThread thread =
+                new LeaderThread(lease, Names.check("a lock's name", name), leader);
+        synchronized (connection) {
+            requireOpen();
+            leaders.add(thread);
+            thread.compete();
+        }
+        return () -> {
+            thread.close();
+            synchronized (connection) {
+                leaders.remove(thread);
+            }
+        };
+    }
+
+    /**
+     * Tells who leads, or holds a lock: at once, and after each change. The calls come one at a
+     * time, on another thread; a short term between two of them may be left out.
+     */
+    public Registration observe(final String name, final Consumer<Optional<Holder>> observer) {
+        final Observation observation =
+                new Observation(connection, Names.check("a lock's name", name), observer);
+        return register(observation, observation::start);
+    }
+
+    /** Tells the present state of the keys with a prefix, then each change, once and in order. */
+    public Registration watch(final String prefix, final Watcher watcher) {
+        return watch(prefix, 0, watcher);
+    }
+
+    /**
+     * Tells each change after a version of an earlier watch of the same prefix; or the present
+     * state, if those are no longer known or the version is 0.
+     */
+    public Registration watch(final String prefix, final long version, final Watcher watcher) {
+        return watch(new Keys(Names.checkLength("a prefix", prefix), true), version, watcher);
+    }
+
+    private Registration watch(final Keys keys, final long version, final Watcher watcher) {
+        final Watch watch = new Watch(connection, keys, version, watcher);
+        return register(watch, watch::start);
+    }
+
+    /** As {@link #watch(String, Watcher)}, for one key. */
+    public Registration watchKey(final String key, final Watcher watcher) {
+        return watchKey(key, 0, watcher);
+    }
+
+    /** As {@link #watch(String, long, Watcher)}, for one key. */
+    public Registration watchKey(final String key, final long version, final Watcher watcher) {
+        return watch(new Keys(Names.check("a watched key", key), false), version, watcher);
+    }
+
+    private Registration register(final Registration reader, final Runnable start) {
+        synchronized (connection) {
+            requireOpen();
+            readers.add(reader);
+            start.run();
+        }
+        return () -> {
+            synchronized (connection) {
+                reader.close();
+                readers.remove(reader);
+            }
+        };
+    }
+
+    /** Puts a key into the {@link Store} that goes with this session, unless it is put again. */
+    public void put(final String key, final String value) {
+        put(key, value.getBytes(UTF_8));
+    }
+
+    /** The same with bytes. */
+    public void put(final String key, final byte[] value) {
+        final long id;
+        synchronized (connection) {
+            requireOpen();
+            id = lease.request(Op.WRITE).session();
+        }
+        final Response response = store.write(Store.putOf(key, value).withSession(id));
+        if (response.status() == Status.NO_SESSION) {
+            synchronized (connection) {
+                lease.onRefusal(response);
+                requireOpen();
+            }
+        }
+        Store.replyOf(response);
+    }
+
+    private void requireOpen() {
+        if (!isOpen()) {
+            throw new SessionLostException(lease + " has ended, as "
+                    + (isClosed ? "it was closed" : lease.endReason()));
+        }
+    }
+
+    /**
+     * Ends all watches, interrupts the leaders and waits for them to return, and then frees the
+     * session's locks and keys. Idempotent.
+     */
+    @Override
+    public void close() {
+        final List<LeaderThread> closing;
+        synchronized (connection) {
+            if (isClosed) {
+                return;
+            }
+            isClosed = true;
+            readers.forEach(Registration::close);
+            closing = List.copyOf(leaders);
+            closing.forEach(LeaderThread::beginClose);
+        }
+        closing.forEach(LeaderThread::close);
+        final CompletableFuture<Void> closed = new CompletableFuture<>();
+        synchronized (connection) {
+            lease.close(() -> closed.complete(null));
+        }
+        Waits.forRelease(closed);
+        if (listener != null) {
+            listener.close();
+        }
+    }
+
+    @Override
+    public String toString() {
+        return lease.toString();
+    }
+}

@@ -1,0 +1,118 @@
+package io.quorate.locks;
+
+import io.quorate.client.QuorateClient;
+import io.quorate.locks.protocol.Op;
+import io.quorate.locks.protocol.Request;
+import io.quorate.locks.state.Commands;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+
+/** Sets up a {@link Session} and opens it. For one thread at a time. */
+public final class SessionBuilder {
+    private final QuorateClient client;
+    private final String owner;
+    private long timeoutMs = 10_000;
+    private boolean isListening = true;
+    private boolean isUnshared = true;
+    private InetSocketAddress bound;                     // null: any port towards the members
+    private InetSocketAddress advertised;                // null: where it is bound
+
+    SessionBuilder(final QuorateClient client, final String owner) {
+        this.client = client;
+        this.owner = Names.check("an owner's name", owner);
+    }
+
+    /**
+     * The silence after which the cluster ends the session: 100 ms to a day, 10 s by default. The
+     * session outlasts a pause or a failover of half that time.
+     */
+    public SessionBuilder timeout(final Duration timeout) {
+        timeoutMs = timeout.toMillis();
+        if (timeoutMs < Commands.TIMEOUT_MS_MIN || timeoutMs > Commands.TIMEOUT_MS_MAX) {
+            throw new IllegalArgumentException("a session's timeout must be 100 ms to a day, not "
+                    + timeoutMs + " ms");
+        }
+        return this;
+    }
+
+    /**
+     * The TCP address at which members watch this process. By default it is a free port of the
+     * interface that leads to them.
+     */
+    public SessionBuilder listenAt(final InetSocketAddress address) {
+        return listenAt(address, null);
+    }
+
+    /** The same where members reach it by another address, as through a mapped port. */
+    public SessionBuilder listenAt(final InetSocketAddress address,
+            final InetSocketAddress forMembers) {
+        final InetSocketAddress reached = forMembers == null ? address : forMembers;
+        if (address.isUnresolved() || reached.isUnresolved()
+                || reached.getAddress().isAnyLocalAddress()) {
+            throw new IllegalArgumentException("members cannot connect to " + reached
+                    + "; give an IP address of this host, or a name that has one");
+        }
+        bound = address;
+        advertised = forMembers;
+        return this;
+    }
+
+    /** Opens no port, so only the timeout ends the session of a process that has died. */
+    public SessionBuilder withoutListener() {
+        isListening = false;
+        return this;
+    }
+
+    /**
+     * Whether members learn of a kill before this process has freed its memory and closed its other
+     * files, as {@code detector.link-unshare} has it; true by default. It takes JDK 22 or newer.
+     */
+    public SessionBuilder unshared(final boolean isOn) {
+        isUnshared = isOn;
+        return this;
+    }
+
+    /**
+     * Opens the session.
+     *
+     * @throws io.quorate.client.ClientException if the cluster does not answer
+     * @throws IllegalStateException             if it has no {@link Coordinator}, is not upgraded,
+     *                                           or refuses the session
+     * @throws UncheckedIOException              if the address to listen at cannot be used
+     */
+    public Session open() {
+        final Store store = Store.of(client);
+        store.checkCoordinator();
+        final OwnerListener listener = isListening ? listen() : null;
+        Request opening = Request.of(Op.OPEN).withName(owner).withMs(timeoutMs);
+        if (listener != null) {
+            opening = opening.withNumber(listener.id).withBody(OwnerListener
+                    .textOf(advertised == null ? listener.address : advertised)
+                    .getBytes(StandardCharsets.UTF_8));
+        }
+        return new Session(new Lease(new Connection(client, SystemScheduler.INSTANCE), opening),
+                store, listener).opened();
+    }
+
+    /** Null if there is no default address to listen at. */
+    private OwnerListener listen() {
+        try {
+            return OwnerListener.open(new OwnerListener.Place(bound != null ? bound
+                    : new InetSocketAddress(OwnerListener.localAddressTo(
+                            Waits.forCall(client.members()).configuration().members().get(0)
+                                    .address()), 0), isUnshared));
+        } catch (final IOException e) {
+            if (bound != null) {
+                throw new UncheckedIOException("a session cannot listen at " + bound + ": "
+                        + e.getMessage() + "; free the port, or choose another", e);
+            }
+            SystemScheduler.LOGGER.log(Level.WARNING, "a session cannot listen, so only its timeout"
+                    + " will notice the end of this process: " + e.getMessage());
+            return null;
+        }
+    }
+}

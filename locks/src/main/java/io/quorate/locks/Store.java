@@ -1,0 +1,163 @@
+package io.quorate.locks;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.quorate.client.ClientException;
+import io.quorate.client.QuorateClient;
+import io.quorate.kv.KeyValue;
+import io.quorate.locks.protocol.Op;
+import io.quorate.locks.protocol.Request;
+import io.quorate.locks.protocol.Response;
+import io.quorate.locks.protocol.Status;
+import io.quorate.node.Outcome;
+import io.quorate.node.ReadLevel;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The keys that sessions watch: those of {@code quorate node}, or of a {@link Coordinator} beside a
+ * service's own state. Any thread may call it.
+ *
+ * <p>Calls wait for the answer. They throw a {@link ClientException} as the
+ * client does, and an {@link IllegalStateException} if the cluster has no coordinator.
+ */
+public final class Store {
+    private final QuorateClient client;
+    private volatile boolean isChecked;
+
+    private Store(final QuorateClient client) {
+        this.client = client;
+    }
+
+    /** The store of that client's cluster. */
+    public static Store of(final QuorateClient client) {
+        return new Store(client);
+    }
+
+    /** The value of a key as text, after all writes that were answered before. */
+    public Optional<String> get(final String key) {
+        return getBytes(key).map(value -> new String(value, UTF_8));
+    }
+
+    /** The same as bytes. */
+    public Optional<byte[]> getBytes(final String key) {
+        return Optional.ofNullable(KeyValue.value(
+                replyOf(read(Request.of(Op.READ).withBody(KeyValue.get(key))))));
+    }
+
+    /** Sets the value of a key, for good. */
+    public void put(final String key, final String value) {
+        put(key, value.getBytes(UTF_8));
+    }
+
+    /** The same with bytes. */
+    public void put(final String key, final byte[] value) {
+        replyOf(write(putOf(key, value)));
+    }
+
+    /**
+     * Sets the value of a key if a lock is still held.
+     *
+     * @throws LockLostException if it is not; nothing was written
+     */
+    public void put(final String key, final String value, final Condition condition) {
+        put(key, value.getBytes(UTF_8), condition);
+    }
+
+    /** The same with bytes. */
+    public void put(final String key, final byte[] value, final Condition condition) {
+        replyOf(condition.check(write(condition.guard(putOf(key, value)))));
+    }
+
+    /**
+     * Sets the value of a key, which is removed after a time unless it is put again. Time without a
+     * leader does not count.
+     */
+    public void put(final String key, final String value, final Duration timeToLive) {
+        put(key, value.getBytes(UTF_8), timeToLive);
+    }
+
+    /** The same with bytes. */
+    public void put(final String key, final byte[] value, final Duration timeToLive) {
+        if (timeToLive.toMillis() < 1) {
+            throw new IllegalArgumentException("a time to live is 1 ms or more, not " + timeToLive);
+        }
+        replyOf(write(putOf(key, value).withMs(timeToLive.toMillis())));
+    }
+
+    /** Removes a key; returns false if there was none. */
+    public boolean delete(final String key) {
+        return KeyValue.status(replyOf(write(deleteOf(key)))) == KeyValue.Status.OK;
+    }
+
+    /**
+     * Removes a key if a lock is still held; returns false if there was no such key.
+     *
+     * @throws LockLostException if it is not; nothing was removed
+     */
+    public boolean delete(final String key, final Condition condition) {
+        return KeyValue.status(replyOf(condition.check(
+                write(condition.guard(deleteOf(key)))))) == KeyValue.Status.OK;
+    }
+
+    /** Who holds a lock, or leads, now; empty if nobody does. */
+    public Optional<Holder> holder(final String name) {
+        final Response response = read(Request.of(Op.HOLDER).withNumber(Observation.UNKNOWN)
+                .withName(Names.check("a lock's name", name)));
+        bodyOf(response);
+        return Observation.holderOf(response);
+    }
+
+    static Request putOf(final String key, final byte[] value) {
+        if (key.isEmpty()) {
+            throw new IllegalArgumentException("a key must not be empty");
+        }
+        return Request.of(Op.WRITE).withBody(KeyValue.put(key.getBytes(UTF_8), value));
+    }
+
+    private static Request deleteOf(final String key) {
+        return Request.of(Op.WRITE).withBody(KeyValue.delete(key));
+    }
+
+    /** Asks by a query first: a command that a state machine does not know could stop it. */
+    void checkCoordinator() {
+        if (!isChecked) {
+            bodyOf(read(Request.of(Op.CHECK)));
+            isChecked = true;
+        }
+    }
+
+    private Response read(final Request query) {
+        try {
+            return Connection.decode(
+                    Waits.forCall(client.read(ReadLevel.LINEARIZABLE, query.encode())));
+        } catch (final ClientException e) {
+            if (e.outcome() == Outcome.UNSUPPORTED) {
+                throw new IllegalStateException(Connection.NO_COORDINATOR, e);
+            }
+            throw e;
+        }
+    }
+
+    Response write(final Request command) {
+        checkCoordinator();
+        return Connection.decode(Waits.forCall(client.submit(command.encode())));
+    }
+
+    static byte[] bodyOf(final Response response) {
+        if (response.status() != Status.OK) {
+            throw new IllegalStateException(response.text());
+        }
+        return response.body();
+    }
+
+    /** The store's own reply within a response. */
+    static byte[] replyOf(final Response response) {
+        final byte[] reply = bodyOf(response);
+        final KeyValue.Status status = KeyValue.status(reply);
+        if (status != KeyValue.Status.OK && status != KeyValue.Status.NOT_FOUND) {
+            throw new IllegalStateException("the store answers " + status);
+        }
+        return reply;
+    }
+}

@@ -1,0 +1,34 @@
+package io.quorate.locks;
+
+/** One period of leadership. Any thread may call it. */
+public final class Term {
+    private final Claim claim;
+    private final Condition condition;
+
+    Term(final Claim claim) {
+        this.claim = claim;
+        condition = new Condition(claim.name, claim.token());
+    }
+
+    /** The fencing token: higher than that of every earlier term. */
+    public long token() {
+        return condition.token();
+    }
+
+    /** The condition under which the cluster takes a write only while this term lasts. */
+    public Condition condition() {
+        return condition;
+    }
+
+    /** Whether the term still lasts. A pause right after the call can end it unnoticed. */
+    public boolean isValid() {
+        synchronized (claim.lease.connection) {
+            return claim.isHeld();
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "term " + token() + " of '" + claim.name + "'";
+    }
+}

@@ -1,0 +1,25 @@
+package io.quorate.locks.protocol;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** What a watch covers: one key, or all keys with a prefix. */
+public record Keys(String text, boolean isPrefix) {
+    /** Reads what {@link #encode} has written; any text is taken. */
+    public static Keys decode(final String name) {
+        return new Keys(name.isEmpty() ? "" : name.substring(1), !name.startsWith("="));
+    }
+
+    /** As the name of a {@link Request}. */
+    public String encode() {
+        return (isPrefix ? "*" : "=") + text;
+    }
+
+    public byte[] bytes() {
+        return text.getBytes(UTF_8);
+    }
+
+    @Override
+    public String toString() {
+        return (isPrefix ? "the prefix '" : "the key '") + text + "'";
+    }
+}

@@ -1,0 +1,53 @@
+package io.quorate.locks.state;
+
+import io.quorate.locks.protocol.KeyChange;
+import io.quorate.locks.protocol.Keys;
+import java.util.Collection;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/** The recent changes of watched keys, shared by all their watchers, whose topic it is. */
+final class Feed {
+    final Keys keys;
+    final long deadline;
+    private final NavigableMap<Long, KeyChange> changes = new TreeMap<>();
+    private long base;                           // all changes after this version are here
+
+    Feed(final Keys keys, final long deadline, final long base) {
+        this.keys = keys;
+        this.deadline = deadline;
+        this.base = base;
+    }
+
+    long base() {
+        return base;
+    }
+
+    /** The version of the present state of its keys. */
+    long version() {
+        return changes.isEmpty() ? base : changes.lastKey();
+    }
+
+    /**
+     * Whether a watcher can go on from a version. It must be one that this feed has given out, as
+     * one of a lost history may lie between them.
+     */
+    boolean knows(final long version) {
+        return version == base || changes.containsKey(version);
+    }
+
+    Collection<KeyChange> after(final long version) {
+        return changes.tailMap(version, false).values();
+    }
+
+    void add(final KeyChange change) {
+        changes.put(change.version(), change);
+    }
+
+    /** Drops the change of that version, if it is the oldest one. */
+    void drop(final long version) {
+        if (changes.remove(version) != null) {
+            base = version;
+        }
+    }
+}

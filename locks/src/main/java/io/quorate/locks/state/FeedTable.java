@@ -1,0 +1,169 @@
+package io.quorate.locks.state;
+
+import io.quorate.locks.protocol.KeyChange;
+import io.quorate.locks.protocol.Keys;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Keeps the changes of watched keys. Members know nothing of single watchers, who ask for what
+ * follows their version, so a slow one costs nothing. The feeds are part of the replicated state,
+ * so that any member can answer, also after a restart. All share one budget, beyond which the
+ * oldest changes go. Budget and lifetime belong to the log's format.
+ */
+final class FeedTable {
+    static final long FEED_LIFETIME_MS = 600_000;
+    static final long CHANGES_BYTES_MAX = 4 << 20;
+    private static final int CHANGE_BYTES = 192;         // beside key and value
+    private static final int FEED_BYTES = 256;           // for each byte of its keys, and one more
+
+    private record Kept(KeyChange change, List<Feed> feeds) {
+        long bytes() {
+            return change.length() + (long) CHANGE_BYTES;
+        }
+    }
+
+    private final Map<Keys, Feed> feeds = new LinkedHashMap<>();
+    private final Deque<Kept> kept = new ArrayDeque<>();
+    private final List<Feed> covering = new ArrayList<>();
+    private final Versions versions;
+    private final Deadlines deadlines;
+    private final Consumer<Object> waker;
+    private FeedIndex index = new FeedIndex();
+    private long changesBytes;
+    private long feedsBytes;
+
+    FeedTable(final Versions versions, final Deadlines deadlines, final Consumer<Object> waker) {
+        this.versions = versions;
+        this.deadlines = deadlines;
+        this.waker = waker;
+    }
+
+    static long bytesOf(final Keys keys) {
+        return FEED_BYTES * (keys.bytes().length + 1L);
+    }
+
+    /** The feed of these keys; null if they are not watched. */
+    Feed find(final Keys keys) {
+        return feeds.get(keys);
+    }
+
+    /** Begins a feed, or prolongs its life. */
+    Feed watch(final Keys keys) {
+        if (!feeds.containsKey(keys)) {
+            final long version = versions.next();
+            add(new Feed(keys, version, version));
+        }
+        final Feed feed = feeds.get(keys);
+        deadlines.set(feed.deadline, FEED_LIFETIME_MS);
+        return feed;
+    }
+
+    private void add(final Feed feed) {
+        feeds.put(feed.keys, feed);
+        index.set(feed.keys, feed);
+        feedsBytes += bytesOf(feed.keys);
+        deadlines.register(feed.deadline, () -> remove(feed));
+    }
+
+    private void remove(final Feed feed) {
+        feeds.remove(feed.keys);
+        index.set(feed.keys, null);
+        feedsBytes -= bytesOf(feed.keys);
+        deadlines.cancel(feed.deadline);
+        waker.accept(feed);
+    }
+
+    void removeAll() {
+        List.copyOf(feeds.values()).forEach(this::remove);
+        clear();
+    }
+
+    /**
+     * A key was put or removed. Allocates nothing if it is not watched.
+     *
+     * @param valueLength of the value behind the key; -1 if the key was removed
+     */
+    void onChange(final DirectBuffer buffer, final int offset, final int keyLength,
+            final int valueLength) {
+        covering.clear();
+        index.collect(buffer, offset, keyLength, covering);
+        if (covering.isEmpty()) {
+            return;
+        }
+        keep(new KeyChange(versions.next(), copy(buffer, offset, keyLength),
+                valueLength < 0 ? null : copy(buffer, offset + keyLength, valueLength)));
+        covering.forEach(waker);
+        while (changesBytes > CHANGES_BYTES_MAX) {
+            final Kept oldest = kept.remove();
+            changesBytes -= oldest.bytes();
+            oldest.feeds.forEach(feed -> feed.drop(oldest.change.version()));
+        }
+    }
+
+    static byte[] copy(final DirectBuffer buffer, final int offset, final int length) {
+        final byte[] bytes = new byte[length];
+        buffer.getBytes(offset, bytes);
+        return bytes;
+    }
+
+    private void keep(final KeyChange change) {
+        final Kept entry = new Kept(change, List.copyOf(covering));
+        entry.feeds.forEach(feed -> feed.add(change));
+        kept.add(entry);
+        changesBytes += entry.bytes();
+    }
+
+    boolean isEmpty() {
+        return feeds.isEmpty();
+    }
+
+    /** Without the changes, whose budget is fixed. */
+    long usedBytes() {
+        return feedsBytes;
+    }
+
+    void clear() {
+        feeds.clear();
+        kept.clear();
+        index = new FeedIndex();
+        changesBytes = 0;
+        feedsBytes = 0;
+    }
+
+    void write(final DataOutput out) throws IOException {
+        out.writeInt(feeds.size());
+        for (final Feed feed : feeds.values()) {
+            out.writeUTF(feed.keys.encode());
+            out.writeLong(feed.deadline);
+            out.writeLong(feed.base());
+        }
+        final byte[] changes = KeyChange.encode(kept.stream().map(Kept::change).toList());
+        out.writeInt(changes.length);
+        out.write(changes);
+    }
+
+    void read(final DataInput in) throws IOException {
+        for (int left = in.readInt(); left > 0; left--) {
+            add(new Feed(Keys.decode(in.readUTF()), in.readLong(), in.readLong()));
+        }
+        final byte[] changes = new byte[in.readInt()];
+        in.readFully(changes);
+        for (final KeyChange change : KeyChange.decode(changes)) {
+            covering.clear();
+            index.collect(new UnsafeBuffer(change.key()), 0, change.key().length, covering);
+            covering.removeIf(feed -> feed.base() >= change.version());
+            keep(change);
+        }
+    }
+}

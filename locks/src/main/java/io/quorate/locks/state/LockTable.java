@@ -1,0 +1,152 @@
+package io.quorate.locks.state;
+
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * The locks: for each name a queue of claims, of which the first holds the lock. A lock without
+ * claims takes no memory. A change of hands wakes the next claim and the lock's observers.
+ */
+final class LockTable {
+    /** An estimate of what a claim takes beside its name. */
+    static final int CLAIM_BYTES = 400;
+
+    /** A session's place in the queue of a lock. It is the topic of its owner's queries. */
+    static final class Claim {
+        final long session;
+        final long number;
+        final String name;
+        long token;                              // 0 while it waits
+
+        Claim(final long session, final long number, final String name) {
+            this.session = session;
+            this.number = number;
+            this.name = name;
+        }
+    }
+
+    /** The topic of queries that wait for another holder of a lock. */
+    record HolderOf(String name) {
+    }
+
+    private final Map<String, Set<Claim>> queues = new LinkedHashMap<>();
+    private final Map<Long, Map<Long, Claim>> bySession = new HashMap<>();
+    private final Versions versions;
+    private final Consumer<Object> waker;
+    private long usedBytes;
+
+    LockTable(final Versions versions, final Consumer<Object> waker) {
+        this.versions = versions;
+        this.waker = waker;
+    }
+
+    /** That claim of a session; null if there is none. */
+    Claim find(final long session, final long number) {
+        return bySession.getOrDefault(session, Map.of()).get(number);
+    }
+
+    /** The claim that holds a lock; null if it is free. */
+    Claim holder(final String name) {
+        final Set<Claim> queue = queues.get(name);
+        return queue == null ? null : queue.iterator().next();
+    }
+
+    /** The token of a lock's holder; 0 if it is free. */
+    long token(final String name) {
+        final Claim holder = holder(name);
+        return holder == null ? 0 : holder.token;
+    }
+
+    void enqueue(final Claim claim) {
+        add(claim);
+        versions.next();                         // a member that lacks the claim is behind
+        grant(claim.name);
+    }
+
+    private void add(final Claim claim) {
+        queues.computeIfAbsent(claim.name, name -> new LinkedHashSet<>()).add(claim);
+        bySession.computeIfAbsent(claim.session, id -> new TreeMap<>()).put(claim.number, claim);
+        usedBytes += bytesOf(claim.name);
+    }
+
+    static long bytesOf(final String name) {
+        return CLAIM_BYTES + 2L * name.length();
+    }
+
+    void release(final Claim claim) {
+        remove(claim);
+        grant(claim.name);
+    }
+
+    /** Removes all claims of a session before any is granted, so that none goes to the session. */
+    void releaseAll(final long session) {
+        final List<Claim> claims = List.copyOf(bySession.getOrDefault(session, Map.of()).values());
+        claims.forEach(this::remove);
+        claims.forEach(claim -> grant(claim.name));
+    }
+
+    private void remove(final Claim claim) {
+        final Set<Claim> queue = queues.get(claim.name);
+        queue.remove(claim);
+        if (queue.isEmpty()) {
+            queues.remove(claim.name);
+            waker.accept(new HolderOf(claim.name));
+        }
+        final Map<Long, Claim> ofSession = bySession.get(claim.session);
+        ofSession.remove(claim.number);
+        if (ofSession.isEmpty()) {
+            bySession.remove(claim.session);
+        }
+        usedBytes -= bytesOf(claim.name);
+        versions.next();
+        waker.accept(claim);
+    }
+
+    private void grant(final String name) {
+        final Claim first = holder(name);
+        if (first != null && first.token == 0) {
+            first.token = versions.next();
+            waker.accept(first);
+            waker.accept(new HolderOf(name));
+        }
+    }
+
+    long usedBytes() {
+        return usedBytes;
+    }
+
+    void clear() {
+        queues.clear();
+        bySession.clear();
+        usedBytes = 0;
+    }
+
+    void write(final DataOutput out) throws IOException {
+        out.writeInt(queues.values().stream().mapToInt(Set::size).sum());
+        for (final Set<Claim> queue : queues.values()) {
+            for (final Claim claim : queue) {
+                out.writeLong(claim.session);
+                out.writeLong(claim.number);
+                out.writeUTF(claim.name);
+                out.writeLong(claim.token);
+            }
+        }
+    }
+
+    void read(final DataInput in) throws IOException {
+        for (int left = in.readInt(); left > 0; left--) {
+            final Claim claim = new Claim(in.readLong(), in.readLong(), in.readUTF());
+            claim.token = in.readLong();
+            add(claim);
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package io.quorate.locks.state;
+
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** The open sessions. Each ends when it is closed, or when its own timeout passes in silence. */
+final class SessionTable {
+    /** An estimate of what a session takes, with the longest texts. */
+    static final int SESSION_BYTES = 1024;
+
+    /** An open session. */
+    static final class Entry {
+        final long id;
+        final String owner;
+        final String client;                     // the name of the key that opened it
+        final long timeoutMs;
+        final OwnerAddress address;
+        long lastClaim;                          // the highest number of a claim so far
+
+        Entry(final long id, final String owner, final String client, final long timeoutMs,
+                final OwnerAddress address) {
+            this.id = id;
+            this.owner = owner;
+            this.client = client;
+            this.timeoutMs = timeoutMs;
+            this.address = address;
+        }
+    }
+
+    private final Map<Long, Entry> byId = new LinkedHashMap<>();
+    private final Deadlines deadlines;
+    private final OwnerMonitor monitor;
+    private final Consumer<Entry> onEnded;
+
+    SessionTable(final Deadlines deadlines, final OwnerMonitor monitor,
+            final Consumer<Entry> onEnded) {
+        this.deadlines = deadlines;
+        this.monitor = monitor;
+        this.onEnded = onEnded;
+    }
+
+    void open(final Entry session) {
+        add(session);
+        keepAlive(session);
+    }
+
+    private void add(final Entry session) {
+        byId.put(session.id, session);
+        deadlines.register(session.id, () -> end(session));
+        monitor.add(session.id, session.address);
+    }
+
+    /** The session of that id; null if it has ended. */
+    Entry find(final long id) {
+        return byId.get(id);
+    }
+
+    void keepAlive(final Entry session) {
+        deadlines.set(session.id, session.timeoutMs);
+    }
+
+    void end(final Entry session) {
+        byId.remove(session.id);
+        deadlines.cancel(session.id);
+        monitor.remove(session.id);
+        onEnded.accept(session);
+    }
+
+    /** A copy, oldest first. */
+    Collection<Entry> all() {
+        return List.copyOf(byId.values());
+    }
+
+    long usedBytes() {
+        return (long) byId.size() * SESSION_BYTES;
+    }
+
+    void clear() {
+        byId.keySet().forEach(monitor::remove);
+        byId.clear();
+    }
+
+    void write(final DataOutput out) throws IOException {
+        out.writeInt(byId.size());
+        for (final Entry session : byId.values()) {
+            out.writeLong(session.id);
+            out.writeUTF(session.owner);
+            out.writeUTF(session.client);
+            out.writeLong(session.timeoutMs);
+            out.writeInt(session.address.id());
+            out.writeUTF(session.address.address());
+            out.writeLong(session.lastClaim);
+        }
+    }
+
+    void read(final DataInput in) throws IOException {
+        for (int left = in.readInt(); left > 0; left--) {
+            final Entry session = new Entry(in.readLong(), in.readUTF(), in.readUTF(),
+                    in.readLong(), new OwnerAddress(in.readInt(), in.readUTF()));
+            session.lastClaim = in.readLong();
+            add(session);
+        }
+    }
+}

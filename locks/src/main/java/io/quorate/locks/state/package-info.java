@@ -1,0 +1,9 @@
+/**
+ * The replicated state behind {@code Coordinator}: sessions, locks, keys with a lifetime, and the
+ * changes that watchers may still ask for. The node's thread owns all of it, but for
+ * {@link io.quorate.locks.state.OwnerMonitor}.
+ */
+@Internal
+package io.quorate.locks.state;
+
+import io.quorate.Internal;

@@ -1,0 +1,271 @@
+package io.quorate.locks;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.management.ThreadMXBean;
+import io.quorate.kv.KeyValue;
+import io.quorate.kv.KeyValueStore;
+import io.quorate.locks.protocol.KeyChange;
+import io.quorate.locks.protocol.Op;
+import io.quorate.locks.protocol.Request;
+import io.quorate.locks.protocol.Response;
+import io.quorate.locks.protocol.Status;
+import io.quorate.port.NodeState;
+import io.quorate.port.PersistentStateMachine;
+import io.quorate.port.SenderListener;
+import io.quorate.port.TimerStateMachine;
+import io.quorate.port.Timers;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+
+/** The rules of the replicated state, without a cluster. */
+class CoordinatorTest {
+    private final Member member = new Member(new KeyValueStore());
+    private final long anna = member.open("anna", 1_000);
+    private final long bert = member.open("bert", 5_000);
+
+    private static Request put(final String key) {
+        return Request.of(Op.WRITE).withBody(KeyValue.put(key, "value"));
+    }
+
+    private static Request changes(final long version) {
+        return Request.of(Op.CHANGES).withName("*w/").withNumber(version);
+    }
+
+    @Test
+    void locksAreGrantedInOrderAndOnlyTheNextInLineIsWoken() {
+        final long carl = member.open("carl", 5_000);
+        List.of(anna, carl, bert).forEach(session -> member.apply(Op.LOCK, session, 1, "l"));
+        final Object next = member.topicOf(Request.of(Op.TURN).withSession(carl).withNumber(1));
+        final Object later = member.topicOf(Request.of(Op.TURN).withSession(bert).withNumber(1));
+
+        member.apply(Op.UNLOCK, anna, 1, "");
+
+        assertEquals("carl", member.holder("l").text());
+        assertTrue(member.woken.contains(next));
+        assertFalse(member.woken.contains(later));
+    }
+
+    @Test
+    void eachSessionEndsByItsOwnTimeoutCountedFromItsLastKeepAlive() {
+        member.apply(Op.LOCK, anna, 1, "l");
+        member.apply(Op.LOCK, bert, 1, "l");
+        member.pass(999);
+        member.apply(Op.KEEP_ALIVE, anna, 0, "");
+        member.pass(999);
+        assertEquals("anna", member.holder("l").text());
+
+        member.pass(1);
+
+        assertEquals("bert", member.holder("l").text());
+        assertEquals(Status.NO_SESSION, member.apply(Op.KEEP_ALIVE, anna, 0, "").status());
+    }
+
+    @Test
+    void aClaimThatArrivesAfterItsWithdrawalBlocksNobody() {
+        member.apply(Op.UNLOCK, anna, 1, "");
+
+        assertEquals(Status.NO_CLAIM, member.apply(Op.LOCK, anna, 1, "l").status());
+        assertEquals(0, member.holder("l").number());
+    }
+
+    @Test
+    void noOtherClientUsesOrEndsASessionAndOnlyAMemberReportsADeath() {
+        member.apply(Op.LOCK, anna, 1, "l");
+        assertEquals(Status.NO_SESSION, member.apply(Op.OWNER_DIED, anna, 0, "").status());
+        member.coordinator.onSender("other-key");
+        for (final Op op : List.of(Op.KEEP_ALIVE, Op.CLOSE, Op.OWNER_DIED, Op.LOCK, Op.UNLOCK)) {
+            assertEquals(Status.NO_SESSION, member.apply(op, anna, 1, "l").status());
+        }
+        assertEquals(Status.NO_SESSION, member.apply(put("key").withSession(anna)).status());
+        assertEquals("anna", member.holder("l").text());
+
+        member.coordinator.onSender(SenderListener.MEMBER);
+        member.apply(Op.OWNER_DIED, anna, 0, "");
+
+        assertEquals(0, member.holder("l").number());
+    }
+
+    @Test
+    void aNewHistoryEndsSessionsAndVersionsAndGivesHigherTokensThanTheLostOne() {
+        member.apply(Op.WATCH, 0, 0, "*w/");
+        final Member restored = new Member(new KeyValueStore());
+        restored.restore(Member.recordsOf(member.coordinator));
+        member.apply(put("w/lost"));
+        final long lostVersion = member.apply(Op.WATCH, 0, 0, "*w/").number();
+        final long lostToken = member.apply(Op.LOCK, anna, 1, "l").number();
+
+        restored.coordinator.onNewHistory();
+        restored.pass(1);
+
+        assertEquals(Status.NO_SESSION, restored.apply(Op.KEEP_ALIVE, anna, 0, "").status());
+        assertTrue(restored.apply(Op.LOCK, restored.open("new", 1_000), 1, "l")
+                .number() > lostToken);
+        restored.apply(Op.WATCH, 0, 0, "*w/");
+        assertEquals(Status.UNKNOWN_VERSION, restored.query(changes(lostVersion)).status());
+    }
+
+    @Test
+    void aMemberThatIsBehindTheCallersVersionSaysSo() {
+        final long version = member.apply(Op.WATCH, 0, 0, "*w/").version();
+
+        assertEquals(Status.BEHIND, member.query(changes(version).withSeen(version + 1)).status());
+    }
+
+    @Test
+    void aSnapshotHoldsQueuesLifetimesChangesTheStoreAndTheService() {
+        final Member before = new Member(new Ledger());
+        final long first = before.open("first", 1_000);
+        before.apply(Ledger.book(5));
+        before.apply(Op.LOCK, first, 1, "l");
+        before.apply(Op.LOCK, before.open("second", 9_000), 1, "l");
+        final long version = before.apply(Op.WATCH, 0, 0, "*w/").number();
+        before.apply(put("w/session").withSession(first));
+        before.apply(put("w/time").withMs(2_000));
+        final Ledger ledger = new Ledger();
+        final Member after = new Member(ledger);
+
+        after.restore(Member.recordsOf(before.coordinator));
+        after.timers.putAll(before.timers);
+
+        assertEquals(5, ledger.sum);
+        assertEquals(before.coordinator.usedBytes(), after.coordinator.usedBytes());
+        for (final Member each : List.of(before, after)) {
+            each.pass(1_000);
+            each.pass(1_000);
+        }
+        assertEquals("second", after.holder("l").text());
+        assertEquals(4, KeyChange.decode(after.query(changes(version)).body()).size());
+        assertEquals(Member.recordsOf(before.coordinator), Member.recordsOf(after.coordinator));
+    }
+
+    @Test
+    void untilItIsUsedItsSnapshotsAreTheServicesOwn() {
+        final Ledger ledger = new Ledger();
+        ledger.sum = 42;
+        final Member wrapped = new Member(new Ledger());
+
+        wrapped.restore(Member.recordsOf(ledger));
+
+        assertEquals(Member.recordsOf(ledger), Member.recordsOf(wrapped.coordinator));
+    }
+
+    @Test
+    void beforeTheUpgradeItAnswersAsAnOldBuildAndSaysWhatToDo() {
+        member.coordinator.onUpgrade(Long.MAX_VALUE);
+
+        assertEquals(KeyValue.Status.MALFORMED, KeyValue.status(member.apply(put("k").encode())));
+        assertTrue(member.query(Request.of(Op.CHECK)).text().contains("upgrade"));
+    }
+
+    @Test
+    void aServiceWithADatabaseCommitsTheLocksWithIt() {
+        final Database database = new Database();
+        final Member before = new Member(database);
+        before.apply(Op.LOCK, before.open("anna", 1_000), 1, "l");
+        before.coordinator.ability(PersistentStateMachine.class).onCheckpoint(1,
+                (target, offset) -> target.putStringWithoutLengthAscii(offset, "node"));
+        final Member after = new Member(database);
+
+        final DirectBuffer state =
+                after.coordinator.ability(PersistentStateMachine.class).committedState();
+
+        assertEquals("node", state.getStringWithoutLengthAscii(0, state.capacity()));
+        assertEquals("anna", after.holder("l").text());
+    }
+
+    @Test
+    void aServiceGetsItsOwnTimersAndNoOthers() {
+        final Database service = new Database();
+        final Member wrapped = new Member(service);
+        wrapped.open("anna", 1_000);
+        service.timers.scheduleAfter(7, 1_000);
+
+        wrapped.pass(1_000);
+
+        assertEquals(List.of(7L), service.expired);
+    }
+
+    @Test
+    void aPlainPutOrGetAllocatesNothingWhileOtherKeysAreWatchedOrHaveLifetimes() {
+        member.apply(Op.WATCH, 0, 0, "*key/other");
+        member.apply(put("brief").withSession(anna));
+        final UnsafeBuffer put = new UnsafeBuffer(KeyValue.put("key/plain", "value"));
+        final UnsafeBuffer get = new UnsafeBuffer(KeyValue.get("key/plain"));
+        final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        member.apply(put.byteArray());
+        final long before = threads.getCurrentThreadAllocatedBytes();
+
+        for (int i = 0; i < 20_000; i++) {
+            member.coordinator.addedBytes(put, 0, put.capacity());
+            member.coordinator.apply(100 + i, put, 0, put.capacity(), member.reply);
+            member.coordinator.waitOf(get, 0, get.capacity());
+            member.coordinator.query(get, 0, get.capacity(), member.reply);
+        }
+
+        assertEquals(0, (threads.getCurrentThreadAllocatedBytes() - before) / 20_000);
+    }
+
+    @Test
+    void noDamagedRequestStopsAMember() {
+        final SplittableRandom random = new SplittableRandom(43);
+        for (int i = 0; i < 5_000; i++) {
+            final byte[] whole = put("w/key").withName("*w/").withSession(anna).withNumber(i % 3)
+                    .withMs(500).encode();
+            final byte[] bytes = Arrays.copyOf(whole, random.nextInt(45, whole.length + 1));
+            bytes[8] = (byte) random.nextInt(-1, Op.values().length + 1);
+            bytes[random.nextInt(9, bytes.length)] = (byte) random.nextInt();
+            final UnsafeBuffer request = new UnsafeBuffer(bytes);
+            member.coordinator.addedBytes(request, 0, bytes.length);
+            member.coordinator.replacedBytes(request, 0, bytes.length);
+            member.coordinator.waitOf(request, 0, bytes.length);
+            member.coordinator.query(request, 0, bytes.length, member.reply);
+            assertTrue(Response.decode(member.apply(bytes)).version() > 0);
+        }
+        final Member restored = new Member(new KeyValueStore());
+        restored.restore(Member.recordsOf(member.coordinator));
+        assertArrayEquals(Member.recordsOf(member.coordinator).toArray(),
+                Member.recordsOf(restored.coordinator).toArray());
+    }
+
+    private static final class Database extends Ledger
+            implements
+                PersistentStateMachine,
+                TimerStateMachine {
+        final List<Long> expired = new ArrayList<>();
+        Timers timers;
+        private DirectBuffer committed;
+
+        @Override
+        public DirectBuffer committedState() {
+            return committed;
+        }
+
+        @Override
+        public void onCheckpoint(final long index, final NodeState state) {
+            final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
+            final int length = state.write(bytes, 3);
+            committed = new UnsafeBuffer(bytes, 3, length);
+        }
+
+        @Override
+        public void useTimers(final Timers given) {
+            timers = given;
+        }
+
+        @Override
+        public void onTimer(final long id) {
+            expired.add(id);
+        }
+    }
+}

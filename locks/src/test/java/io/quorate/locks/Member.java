@@ -1,0 +1,111 @@
+package io.quorate.locks;
+
+import io.quorate.locks.protocol.Op;
+import io.quorate.locks.protocol.Request;
+import io.quorate.locks.protocol.Response;
+import io.quorate.port.SnapshotView;
+import io.quorate.port.StateMachine;
+import io.quorate.port.Timers;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Calls a coordinator as its node would, with timers that a test lets expire. */
+final class Member implements Timers {
+    final Coordinator coordinator;
+    final List<Object> woken = new ArrayList<>();
+    final Map<Long, Long> timers = new HashMap<>();      // their deadlines
+    final UnsafeBuffer reply = new UnsafeBuffer(new byte[1 << 18]);
+    private long index = 10;
+    private long nowMs;
+
+    /** A member whose cluster is upgraded. */
+    Member(final StateMachine service) {
+        coordinator = Coordinator.around(service);
+        coordinator.useTimers(this);
+        coordinator.useWaker(woken::add);
+        coordinator.onUpgrade(1);
+        pass(1_800_000_000_000L);
+    }
+
+    void pass(final long ms) {
+        nowMs += ms;
+        coordinator.onTime(nowMs);
+        Map.copyOf(timers).forEach((id, deadlineMs) -> {
+            if (deadlineMs <= nowMs && cancel(id)) {
+                coordinator.onTimer(id);
+            }
+        });
+    }
+
+    byte[] apply(final byte[] command) {
+        return Arrays.copyOf(reply.byteArray(),
+                coordinator.apply(++index, new UnsafeBuffer(command), 0, command.length, reply));
+    }
+
+    Response apply(final Request request) {
+        return Response.decode(apply(request.encode()));
+    }
+
+    Response query(final Request request) {
+        final byte[] query = request.encode();
+        return Response.decode(Arrays.copyOf(reply.byteArray(),
+                coordinator.query(new UnsafeBuffer(query), 0, query.length, reply)));
+    }
+
+    /** The topic for which a query waits. */
+    Object topicOf(final Request request) {
+        final byte[] query = request.withMs(1).encode();
+        return coordinator.waitOf(new UnsafeBuffer(query), 0, query.length).topic();
+    }
+
+    long open(final String owner, final long timeoutMs) {
+        return apply(Request.of(Op.OPEN).withName(owner).withMs(timeoutMs)).number();
+    }
+
+    Response apply(final Op op, final long session, final long number, final String name) {
+        return apply(Request.of(op).withSession(session).withNumber(number).withName(name));
+    }
+
+    Response holder(final String name) {
+        return query(Request.of(Op.HOLDER).withName(name));
+    }
+
+    static List<UnsafeBuffer> recordsOf(final StateMachine machine) {
+        final List<UnsafeBuffer> records = new ArrayList<>();
+        try (SnapshotView view = machine.snapshot()) {
+            boolean isDone = false;
+            while (!isDone) {
+                isDone = view.write((record, offset, length) -> {
+                    final byte[] copy = new byte[length];
+                    record.getBytes(offset, copy);
+                    records.add(new UnsafeBuffer(copy));
+                }, 100);
+            }
+        }
+        return records;
+    }
+
+    void restore(final List<UnsafeBuffer> records) {
+        coordinator.beginRestore();
+        records.forEach(record -> coordinator.restore(record, 0, record.capacity()));
+    }
+
+    @Override
+    public void schedule(final long id, final long deadlineMs) {
+        timers.put(id, deadlineMs);
+    }
+
+    @Override
+    public void scheduleAfter(final long id, final long delayMs) {
+        schedule(id, nowMs + delayMs);
+    }
+
+    @Override
+    public boolean cancel(final long id) {
+        return timers.remove(id) != null;
+    }
+}

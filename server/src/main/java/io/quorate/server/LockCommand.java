@@ -1,0 +1,50 @@
+package io.quorate.server;
+
+import io.quorate.locks.Lock;
+import io.quorate.locks.Session;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code quorate client FILE lock}: runs a command once, under a lock. */
+@Command(name = "lock", header = "Runs a command under a lock.",
+        customSynopsis = "quorate client FILE lock NAME [OPTION...] -- COMMAND...",
+        description = """
+
+        Waits for the lock, first come, first served, and exits with the command's code. TERM, INT,
+        HUP and USR1 are passed on. If the lock is lost, the command and its children get TERM and
+        soon KILL; if this process is killed, they are killed too.
+        """)
+final class LockCommand extends HoldingVerb {
+    @Option(names = "--wait", paramLabel = "TIME",
+            description = "Gives up after that time; 0s takes only a free lock.")
+    private String wait;
+
+    @Override
+    int hold(final Session session, final GuardedCommand child, final Output out)
+            throws InterruptedException {
+        final CompletableFuture<String> lost = new CompletableFuture<>();
+        session.onLost(lost::complete);
+        try (Lock lock = acquire(session, out)) {
+            out.set("token", lock.token());
+            return child.run(lock.token(), lost);
+        }
+    }
+
+    private Lock acquire(final Session session, final Output out) throws InterruptedException {
+        final Duration limit = wait == null ? null : Durations.parse(wait);
+        final Optional<Lock> free = session.tryLock(name);
+        if (free.isPresent()) {
+            return free.get();
+        }
+        if (limit == null) {
+            out.note("waiting for the lock '" + name + "'");
+            return session.lock(name);
+        }
+        return session.tryLock(name, limit).orElseThrow(() -> new NotDoneException(
+                Failure.NOT_LOCKED, "the lock '" + name + "' was not free within " + wait
+                        + ", and the command was not run"));
+    }
+}

@@ -1,0 +1,90 @@
+package io.quorate.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.client.QuorateClient;
+import io.quorate.locks.Session;
+import io.quorate.node.FreePorts;
+import io.quorate.node.NodeConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The verbs {@code lock}, {@code lead} and {@code watch}, in this JVM. */
+class LockCommandsTest {
+    @TempDir
+    static Path directory;
+    private static Path file;
+    private static RunningMember member;
+
+    @BeforeAll
+    static void start() throws IOException {
+        file = Files.writeString(directory.resolve("node.properties"), "cluster.id = "
+                + ThreadLocalRandom.current().nextLong(1, 1L << 42) + "\nmember.1 = 127.0.0.1:"
+                + FreePorts.find(1).get(0) + "\nstorage = memory\n");
+        member = RunningMember.ofOneGroup(NodeConfig.load(file));
+    }
+
+    @AfterAll
+    static void stop() {
+        member.close();
+    }
+
+    private static Run run(final String verb, final String script) {
+        return Run.of("client", file.toString(), verb, "job", "--session", "1m", "--timeout", "1m",
+                "--", "sh", "-c", script);
+    }
+
+    @Test
+    void theCommandGetsARisingTokenAndItsExitCodeIsTheVerbs() throws IOException {
+        final Path tokens = directory.resolve("tokens");
+
+        assertEquals(42, run("lock", "echo $QUORATE_TOKEN >> " + tokens + "; exit 42").code());
+        assertEquals(0, run("lead", "echo $QUORATE_TOKEN >> " + tokens).code());
+
+        final List<String> lines = Files.readAllLines(tokens);
+        assertEquals(2, lines.size());
+        assertTrue(Long.parseLong(lines.get(0)) < Long.parseLong(lines.get(1)), lines.toString());
+    }
+
+    @Test
+    void aCommandIsNotRunWithoutItsLock() throws InterruptedException {
+        final Path ran = directory.resolve("ran");
+        try (QuorateClient client = new ClusterAccess(file, Duration.ofMinutes(1)).connect();
+                Session session = Session.builder(client, "other").timeout(Duration.ofMinutes(1))
+                        .open()) {
+            session.lock("taken");
+
+            final Run run = Run.client(file, "lock taken --wait 0s --json -- touch " + ran);
+
+            assertEquals(9, run.code(), run.toString());
+            assertEquals("not-locked", run.json().get("error").asText());
+            assertFalse(Files.exists(ran));
+        }
+    }
+
+    @Test
+    void aWatchPrintsTheStateAndGoesOnFromAVersion() {
+        Run.client(file, "put config/a 1 --timeout 1m");
+        final List<String> state =
+                Run.client(file, "watch config/ --limit 2").out().lines().toList();
+        assertEquals("0 state 1", state.get(0));
+        assertTrue(state.get(1).matches("\\d{16} put config/a 1"), state.get(1));
+        Run.client(file, "delete config/a --timeout 1m");
+
+        final Run resumed =
+                Run.client(file, "watch config/ --limit 1 --from "
+                        + state.get(1).substring(0, 16));
+
+        assertTrue(resumed.out().matches("\\d{16} delete config/a\\R"), resumed.toString());
+    }
+}

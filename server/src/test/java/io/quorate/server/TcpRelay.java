@@ -1,0 +1,84 @@
+package io.quorate.server;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.agrona.CloseHelper;
+
+/** Passes TCP connections on to an address of this host, and breaks them as a network may. */
+final class TcpRelay implements AutoCloseable {
+    private final ServerSocket listener = new ServerSocket(0, 16, InetAddress.getLoopbackAddress());
+    private final List<Socket> answered = new CopyOnWriteArrayList<>();
+    private final InetSocketAddress target;
+
+    TcpRelay(final InetSocketAddress target) throws IOException {
+        this.target = target;
+        inBackground(this::accept);
+    }
+
+    private interface Work {
+        void run() throws IOException;
+    }
+
+    private static void inBackground(final Work work) {
+        final Thread thread = new Thread(() -> {
+            try {
+                work.run();
+            } catch (final IOException closed) {
+                // the test has broken this connection
+            }
+        });
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void accept() throws IOException {
+        while (true) {
+            final Socket from = listener.accept();
+            final Socket to = new Socket(target.getAddress(), target.getPort());
+            inBackground(() -> {
+                try (to) {
+                    from.getInputStream().transferTo(to.getOutputStream());
+                }
+            });
+            inBackground(() -> {
+                final byte[] handshake = new byte[1024];
+                final int length = to.getInputStream().read(handshake);
+                from.getOutputStream().write(handshake, 0, Math.max(0, length));
+                answered.add(from);
+            });
+        }
+    }
+
+    InetSocketAddress address() {
+        return (InetSocketAddress) listener.getLocalSocketAddress();
+    }
+
+    void awaitConnections(final int count) {
+        Eventually.until(count + " connections", () -> answered.size() >= count);
+    }
+
+    /** Ends all connections, by a reset or in order. */
+    void cut(final boolean isReset) throws IOException {
+        for (final Socket socket : List.copyOf(answered)) {
+            answered.remove(socket);
+            socket.setSoLinger(isReset, 0);
+            socket.close();
+        }
+    }
+
+    /** Refuses new connections from now on. */
+    void refuse() throws IOException {
+        listener.close();
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietClose(listener);
+        CloseHelper.quietCloseAll(answered);
+    }
+}
