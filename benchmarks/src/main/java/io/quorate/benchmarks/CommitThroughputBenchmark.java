@@ -1,8 +1,12 @@
 package io.quorate.benchmarks;
 
+import io.quorate.benchmarks.load.Params;
 import io.quorate.benchmarks.load.RecordedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.CommandTarget;
+import io.quorate.benchmarks.rig.ParameterCustomizer;
+import io.quorate.benchmarks.rig.RigConfig;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -70,9 +74,15 @@ public class CommitThroughputBenchmark extends LoadParams {
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        rig = launch(params);
+        final Map<String, String> all = settings(params);
+        rig = ClusterRig.launch(RigConfig.of(all), ParameterCustomizer.of(all));
         target = CommandTarget.of(client, rig, window);
         loop = new RecordedLoop("commit", params, target, window, payload);
+    }
+
+    /** What the cluster is made of. */
+    Map<String, String> settings(final BenchmarkParams params) {
+        return Params.of(params);
     }
 
     @Setup(Level.Iteration)

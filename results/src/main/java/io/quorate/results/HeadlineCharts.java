@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 
 /** A bar chart for each headline: its medians with their intervals, by run and parameters. */
 final class HeadlineCharts {
@@ -42,17 +41,18 @@ final class HeadlineCharts {
     private Map<String, Object> bar(final RecordedRun run, final Series series,
             final Scale scale) {
         final Map<String, Object> bar = new LinkedHashMap<>();
-        final String name = ((runs.size() > 1 ? run.info().name() + " " : "")
+        final String name = (ReportText.name(runs, run)
                 + ReportText.varying(run, series.benchmark(), series.params())).strip();
         bar.put("name", name.isEmpty() ? run.info().name() : name);
-        bar.put("value", ReportText.round(scale.from(series.observations().quantile(0.5))));
+        final Interval median = Plot.Point.of(0, series, 0.5, scale.size()).map(Plot.Point::y)
+                .orElse(null);
+        bar.put("value", ReportText.round(median == null
+                ? scale.from(series.observations().quantile(0.5)) : median.estimate()));
         bar.put("forks", series.observations().forks());
-        final Optional<Interval> interval = series.observations().forks() < 2 ? Optional.empty()
-                : series.estimate(0.5).map(ForkEstimate::interval);
-        interval.ifPresent(of -> {
-            bar.put("low", ReportText.round(scale.from(of.low())));
-            bar.put("high", ReportText.round(scale.from(of.high())));
-        });
+        if (median != null && median.low() < median.high()) {
+            bar.put("low", ReportText.round(median.low()));
+            bar.put("high", ReportText.round(median.high()));
+        }
         return bar;
     }
 }

@@ -47,8 +47,15 @@ public final class HtmlReport {
         return data().stream().map(ReportChart::id).toList();
     }
 
+    /** Those of its figures that can be drawn without a browser. */
+    public List<Plot> plots() {
+        return new Plots(runs).all();
+    }
+
     private List<ReportChart> data() {
-        final List<ReportChart> figures = new ArrayList<>(new HeadlineCharts(runs).all());
+        final List<ReportChart> figures = new ArrayList<>();
+        plots().forEach(plot -> figures.add(ReportChart.of(plot, ReportText.commands(runs))));
+        figures.addAll(new HeadlineCharts(runs).all());
         figures.addAll(new TrialCharts(runs).all());
         figures.addAll(new RateCharts(runs).all());
         return figures;

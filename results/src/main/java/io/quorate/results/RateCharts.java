@@ -1,13 +1,12 @@
 package io.quorate.results;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** The figures of throughputs and latencies: percentile curves, window sweep, iterations. */
+/** The figures of throughputs and latencies: percentile curves and iterations. */
 final class RateCharts {
     private static final double NANOS_PER_MICRO = 1e3;
     private static final int REPLICATES = 200;
@@ -24,35 +23,24 @@ final class RateCharts {
     }
 
     List<ReportChart> all() {
-        final List<ReportChart> figures = new ArrayList<>();
-        addLatencies(figures);
-        addWindows(figures);
-        addRamp(figures);
-        addIterations(figures);
-        return figures;
+        return Stream.of(latencies(), iterations("iterations", Metric.Unit.OPS_PER_SECOND),
+                iterations("iteration-times", Metric.Unit.NANOS)).flatMap(List::stream).toList();
     }
 
-    private String label(final RecordedRun run, final Series series, final String without) {
-        final SortedMap<String, String> params = new TreeMap<>(series.params());
-        params.remove(without);
-        return ((runs.size() > 1 ? run.info().name() + " " : "") + series.title() + " "
-                + ReportText.varying(run, series.benchmark(), params)).strip();
-    }
-
-    private void addLatencies(final List<ReportChart> figures) {
+    private List<ReportChart> latencies() {
         final List<Object> curves = new ArrayList<>();
         for (final RecordedRun run : runs) {
             run.series().stream().filter(each -> each.metric().name().equals("latency"))
-                    .forEach(series -> curves.add(curve(label(run, series, ""), series)));
+                    .filter(series -> series.quantile(0.5).isSupported())
+                    .forEach(series -> curves.add(
+                            curve(ReportText.label(runs, run, series, ""), series)));
         }
-        if (!curves.isEmpty()) {
-            figures.add(new ReportChart("latency", "percentiles", "Latency by percentile",
-                    "Both axes are logarithmic: each step to the right is a tenth of what is left."
-                            + " Bands are 95 % intervals of a bootstrap over forks, then"
-                            + " iterations, where there are three forks or more; a curve ends"
-                            + " where n no longer speaks of it.",
-                    ReportText.commands(runs), Map.of("curves", curves)));
-        }
+        return new ReportChart("latency", "percentiles", "Latency by percentile",
+                "Both axes are logarithmic: each step to the right is a tenth of what is left. Thin"
+                        + " lines are 95 % intervals of a bootstrap over forks, then iterations,"
+                        + " where there are three forks or more; a curve ends where its sample is"
+                        + " too small.",
+                ReportText.commands(runs), Map.of("curves", curves)).split("curves");
     }
 
     private static Map<String, Object> curve(final String name, final Series series) {
@@ -79,93 +67,22 @@ final class RateCharts {
         return ReportText.round(nanos / NANOS_PER_MICRO);
     }
 
-    private void addWindows(final List<ReportChart> figures) {
-        final Map<String, List<double[]>> lines = new LinkedHashMap<>();
-        for (final RecordedRun run : runs) {
-            run.series().stream().filter(RateCharts::isRateOfWindow)
-                    .forEach(series -> lines.computeIfAbsent(
-                            label(run, series, "window"), none -> new ArrayList<>())
-                            .add(new double[] {Double.parseDouble(series.params().get("window")),
-                                ReportText.round(series.observations().quantile(0.5))}));
-        }
-        lines.values().removeIf(points -> points.size() < 2);
-        if (!lines.isEmpty()) {
-            figures.add(new ReportChart("windows", "lines", "Throughput by window",
-                    "Commands outstanding at a time, and how many complete in a second: medians"
-                            + " over iterations.",
-                    ReportText.commands(runs), Map.of("lines", named(lines), "x", "window",
-                            "y", "ops/s", "log", true)));
-        }
-    }
-
-    /** An open loop's latencies against the rate that it achieved. */
-    private void addRamp(final List<ReportChart> figures) {
-        final Map<String, List<Object>> lines = new LinkedHashMap<>();
-        for (final RecordedRun run : runs) {
-            for (final Series achieved : run.series()) {
-                if (isRateOfSchedule(achieved)) {
-                    run.series().stream().filter(latency -> isOf(achieved, latency))
-                            .forEach(latency -> addPoints(
-                                    label(run, achieved, "rate"), achieved, latency, lines));
-                }
-            }
-        }
-        if (!lines.isEmpty()) {
-            final List<Object> named = new ArrayList<>();
-            lines.forEach((name, points) -> named.add(Map.of("name", name, "points", points)));
-            figures.add(new ReportChart("ramp", "lines", "Latency by load",
-                    "Commands come at a fixed rate, and each latency counts from when it was due."
-                            + " FAILED where the rate was missed: there the queue grew.",
-                    ReportText.commands(runs),
-                    Map.of("lines", named, "x", "ops/s", "y", "us", "logY", true)));
-        }
-    }
-
-    private static boolean isRateOfSchedule(final Series series) {
-        return series.metric().unit() == Metric.Unit.OPS_PER_SECOND
-                && series.params().containsKey("rate");
-    }
-
-    private static boolean isOf(final Series achieved, final Series latency) {
-        return latency.metric().name().equals("latency") && latency.benchmark().equals("open")
-                && achieved.params().entrySet().containsAll(latency.params().entrySet());
-    }
-
-    private static void addPoints(final String label, final Series achieved, final Series latency,
-            final Map<String, List<Object>> lines) {
-        for (final double q : new double[] {0.5, 0.99, 0.999}) {
-            if (latency.quantile(q).isSupported()) {
-                lines.computeIfAbsent(label + " " + Quantile.label(q), none -> new ArrayList<>())
-                        .add(List.of(ReportText.round(achieved.observations().quantile(0.5)),
-                                micros(latency.observations().quantile(q)),
-                                achieved.missedItsRate() ? "FAILED" : ""));
-            }
-        }
-    }
-
-    private static boolean isRateOfWindow(final Series series) {
-        return series.metric().unit() == Metric.Unit.OPS_PER_SECOND
-                && series.params().getOrDefault("window", "").matches("\\d+");
-    }
-
-    private void addIterations(final List<ReportChart> figures) {
-        final Map<String, List<double[]>> lines = new LinkedHashMap<>();
+    private List<ReportChart> iterations(final String id, final Metric.Unit unit) {
+        final List<Object> lines = new ArrayList<>();
         for (final RecordedRun run : runs) {
             for (final Series series : run.series()) {
-                if (series.metric().isAverage() && series.observations() instanceof Values values) {
-                    for (int fork = 0; fork < values.forks(); fork++) {
-                        lines.put(label(run, series, "") + " fork " + fork, points(values, fork));
-                    }
+                if (series.metric().isAverage() && series.metric().unit() == unit
+                        && series.observations() instanceof Values values && values.fewest() > 1) {
+                    lines.add(Map.of("name", ReportText.label(runs, run, series, ""), "forks",
+                            IntStream.range(0, values.forks())
+                                    .mapToObj(fork -> points(values, fork)).toList()));
                 }
             }
         }
-        if (!lines.isEmpty()) {
-            figures.add(new ReportChart("iterations", "lines", "Iteration after iteration",
-                    "Each line is one JVM after its warm-up. A slope is a warm-up that is not"
-                            + " over.",
-                    ReportText.commands(runs),
-                    Map.of("lines", named(lines), "x", "iteration", "y", "ops/s")));
-        }
+        return new ReportChart(id, "lines", "Iteration after iteration",
+                "Each line is one JVM after its warm-up. A slope is a warm-up that is not over.",
+                ReportText.commands(runs), Map.of("lines", lines, "x", "iteration", "y",
+                        unit == Metric.Unit.NANOS ? "ns" : "ops/s")).split("lines");
     }
 
     private static List<double[]> points(final Values values, final int fork) {
@@ -175,11 +92,5 @@ final class RateCharts {
             points.add(new double[] {i, ReportText.round(observed[i])});
         }
         return points;
-    }
-
-    private static List<Object> named(final Map<String, List<double[]>> lines) {
-        final List<Object> named = new ArrayList<>();
-        lines.forEach((name, points) -> named.add(Map.of("name", name, "points", points)));
-        return named;
     }
 }

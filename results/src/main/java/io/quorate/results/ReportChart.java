@@ -1,6 +1,10 @@
 package io.quorate.results;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * One figure of a report: what it shows, in words and as data; the page knows how to draw a kind.
@@ -14,4 +18,33 @@ import java.util.Map;
  */
 record ReportChart(
         String id, String kind, String title, String note, String command, Map<String, ?> data) {
+    /** A figure that is drawn already. */
+    static ReportChart of(final Plot plot, final String command) {
+        return new ReportChart(plot.id(), "drawn", plot.title(), plot.note(), command,
+                Map.of("svg", new PlotSvg(plot).draw(false), "table", plot.table()));
+    }
+
+    /** Parts a list of curves evenly, so that no figure has too many colours. */
+    static <T> List<List<T>> parts(final List<T> curves) {
+        final int count = (curves.size() + Plot.CURVES_MAX - 1) / Plot.CURVES_MAX;
+        return IntStream.range(0, count).mapToObj(i -> curves.subList(i * curves.size() / count,
+                (i + 1) * curves.size() / count)).toList();
+    }
+
+    /** The id of a figure's part, from 0. */
+    static String idOfPart(final String id, final int part) {
+        return part == 0 ? id : id + "-" + (part + 1);
+    }
+
+    /** As many figures as the curves under that key of its data need: none, one or several. */
+    List<ReportChart> split(final String key) {
+        final List<ReportChart> charts = new ArrayList<>();
+        for (final List<?> curves : parts((List<?>) data.get(key))) {
+            final Map<String, Object> some = new LinkedHashMap<>(data);
+            some.put(key, curves);
+            charts.add(
+                    new ReportChart(idOfPart(id, charts.size()), kind, title, note, command, some));
+        }
+        return charts;
+    }
 }

@@ -2,9 +2,7 @@ package io.quorate.results;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Words and figures that several parts of a report share. */
@@ -15,16 +13,26 @@ final class ReportText {
     /** {@code heartbeatMs=10} where a run has several of that benchmark, else nothing. */
     static String varying(
             final RecordedRun run, final String benchmark, final Map<String, String> params) {
-        final Set<String> names = new TreeSet<>();
-        run.series().stream().filter(series -> series.benchmark().equals(benchmark))
-                .forEach(series -> params.forEach((name, value) -> {
-                    if (!value.equals(series.params().getOrDefault(name, value))) {
-                        names.add(name);
-                    }
-                }));
         final Map<String, String> some = new TreeMap<>(params);
-        some.keySet().retainAll(names);
+        some.keySet().retainAll(Series.varying(benchmark, run.series()));
         return Series.text(some);
+    }
+
+    /** Names a series among those of all runs, whatever its value of one parameter is. */
+    static String label(final List<RecordedRun> runs, final RecordedRun run, final Series series,
+            final String without) {
+        final Map<String, String> params = new TreeMap<>(series.params());
+        params.remove(without);
+        final String title = series.title().replaceFirst("^(.*)open$", "$1commit");
+        return (name(runs, run) + title + " " + varying(run, series.benchmark(), params)).strip();
+    }
+
+    /** What tells a run from the others, with a blank behind it; nothing if it is alone. */
+    static String name(final List<RecordedRun> runs, final RecordedRun run) {
+        final boolean isUnique = runs.stream()
+                .filter(other -> other.info().name().equals(run.info().name())).count() == 1;
+        return runs.size() == 1 ? ""
+                : run.info().name() + (isUnique ? " " : " " + (runs.indexOf(run) + 1) + " ");
     }
 
     /** The commands of these runs, quoted for a shell. */

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /** The figures of a sweep: heat maps of heartbeat by timeout, and the Pareto front. */
 final class SweepCharts {
@@ -40,11 +41,12 @@ final class SweepCharts {
     }
 
     private List<ReportChart> maps(final String mode, final List<SweepCell> cells) {
-        return List.of(
+        return Stream.of(
                 map(mode + "-p50", mode + ": median election, ms", "ms", cells, SweepCell::p50Ms),
                 map(mode + "-p99", mode + ": p99 of elections, ms", "ms", cells, SweepCell::p99Ms),
                 map(mode + "-false", mode + ": most needless elections in an hour (95 %)",
-                        "/h", cells, SweepCell::falsePerHour));
+                        "/h", cells, SweepCell::falsePerHour))
+                .filter(map -> !((List<?>) map.data().get("cells")).isEmpty()).toList();
     }
 
     private ReportChart map(final String id, final String title, final String unit,

@@ -39,14 +39,14 @@ final class TrialCharts {
             run.trials().stream().filter(Trial::isMeasured).forEach(trial -> groups
                     .computeIfAbsent(trial.benchmark() + trial.params(), k -> new ArrayList<>())
                     .add(trial));
-            groups.values().forEach(group -> addCell(run, runs.size() > 1, group));
+            groups.values().forEach(group -> addCell(run, ReportText.name(runs, run), group));
         }
         parts = PHASES.stream().filter(phase -> cells.stream()
                 .flatMap(cell -> cell.trials().stream())
                 .anyMatch(trial -> trial.measures().containsKey(phase))).toList();
     }
 
-    private void addCell(final RecordedRun run, final boolean many, final List<Trial> group) {
+    private void addCell(final RecordedRun run, final String runName, final List<Trial> group) {
         final Trial first = group.get(0);
         final Measure measure = first.measures().containsKey(Measure.FAILOVER_NS)
                 ? Measure.FAILOVER_NS : Measure.ELECTION_NS;
@@ -54,7 +54,7 @@ final class TrialCharts {
         if (group.isEmpty()) {
             return;
         }
-        final String label = (many ? run.info().name() + " " : "") + measure.title() + " "
+        final String label = runName + measure.title() + " "
                 + ReportText.varying(run, first.benchmark(), first.params());
         group.sort(Comparator.comparingLong(trial -> trial.measures().get(measure)));
         cells.add(new Cell(label.strip(), run, group, measure));
@@ -64,14 +64,14 @@ final class TrialCharts {
         if (cells.isEmpty()) {
             return List.of();
         }
-        final List<ReportChart> figures = new ArrayList<>(List.of(distribution()));
+        final List<ReportChart> figures = new ArrayList<>(distribution().split("curves"));
         if (withPhases().anyMatch(cell -> cell.speaksOf(0.5))) {
             figures.add(phases());
         }
         if (withPhases().findAny().isPresent() || !lanes().isEmpty()) {
             figures.add(course());
         }
-        figures.add(order());
+        figures.addAll(order().split("lines"));
         return figures;
     }
 
@@ -224,8 +224,9 @@ final class TrialCharts {
             inOrder.forEach(trial -> forks.computeIfAbsent(trial.fork(), f -> new ArrayList<>())
                     .add(new double[] {trial.trial(), ReportText.round(
                             trial.measures().get(cell.measure()) / NANOS_PER_MILLI)}));
-            forks.forEach((fork, points) -> lines.add(Map.of(
-                    "name", cell.label() + " fork " + fork, "points", points)));
+            if (inOrder.size() > forks.size()) {
+                lines.add(Map.of("name", cell.label(), "forks", List.copyOf(forks.values())));
+            }
         }
         return new ReportChart("order", "lines", "Trial after trial",
                 "Each line is one JVM. A slope is a warm-up that is not over, a step a change of"

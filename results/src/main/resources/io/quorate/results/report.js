@@ -3,9 +3,11 @@
 (() => {
   const page = JSON.parse(document.getElementById('data').textContent);
   const root = document.documentElement;
-  const light = ['#0072b2', '#d55e00', '#009e73', '#b5568f', '#b88600', '#2a8fc4', '#6b6b6b'];
-  const dark = ['#56b4e9', '#f0803c', '#2fc197', '#d98cbb', '#e6b422', '#8ccbee', '#a9b1bd'];
+  const light = ['#0072b2', '#d55e00', '#009e73', '#b5568f', '#b88600', '#555555', '#c9ced6'];
+  const dark = ['#56b4e9', '#f0803c', '#2fc197', '#d98cbb', '#e6b422', '#a9b1bd', '#4a515c'];
+  const markers = ['circle', 'rect', 'triangle', 'diamond', 'emptyCircle', 'emptyRect'];
   const charts = [];
+  let isPrinting = false;
   const isDark = () => root.dataset.theme === 'dark';
   const palette = () => (isDark() ? dark : light);
   const digits = (value) => (value == null ? '' : Number(Number(value).toPrecision(4)).toLocaleString('en'));
@@ -21,13 +23,16 @@
     return made;
   };
 
+  /* Breaks a label between its words, so that none is cut off. */
+  const wrapped = (letters) => (text) => (text.match(new RegExp(`\\S.{0,${letters}}(?=\\s|$)|\\S+`, 'g')) || []).join('\n');
+  const rowsAxis = (rows) => ({ type: 'category', data: rows.map((row) => row.name), axisLabel: { interval: 0, lineHeight: 14, formatter: wrapped(56) } });
   const axis = (name, more) => ({ name, nameLocation: 'middle', nameGap: 32, splitLine: { show: true, lineStyle: { opacity: 0.35 } }, ...more });
   const frame = (more) => ({
     color: palette(), backgroundColor: 'transparent', animation: false,
     textStyle: { fontFamily: 'system-ui, sans-serif' },
-    legend: { type: 'scroll', top: 0, left: 0, width: '90%' },
+    legend: { top: 0, left: 0, right: 32, itemGap: 10, textStyle: { lineHeight: 14 }, formatter: wrapped(120) },
     grid: { left: 64, right: 32, top: 48, bottom: 56 },
-    toolbox: { feature: { saveAsImage: { title: 'save' } } },
+    toolbox: { show: !isPrinting && !document.body.classList.contains('only'), feature: { saveAsImage: { title: 'save' } } },
     ...more,
   });
 
@@ -43,11 +48,11 @@
       const intervals = rows.map((bar, row) => [row, bar.low, bar.high]).filter((interval) => interval[1] != null);
       return frame({
         legend: { show: false }, grid: { left: 16, right: 48, top: 24, bottom: 48, containLabel: true },
-        yAxis: { type: 'category', data: rows.map((bar) => bar.name) },
+        yAxis: rowsAxis(rows),
         xAxis: axis(unit, { type: isLog ? 'log' : 'value', axisLabel: { formatter: short } }),
         tooltip: { formatter: ({ dataIndex, seriesName, value }) => { const bar = rows[seriesName === 'median' ? dataIndex : value[0]];
           return `${bar.name}<br>${digits(bar.value)} ${unit}` + (bar.low == null ? '' : `, ${digits(bar.low)} to ${digits(bar.high)}`) + `<br>forks: ${bar.forks}`; } },
-        series: [{ name: 'median', type: 'bar', barMaxWidth: 22, color: palette()[0], data: rows.map((bar) => bar.value) }]
+        series: [{ name: 'median', type: isLog ? 'scatter' : 'bar', barMaxWidth: 22, color: palette()[0], data: rows.map((bar) => bar.value) }]
           .concat(intervals.length ? [{ name: 'interval', type: 'custom', renderItem: whisker, encode: { x: [1, 2], y: 0 }, data: intervals, z: 5 }] : []),
       });
     },
@@ -59,11 +64,11 @@
         const share = (n, j) => (j + 1) / n;
         series.push({
           name: curve.name, type: 'line', step: 'end', color: colour, lineStyle: { width: 1.5 },
-          symbol: 'circle', symbolSize: (value) => (value[2] > 1 ? 8 : 3),
+          symbol: markers[i], symbolSize: (value) => (value[2] > 1 ? 8 : 3),
           data: curve.points.map(([ms, rounds], j) => [ms, share(curve.points.length, j), rounds]),
         });
         if (curve.model.length) {
-          series.push({ name: curve.name + ', model', type: 'line', color: colour, symbol: 'none',
+          series.push({ name: curve.name, type: 'line', color: colour, symbol: 'none',
             lineStyle: { type: 'dashed', width: 1.2 }, data: curve.model.map(([q, ms]) => [ms, q]) });
         }
         if (curve.published.length) {
@@ -77,10 +82,10 @@
       }));
       return frame({
         series: series.concat(tail),
-        grid: [{ left: 64, right: '52%', top: 48, bottom: 56 }, { left: '54%', right: 24, top: 48, bottom: 56 }],
+        grid: [{ left: 64, right: '54%', top: 48, bottom: 56 }, { left: '56%', right: 24, top: 48, bottom: 56 }],
         xAxis: [axis('ms', { gridIndex: 0 }), axis('ms', { gridIndex: 1 })],
         yAxis: [axis('share done', { gridIndex: 0, max: 1, nameGap: 44 }),
-          axis('share not done yet', { gridIndex: 1, type: 'log', min: 1e-4, max: 1, nameGap: 44 })],
+          axis('share not done yet', { gridIndex: 1, type: 'log', min: 1e-4, max: 1, nameGap: 54 })],
         tooltip: { formatter: ({ seriesName, value }) => `${seriesName}<br>${digits(value[0])} ms`
           + (value[2] ? `, ${value[2]} round${value[2] > 1 ? 's' : ''} of votes` : '') },
       });
@@ -90,7 +95,7 @@
       const rows = bars.slice().reverse();
       return frame({
         grid: { left: 16, right: 48, top: 48, bottom: 48, containLabel: true },
-        yAxis: { type: 'category', data: rows.map((bar) => bar.name) }, xAxis: axis('ms'),
+        yAxis: rowsAxis(rows), xAxis: axis('ms'),
         tooltip: { trigger: 'axis', axisPointer: { type: 'shadow' }, valueFormatter: (value) => digits(value) + ' ms' },
         series: phases.map((name, i) => ({ name, type: 'bar', stack: 'phases', barMaxWidth: 22,
           data: rows.map((bar) => bar.values[i]) })),
@@ -108,7 +113,7 @@
       });
       return frame({
         legend: { show: false }, grid: { left: 16, right: 48, top: 24, bottom: 48, containLabel: true },
-        yAxis: { type: 'category', data: rows.map((trial) => trial.name) },
+        yAxis: rowsAxis(rows),
         xAxis: axis('ms since the fault'),
         tooltip: { formatter: ({ value }) => `${value[2]}<br>${digits(value[0])} ms<br>fork ${rows[value[1]].fork}, trial ${rows[value[1]].trial},`
           + ` rounds of votes: ${rows[value[1]].rounds}` },
@@ -122,7 +127,7 @@
       const hasRequests = trial.requests.length > 0;
       const colours = { leader: palette()[2], follower: palette()[0], suspects: palette()[4], candidate: palette()[1], 'no leader': '#9aa3af', down: isDark() ? '#3a3f47' : '#d5d8dd' };
       let at = 0;
-      const ends = trial.phases.map((phase, i) => { at += trial.values[i]; return { xAxis: at, name: phase }; }).filter((end, i) => trial.values[i] > 0);
+      const ends = trial.phases.map((phase, i) => { at += trial.values[i]; return { xAxis: at, name: trial.values[i] > 0.06 * trial.to ? 'end of ' + phase : '' }; }).filter((end, i) => trial.values[i] > 0);
       const bar = (params, api) => {
         const from = api.coord([api.value(1), api.value(0)]);
         const to = api.coord([api.value(2), api.value(0)]);
@@ -143,20 +148,19 @@
         series: states.map((state) => ({ name: state, type: 'custom', color: colours[state], renderItem: bar, encode: { x: [1, 2], y: 0 }, clip: true,
           data: trial.spans.filter((span) => span[3] === state) }))
           .concat([{ name: 'mark', type: 'scatter', symbol: 'diamond', symbolSize: 9, color: isDark() ? '#ffffff' : '#1b1e23', data: trial.marks, z: 5,
-            markLine: { silent: true, symbol: 'none', lineStyle: { type: 'dashed', color: '#9aa3af' }, label: { formatter: ({ name }) => name, rotate: 45, fontSize: 10 }, data: ends } }])
+            markLine: { silent: true, symbol: 'none', lineStyle: { type: 'dashed', color: '#9aa3af' }, label: { formatter: ({ name }) => name, position: 'insideStartTop', fontSize: 11 }, data: ends } }])
           .concat(hasRequests ? [{ name: 'request', type: 'scatter', xAxisIndex: 1, yAxisIndex: 1, symbolSize: 3, color: palette()[3], data: trial.requests }] : [])
           .concat((trial.unanswered || []).length ? [{ name: 'unanswered', type: 'scatter', symbol: 'triangle', xAxisIndex: 1, yAxisIndex: 1, symbolSize: 7, color: palette()[1], data: trial.unanswered }] : []),
       });
     },
 
-    lines({ lines, x, y, log, logY: isAsked }) {
-      const logY = isAsked || spansDecades(lines.flatMap((line) => line.points.map((at) => at[1])));
+    lines({ lines, x, y }) {
+      const logY = spansDecades(lines.flatMap((line) => line.forks.flat().map((at) => at[1])));
       return frame({
-        xAxis: axis(x, { type: log ? 'log' : 'value', logBase: 2 }), yAxis: axis(y, { type: logY ? 'log' : 'value', nameGap: 44, scale: !logY, axisLabel: { formatter: short } }),
-        tooltip: { formatter: ({ seriesName, value }) => `${seriesName}<br>${x} ${digits(value[0])}: ${digits(value[1])} ${y}` + (value[2] ? `<br>${value[2]}` : '') },
-        series: lines.map((line) => ({ name: line.name, type: 'line', symbolSize: 5,
-          lineStyle: { width: 1.5, type: line.ghost ? 'dashed' : 'solid' }, color: line.ghost ? '#9aa3af' : undefined,
-          data: line.points.slice().sort((a, b) => a[0] - b[0]) })),
+        xAxis: axis(x, { minInterval: 1 }), yAxis: axis(y, { type: logY ? 'log' : 'value', nameGap: 48, scale: !logY, axisLabel: { formatter: short } }),
+        tooltip: { formatter: ({ seriesName, value }) => `${seriesName}<br>${x} ${digits(value[0])}: ${digits(value[1])} ${y}` },
+        series: lines.flatMap((line, i) => line.forks.map((points) => ({ name: line.name, type: 'line', color: palette()[i],
+          symbol: markers[i], symbolSize: 6, lineStyle: { width: 1.2 }, data: points }))),
       });
     },
 
@@ -165,13 +169,13 @@
       curves.forEach((curve, i) => {
         const colour = palette()[i % palette().length];
         const at = (q) => 1 / (1 - q);
-        series.push({ name: curve.name, type: 'line', color: colour, symbolSize: 4, data: curve.points.map((p) => [at(p[0]), p[1], p[0]]) });
+        series.push({ name: curve.name, type: 'line', color: colour, symbol: markers[i], symbolSize: 6, data: curve.points.map((p) => [at(p[0]), p[1], p[0]]) });
         const hasBand = curve.points.every((p) => p.length > 2);
         if (hasBand) ['lower', 'upper'].forEach((end, j) => series.push({ name: curve.name, type: 'line', color: colour, symbol: 'none',
           lineStyle: { width: 0.8, opacity: 0.45 }, silent: true, data: curve.points.map((p) => [at(p[0]), Math.max(p[2 + j], 1e-3)]) }));
       });
       return frame({
-        series, yAxis: axis('', { type: 'log', axisLabel: { formatter: time } }),
+        series, yAxis: axis('latency', { nameGap: 50, type: 'log', axisLabel: { formatter: time } }),
         xAxis: axis('percentile', { type: 'log', min: 1, axisLabel: { formatter: (v) => (v <= 1 ? '0' : 'p' + String(+(100 - 100 / v).toFixed(4))) } }),
         tooltip: { formatter: ({ seriesName, value }) => `${seriesName}<br>p${+(100 * value[2]).toFixed(4)}: ${digits(value[1])} us` },
       });
@@ -244,12 +248,20 @@
       section.id = figure.id;
       const chart = element('div', null, 'chart');
       const tools = element('div', null, 'tools');
-      tools.append(tool('copy data', () => JSON.stringify(figure.data)), tool('copy command', () => figure.command));
+      tools.append(tool('copy data', () => figure.data.table || JSON.stringify(figure.data)), tool('copy command', () => figure.command));
       section.append(element('h2', figure.title), element('p', figure.note), chart, tools);
       document.getElementById('figures').append(section);
+      if (figure.kind === 'drawn') {
+        chart.className = 'drawn';
+        chart.innerHTML = figure.data.svg;
+        return;
+      }
       const one = { figure, chart, chosen: 0 };
-      const rows = (figure.data.bars || (figure.kind === 'course' && figure.data.trials) || []).length;
-      if (rows) chart.style.height = Math.max(14, 5 + 3 * rows) + 'rem';
+      const rows = figure.data.bars || (figure.kind === 'course' && figure.data.trials) || [];
+      const lines = Math.max(0, ...rows.map((row) => wrapped(56)(row.name).split('\n').length));
+      if (rows.length) chart.style.height = Math.max(14, 7 + (1.1 + 0.9 * lines) * rows.length) + 'rem';
+      const curves = figure.data.curves || figure.data.lines;
+      if (curves) chart.style.height = 25 + 1.2 * curves.length + 'rem';
       if (figure.kind === 'lanes') {
         chart.style.height = '32rem';
         const picker = element('select');
@@ -276,10 +288,19 @@
     });
   };
 
+  /* Moves the axes below a legend of several lines. */
+  const makeRoomForLegend = (chart, option) => {
+    const legend = chart.getViewOfComponentModel(chart.getModel().getComponent('legend')).group.getBoundingRect();
+    const below = (grid) => (typeof grid.top === 'number' ? { ...grid, top: Math.max(grid.top, legend.height + 20) } : grid);
+    chart.setOption({ grid: [option.grid].flat().map(below) });
+  };
+
   const draw = () => charts.forEach((one) => {
     if (one.drawn) one.drawn.dispose();
     one.drawn = echarts.init(one.chart, isDark() ? 'dark' : null, { renderer: 'svg' });
-    one.drawn.setOption(kinds[one.figure.kind](one.figure.data, one.chosen));
+    const option = kinds[one.figure.kind](one.figure.data, one.chosen);
+    one.drawn.setOption(option);
+    makeRoomForLegend(one.drawn, option);
   });
 
   root.dataset.theme = location.hash.includes('dark') || (!location.hash.includes('light')
@@ -291,10 +312,10 @@
     document.getElementById(only[1]).classList.add('shown');
   }
   draw();
-  addEventListener('resize', () => charts.forEach((one) => one.drawn.resize()));
+  addEventListener('resize', draw);
   document.getElementById('theme').onclick = () => { root.dataset.theme = isDark() ? 'light' : 'dark'; draw(); };
   let onScreen;
-  addEventListener('beforeprint', () => { onScreen = root.dataset.theme; root.dataset.theme = 'light'; draw(); });
-  addEventListener('afterprint', () => { root.dataset.theme = onScreen; draw(); });
-  root.dataset.ready = String(charts.length);
+  addEventListener('beforeprint', () => { isPrinting = true; onScreen = root.dataset.theme; root.dataset.theme = 'light'; draw(); });
+  addEventListener('afterprint', () => { isPrinting = false; root.dataset.theme = onScreen; draw(); });
+  root.dataset.ready = String(page.figures.length);
 })();

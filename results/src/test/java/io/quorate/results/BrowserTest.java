@@ -37,6 +37,10 @@ class BrowserTest {
             const look = (section) => {
               const of = document.documentElement.dataset.theme + ':' + section.id;
               const box = section.querySelector('svg').getBoundingClientRect();
+              if (section.querySelector('.drawn')) {
+                (box.height > 0 && section.querySelector('.interval') ? drawn : blank).push(of);
+                return;
+              }
               const chart = echarts.getInstanceByDom(section.querySelector('.chart'));
               const series = chart.getModel().getSeries();
               const shapes = series.map((one) => chart.getViewOfSeriesModel(one).group)
@@ -55,6 +59,17 @@ class BrowserTest {
               }
               document.getElementById('theme').click();
             }
+            const printed = [];
+            for (const event of ['beforeprint', 'afterprint']) {
+              dispatchEvent(new Event(event));
+              printed.push(event + ':' + document.documentElement.dataset.theme);
+            }
+            [...document.styleSheets[0].cssRules].filter((rule) => rule.conditionText === 'print')
+              .forEach((rule) => { rule.media.mediaText = 'all'; });
+            const table = document.body.appendChild(document.createElement('pre'));
+            table.textContent = '1234567 '.repeat(200);
+            printed.push(table.scrollWidth > table.clientWidth ? 'cut' : 'whole');
+            document.documentElement.dataset.printed = printed.join(' ');
             document.documentElement.dataset.drawn = drawn.join(' ');
             document.documentElement.dataset.blank = blank.join(' ');
             </script>
@@ -112,10 +127,12 @@ class BrowserTest {
         runs.throughput(run, Map.of("window", "64"), 3, 400_000);
         runs.throughput(run, Map.of("rate", "1000"), 3, 1000);
         runs.throughput(run, Map.of("rate", "2000"), 3, 1500);
-        try (RunPart part = RunPart.in(run.path(), 99, 99)) {
-            part.record("commit_window=64", "", latencies(1));
-            part.record("open_rate=1000", "", latencies(2));
-            part.record("open_rate=2000", "", latencies(3));
+        for (int fork = 0; fork < 2; fork++) {
+            try (RunPart part = RunPart.in(run.path(), 98 + fork, 98 + fork)) {
+                part.record("commit_window=64", "", latencies(1 + fork));
+                part.record("open_rate=1000", "", latencies(2 + fork));
+                part.record("open_rate=2000", "", latencies(3 + fork));
+            }
         }
         run.finish();
         return run.path();
@@ -149,6 +166,7 @@ class BrowserTest {
         for (final Page page : Page.values()) {
             shown.addAll(all("\"kind\":\"(\\w+)\"", Files.readString(write(page))));
         }
+        assertTrue(shown.remove("drawn"), "these need no function of the script");
         try (var script = HtmlReport.class.getResourceAsStream("report.js")) {
             assertEquals(all("(?m)^    (\\w+)\\(\\{", new String(script.readAllBytes(),
                     StandardCharsets.UTF_8)), shown);
@@ -169,6 +187,8 @@ class BrowserTest {
         final String dom = open(browser, file.toUri() + "#dark");
 
         assertEquals(Set.of(), words(dom, "data-blank"));
+        assertEquals(Set.of("beforeprint:light", "afterprint:dark", "whole"),
+                words(dom, "data-printed"), "a print is light, and has all of a wide table");
         final Set<String> expected = new TreeSet<>();
         all("\"id\":\"([\\w-]+)\",\"kind\"", html)
                 .forEach(id -> expected.addAll(List.of("dark:" + id, "light:" + id)));

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,6 +15,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RateChartsTest {
     @TempDir
     private Path results;
+
+    @Test
+    void moreCurvesThanTheEyeTellsApartAreSpreadOverSeveralFigures() {
+        final RunFolder run = new Runs(results).start("quick");
+        try (RunPart part = RunPart.in(run.path(), 0, 100)) {
+            final Histogram latency = new Histogram(3);
+            latency.recordValueWithCount(20_000, 1_000);
+            IntStream.range(0, 13).forEach(i -> part.record("commit_window=" + i, "", latency));
+        }
+        run.finish();
+
+        assertEquals(List.of(4, 4, 5), new RateCharts(List.of(RecordedRun.open(run.path()))).all()
+                .stream().map(figure -> ((List<?>) figure.data().get("curves")).size()).toList());
+    }
 
     /** The interval of two forks is nine times as wide: it would not fit into the chart. */
     @ParameterizedTest(name = "{0} forks: {1} figures a point")

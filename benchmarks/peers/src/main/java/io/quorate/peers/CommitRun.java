@@ -1,6 +1,7 @@
 package io.quorate.peers;
 
 import io.quorate.benchmarks.load.ClosedLoop;
+import io.quorate.benchmarks.load.LatencyLoop;
 import io.quorate.benchmarks.load.Params;
 import io.quorate.benchmarks.rig.SafetyViolation;
 import io.quorate.results.RunPart;
@@ -11,11 +12,13 @@ import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 
 /**
- * Measures commits of a peer that runs: a closed loop at one window after another. When it has
+ * Measures commits of a peer that runs: a closed loop at one window after another, then open loops
+ * at rising rates. When it has
  * ended, the leader must have applied what was answered, each command once.
  */
 final class CommitRun {
     private static final int CHUNK = 64;
+    private static final double RATE_MET = 0.99;
     /** Until nothing of the load is left to do, at least; and what is measured after that. */
     private static final long REST_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -29,6 +32,7 @@ final class CommitRun {
     private final WarmUp warmUp;
     private long answered;
     private double othersShare;
+    private double bestPerSecond;                        // of the closed loops of this payload
 
     CommitRun(final Peer peer, final PeerKind kind, final String layout, final PeerConfig config,
             final ForkPlan plan, final RunPart part) {
@@ -61,13 +65,46 @@ final class CommitRun {
         final Histogram latency = loop.latencyNs().copy();
         loop.drain();
         answered += loop.offered();
+        bestPerSecond = Math.max(bestPerSecond, commands * 1e9 / tookNs);
         if (peer.isOrdered()) {
-            record(latency, payload, window);
+            record("peer-commit", latency, payload, "window", window);
         }
         return new Commits(layout, payload, window, commands * 1e9 / tookNs,
                 percentile(latency, 50), percentile(latency, 99),
                 peer.isOfThisJvm() ? (double) effort.allocatedBytes() / commands : Double.NaN,
                 (double) effort.cpuNs() / commands);
+    }
+
+    /**
+     * Records the latencies at each of the plan's rates, up to the first that the peer misses. A
+     * rate above the best of its closed loops is not tried, as its queue might take minutes to end.
+     */
+    void measureRates(final int payload) {
+        for (final int rate : plan.rates()) {
+            if (!peer.isOrdered() || rate > bestPerSecond) {
+                break;
+            }
+            final LatencyLoop loop =
+                    new LatencyLoop(PeerTarget.ofOpenLoop(peer), rate, config.window(), payload);
+            run(loop, plan.warmUpNs());
+            run(loop, plan.measureNs());
+            answered += loop.offered();
+            if (loop.achievedPerSecond() < RATE_MET * rate) {
+                break;
+            }
+            record("peer-open", loop.latencyNs(), payload, "rate", rate);
+        }
+        bestPerSecond = 0;
+    }
+
+    private static void run(final LatencyLoop loop, final long forNs) {
+        final long startNs = System.nanoTime();
+        loop.beginInterval();
+        while (System.nanoTime() - startNs < forNs) {
+            loop.complete(1);
+        }
+        loop.drain();
+        loop.endInterval();
     }
 
     /** Answers that are only counted tell nothing of a single command. */
@@ -103,15 +140,16 @@ final class CommitRun {
         return commands;
     }
 
-    private void record(final Histogram latency, final int payload, final int window) {
+    private void record(final String log, final Histogram latency, final int payload,
+            final String param, final int value) {
         final Map<String, String> params = new HashMap<>(Map.of("peer", kind.label(),
                 "durability", config.durability().label(),
                 "payload", Integer.toString(payload),
-                "window", Integer.toString(window)));
+                param, Integer.toString(value)));
         if (kind.hasLayouts()) {
             params.put("layout", layout);
         }
-        part.record(Params.name("peer-commit", params), "", latency);
+        part.record(Params.name(log, params), "", latency);
     }
 
     /**

@@ -98,6 +98,7 @@ final class Fork {
                         tell(OTHERS + run.othersShare());
                         tell(COMMITS + commits.words());
                     }
+                    run.measureRates(payload);
                 }
                 run.verify();
                 if (kind.isOfGroups()) {

@@ -15,14 +15,21 @@ import java.util.stream.Stream;
  * @param measureNs  of each window, in nanoseconds
  * @param trials     failovers at each {@link TimingChoice}; 0 for none
  * @param seed       decides when leaders are killed
+ * @param rates      commands a second of the open loops that follow the closed ones; may be none
  */
 record ForkPlan(Durability durability, List<Integer> payloads, List<Integer> windows,
-        long warmUpNs, long measureNs, int trials, long seed) {
+        long warmUpNs, long measureNs, int trials, long seed, List<Integer> rates) {
+    /** A plan without open loops. */
+    ForkPlan(final Durability durability, final List<Integer> payloads, final List<Integer> windows,
+            final long warmUpNs, final long measureNs, final int trials, final long seed) {
+        this(durability, payloads, windows, warmUpNs, measureNs, trials, seed, List.of());
+    }
+
     /** As arguments of a fork. */
     List<String> arguments() {
         return List.of(durability.label(), joined(payloads), joined(windows),
                 Long.toString(warmUpNs), Long.toString(measureNs), Integer.toString(trials),
-                Long.toString(seed));
+                Long.toString(seed), joined(rates));
     }
 
     /** The numbers with commas between them. */
@@ -35,16 +42,18 @@ record ForkPlan(Durability durability, List<Integer> payloads, List<Integer> win
         return new ForkPlan(Durability.ofLabel(arguments.get(0)), parted(arguments.get(1)),
                 parted(arguments.get(2)), Long.parseLong(arguments.get(3)),
                 Long.parseLong(arguments.get(4)), Integer.parseInt(arguments.get(5)),
-                Long.parseLong(arguments.get(6)));
+                Long.parseLong(arguments.get(6)), parted(arguments.get(7)));
     }
 
     private static List<Integer> parted(final String numbers) {
-        return Stream.of(numbers.split(",")).map(Integer::valueOf).toList();
+        return Stream.of(numbers.split(",")).filter(number -> !number.isEmpty())
+                .map(Integer::valueOf).toList();
     }
 
     /** The same with another seed. */
     ForkPlan seeded(final long other) {
-        return new ForkPlan(durability, payloads, windows, warmUpNs, measureNs, trials, other);
+        return new ForkPlan(durability, payloads, windows, warmUpNs, measureNs, trials, other,
+                rates);
     }
 
     /**
@@ -62,7 +71,8 @@ record ForkPlan(Durability durability, List<Integer> payloads, List<Integer> win
         final int clusters = payloadsByCluster(kind).size();
         final double load = kind.layouts().size() * (clusters
                 * (START_SECONDS + windows.size() * WARM_UP_SECONDS)
-                + (warmUpNs + measureNs) / 1e9 * payloads.size() * windows.size());
+                + (warmUpNs + measureNs) / 1e9 * payloads.size()
+                        * (windows.size() + rates.size()));
         return (int) Math.ceil(load + (trials == 0 ? 0
                 : SETTINGS * (START_SECONDS + trials * (TRIAL_SECONDS + kind.warmUpNs() / 1e9))));
     }

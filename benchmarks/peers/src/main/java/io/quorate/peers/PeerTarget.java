@@ -1,28 +1,53 @@
 package io.quorate.peers;
 
+import io.quorate.Idle;
 import io.quorate.benchmarks.load.LoadTarget;
 import io.quorate.benchmarks.rig.SafetyViolation;
 import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.IdleStrategy;
 
-/** A peer as a closed loop drives it. Answers that are out of order are a broken promise. */
+/** A peer as a loop drives it. Answers that are out of order are a broken promise. */
 final class PeerTarget implements LoadTarget {
     private final Peer peer;
     private final LongConsumer onAnswer = this::onAnswer;
+    private IdleStrategy shortSleeps;                    // null for a closed loop
+    private boolean isRefused;
+    private long offered;
     private long completed;
 
     PeerTarget(final Peer peer) {
         this.peer = peer;
     }
 
+    /**
+     * A target for commands that are due by the clock. While none is outstanding it sleeps for
+     * microseconds, where the peer's own wait would be up to a millisecond late for the next.
+     */
+    static PeerTarget ofOpenLoop(final Peer peer) {
+        final PeerTarget target = new PeerTarget(peer);
+        target.shortSleeps = Idle.BACKOFF.strategy();
+        return target;
+    }
+
     @Override
     public boolean offer(final DirectBuffer command, final int offset, final int length) {
-        return peer.send(command, offset, length);
+        final boolean isTaken = peer.send(command, offset, length);
+        offered += isTaken ? 1 : 0;
+        isRefused = !isTaken;
+        return isTaken;
     }
 
     @Override
     public void turn() {
-        peer.poll(onAnswer);
+        if (shortSleeps == null) {
+            peer.poll(onAnswer);
+        } else if (completed < offered || isRefused) {
+            shortSleeps.reset();
+            peer.poll(onAnswer);
+        } else {
+            shortSleeps.idle();
+        }
     }
 
     private void onAnswer(final long number) {

@@ -2,6 +2,9 @@ package io.quorate.peers;
 
 import io.quorate.benchmarks.cli.Recording;
 import io.quorate.port.Durability;
+import io.quorate.results.Plot;
+import io.quorate.results.Plots;
+import io.quorate.results.RecordedRun;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
@@ -44,6 +47,7 @@ import picocli.CommandLine.Option;
           quorate peers --only quorate-deployed,aeron-cluster-deployed
                                                               with a process for each node
           quorate peers --durability fsync --forks 5          synced before it is answered
+          quorate peers --rates 1000,10000,100000             latency against offered load, too
           quorate peers --groups --forks 1                    shards beside SOFAJRaft's groups
           quorate peers --full --only quorate-deployed,aeron-cluster-deployed
                                                               32 bytes to 16 KiB, also with fsync
@@ -54,6 +58,8 @@ public final class PeersCommand extends Verb {
     private static final List<Integer> WINDOWS_OF_GROUPS = List.of(1_024, 16_384);
     private static final List<Integer> ALL_PAYLOADS = List.of(32, 256, 1024, 16_384);
     private static final int PAYLOAD_MAX = 65_536;
+    private static final int RATE_MIN = 100;
+    private static final int RATE_MAX = 10_000_000;
     private static final double WARM_UP_SHARE = 0.75;
 
     @Option(names = "--only", paramLabel = "NAME", split = ",",
@@ -87,6 +93,11 @@ public final class PeersCommand extends Verb {
     @Option(names = "--payloads", paramLabel = "BYTES", split = ",",
             description = "Lengths of commands, 8 to 65536, separated by commas; 32 unless told.")
     private List<Integer> payloads = new ArrayList<>();
+
+    @Option(names = "--rates", paramLabel = "PER_SECOND", split = ",",
+            description = "Also offers commands at these rates, up to the first that a peer misses,"
+            + " and draws latency against offered load.")
+    private List<Integer> rates = new ArrayList<>();
 
     @Option(names = "--forks", paramLabel = "N", defaultValue = "3",
             description = "JVMs for each peer, ${DEFAULT-VALUE} unless told.")
@@ -129,6 +140,9 @@ public final class PeersCommand extends Verb {
             final PeerTables tables = new PeerTables(side.plan(), run.measure());
             out().print(tables.text());
             run.finish(tables);
+            if (!rates.isEmpty() && !tables.hasErrors()) {
+                printLatencyByLoad(run.path());
+            }
             out().println("recorded in " + run.path() + (tables.hasErrors()
                     ? ", which stays INCOMPLETE" + Recording.resumeHint(words) : ""));
             out().flush();
@@ -173,7 +187,27 @@ public final class PeersCommand extends Verb {
         final long measureNs = (long) (seconds * TimeUnit.SECONDS.toNanos(1));
         return new ForkPlan(level, payloads(),
                 isOfGroups ? WINDOWS_OF_GROUPS : WINDOWS, (long) (WARM_UP_SHARE * measureNs),
-                measureNs, isOfGroups ? 0 : failovers, 0);
+                measureNs, isOfGroups ? 0 : failovers, 0, rates());
+    }
+
+    private List<Integer> rates() {
+        if (rates.stream().anyMatch(rate -> rate < RATE_MIN || rate > RATE_MAX)
+                || rates.stream().distinct().count() == 1 || !rates.isEmpty() && isOfGroups) {
+            throw new BadInputException("--rates needs two or more rates of 100 to 10000000"
+                    + " commands a second, and does not go with --groups");
+        }
+        return rates.stream().distinct().sorted().toList();
+    }
+
+    private void printLatencyByLoad(final Path folder) {
+        final List<Plot> plots = new Plots(List.of(RecordedRun.open(folder))).byLoad();
+        if (plots.isEmpty()) {
+            out().println("no latency by load: no peer has kept up with two of the rates");
+        }
+        for (final Plot plot : plots) {
+            out().println("\nLatency by offered load, up to the rate that each keeps up with:\n"
+                    + plot.table() + "picture " + plot.writeSvg(folder));
+        }
     }
 
     private List<Integer> payloads() {
@@ -209,6 +243,9 @@ public final class PeersCommand extends Verb {
         }
         if (!payloads.isEmpty()) {
             words.addAll(List.of("--payloads", ForkPlan.joined(payloads)));
+        }
+        if (!rates.isEmpty()) {
+            words.addAll(List.of("--rates", ForkPlan.joined(rates)));
         }
         if (!only.isEmpty()) {
             words.addAll(Arrays.asList("--only", String.join(",", only)));

@@ -215,4 +215,33 @@ public final class Catalogue {
         }
         return combinations;
     }
+
+    /**
+     * The parameters that the benchmark has; a closed loop, for example, has no rate of requests.
+     */
+    static Map<String, List<String>> known(final Map<String, List<String>> params,
+            final String benchmark) {
+        final Map<String, List<String>> known = new TreeMap<>(params);
+        known.keySet().retainAll(matching(List.of(benchmark), List.of()).stream()
+                .flatMap(found -> defaults(found).keySet().stream()).toList());
+        return known;
+    }
+
+    /**
+     * Parses the values of {@code -p}.
+     *
+     * @throws BadInputException if one is not {@code KEY=V1,V2}
+     */
+    static Map<String, List<String>> parse(final List<String> params) {
+        final Map<String, List<String>> typed = new TreeMap<>();
+        for (final String param : params) {
+            if (!param.matches("\\w+=[^,]+(,[^,]+)*")) {
+                throw new BadInputException("-p " + param + " is not KEY=VALUES; an example:"
+                        + " -p window=1,64");
+            }
+            final String[] words = param.split("=", 2);
+            typed.put(words[0], List.of(words[1].split(",", -1)));
+        }
+        return typed;
+    }
 }

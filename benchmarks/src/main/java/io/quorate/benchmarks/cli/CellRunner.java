@@ -72,7 +72,7 @@ record CellRunner(boolean isSimulated, int elections, long seed, PauseSample pau
                 point.rate() == 0 ? "ElectionLatencyBenchmark" : "FailoverTimeBenchmark",
                 params, 1, 0, elections, 0.4 + point.timeoutMaxMs() / 1000.0);
         try (BenchmarkRun session = new BenchmarkRun("sweep", commandLine,
-                Catalogue.params(Catalogue.matching(List.of(stage.benchmark()), List.of()),
+                Catalogue.params(stage.chosen(),
                         stage.options()))) {
             final ProgressLine progress = ProgressLine.of(1);
             progress.begin(stage.title(), stage.allIterations(), stage.allSeconds(), 0);

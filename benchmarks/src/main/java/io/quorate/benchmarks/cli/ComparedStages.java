@@ -77,7 +77,7 @@ record ComparedStages(String benchmark, Map<String, List<String>> typed, Iterati
             final Map<String, List<String>> params) {
         final String only = "^" + Pattern.quote(entry.getUsername()) + "$";
         final Map<String, List<String>> all = Catalogue.defaults(entry);
-        all.putAll(known(params, only));
+        all.putAll(Catalogue.known(params, only));
         all.values().removeIf(List.of("")::equals);      // JMH can't be given an empty value
         final boolean isOfTrials = entry.getMode() == Mode.SingleShotTime;
         final double seconds = isOfTrials ? TRIAL_SECONDS : seconds(entry.getMeasurementTime());
@@ -100,10 +100,10 @@ record ComparedStages(String benchmark, Map<String, List<String>> typed, Iterati
         raise(commit, "electionTimeoutMinMs", COMMIT_TIMEOUT_MS);
         raise(commit, "electionTimeoutMaxMs", 2 * COMMIT_TIMEOUT_MS);
         return Stream.concat(
-                singles(known(params, FAILOVER)).map(one -> iterations.applyTo(
+                singles(Catalogue.known(params, FAILOVER)).map(one -> iterations.applyTo(
                         new JmhStage("failover with " + side, FAILOVER, one, 1, 0, TRIALS,
                                 TRIAL_SECONDS + detectionSeconds(side, one)), true)),
-                singles(known(commit, COMMITS)).map(one -> iterations.applyTo(
+                singles(Catalogue.known(commit, COMMITS)).map(one -> iterations.applyTo(
                         new JmhStage("commits with " + side, COMMITS, one, 1, 2, 3, 1), false)))
                 .toList();
     }
@@ -134,16 +134,5 @@ record ComparedStages(String benchmark, Map<String, List<String>> typed, Iterati
             one.forEach((name, value) -> single.put(name, List.of(value)));
             return single;
         });
-    }
-
-    /**
-     * The parameters that the benchmark has; a closed loop, for example, has no rate of requests.
-     */
-    private static Map<String, List<String>> known(final Map<String, List<String>> params,
-            final String benchmark) {
-        final Map<String, List<String>> known = new TreeMap<>(params);
-        known.keySet().retainAll(Catalogue.matching(List.of(benchmark), List.of()).stream()
-                .flatMap(found -> Catalogue.defaults(found).keySet().stream()).toList());
-        return known;
     }
 }

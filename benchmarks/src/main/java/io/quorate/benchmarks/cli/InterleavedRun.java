@@ -58,7 +58,7 @@ final class InterleavedRun {
     void check() {
         for (final List<JmhStage> of : stages) {
             for (final JmhStage stage : of) {
-                Catalogue.check(Catalogue.matching(List.of(stage.benchmark()), List.of()),
+                Catalogue.check(stage.chosen(),
                         stage.options(), List.of());
             }
         }
@@ -133,7 +133,7 @@ final class InterleavedRun {
 
     private List<SortedMap<String, List<String>>> params(final int side) {
         return stages.get(side).stream().flatMap(stage -> Catalogue.params(
-                Catalogue.matching(List.of(stage.benchmark()), List.of()), stage.options())
+                stage.chosen(), stage.options())
                 .stream()).toList();
     }
 

@@ -2,6 +2,8 @@ package io.quorate.benchmarks.cli;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
@@ -43,6 +45,11 @@ public record JmhStage(String title, String benchmark, Map<String, List<String>>
 
     private int combinations() {
         return params.values().stream().mapToInt(List::size).reduce(1, (a, b) -> a * b);
+    }
+
+    /** The benchmarks that it runs. */
+    Set<BenchmarkListEntry> chosen() {
+        return Catalogue.matching(List.of(benchmark), List.of());
     }
 
     /** The options for JMH. */

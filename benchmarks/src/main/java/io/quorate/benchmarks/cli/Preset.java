@@ -33,7 +33,7 @@ public record Preset(String name, SortedMap<String, List<String>> params) {
 
     /** The presets in this jar that vary one parameter, for a curve. */
     static final List<String> CURVES = List.of("curve-nodes", "curve-payload", "curve-window",
-            "curve-producers", "curve-link", "curve-length");
+            "curve-producers", "curve-link", "curve-length", "curve-load");
 
     /** The preset for the bars of commits and the floor. */
     static final String BARS = "bars";

@@ -6,11 +6,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import org.openjdk.jmh.runner.options.Options;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -49,43 +46,17 @@ final class QuickCommand extends Verb {
 
     @Override
     public Integer call() {
-        final List<JmhStage> stages = stages();
+        final StagedRun run = new StagedRun(stages());
         final PrintWriter out = out();
         out.println("Three nodes in one JVM, Aeron UDP, Chronicle Queue, 32-byte commands; about "
-                + seconds(stages) + " s.");
+                + run.seconds() + " s.");
         out.flush();
         final String name = isSmoke ? "smoke" : "quick";
         final List<String> words = isSmoke ? List.of("quick", "--smoke") : List.of("quick");
-        try (BenchmarkRun run = isResumed ? BenchmarkRun.resume(name, words)
-                : new BenchmarkRun(name, words, params(stages))) {
-            run(stages, run);
-            run.finish();
-            new RunSummary(run.path()).printFigures(out);
-        }
+        new RunSummary(run.record(name, words, isResumed)).printFigures(out);
         out.println(AFTERWORD);
         out.flush();
         return ExitCode.OK;
-    }
-
-    private static void run(final List<JmhStage> stages, final BenchmarkRun run) {
-        final ProgressLine progress =
-                new ProgressLine(System.out, isTerminal(), stages.size());
-        int left = seconds(stages);
-        int ended = run.ended();
-        for (final JmhStage stage : stages) {
-            left -= stage.allSeconds();
-            progress.begin(stage.title(), stage.allIterations(), stage.allSeconds(), left);
-            for (final Options fork : ForkSchedule.of(stage.options(),
-                    Catalogue.matching(List.of(stage.benchmark()), List.of()))) {
-                if (ended > 0) {
-                    ended--;
-                } else {
-                    run.run(fork, progress);
-                    run.check();
-                }
-            }
-        }
-        progress.end();
     }
 
     /** Whether standard output is a terminal; false if the system does not tell. */
@@ -96,10 +67,6 @@ final class QuickCommand extends Verb {
         } catch (final IOException e) {
             return false;
         }
-    }
-
-    private static int seconds(final Collection<JmhStage> stages) {
-        return stages.stream().mapToInt(JmhStage::allSeconds).sum();
     }
 
     private List<JmhStage> stages() {
@@ -118,11 +85,5 @@ final class QuickCommand extends Verb {
                 new JmhStage("commits, fsync", "CommitThroughputBenchmark",
                         Map.of("window", List.of("1024"), "durability", List.of("fsync")), 1, 2,
                         iterations, 1));
-    }
-
-    private static List<SortedMap<String, List<String>>> params(final List<JmhStage> stages) {
-        return stages.stream().flatMap(stage -> Catalogue.params(
-                Catalogue.matching(List.of(stage.benchmark()), List.of()), stage.options())
-                .stream()).toList();
     }
 }

@@ -48,6 +48,7 @@ import picocli.CommandLine;
 
             More verbs:
               list                    the benchmarks, their questions and parameters
+              experiment              elections, failovers and commits by heartbeat, as a picture
               peers                   other systems beside Quorate, in one run
               scenario                faults played against a cluster: what clients see
               sim, history, endure    safety under faults: in virtual time, one JVM, processes
@@ -66,6 +67,7 @@ public final class Quorate {
             TuneCommand.class, RunCommand.class, CompareCommand.class, ReportCommand.class,
             NodeCommand.class, ClientCommand.class);
     private static final List<Class<? extends Verb>> MORE_VERBS = List.of(SweepCommand.class,
+            ExperimentCommand.class,
             GateCommand.class, PublishCommand.class, RecoverCommand.class, ListCommand.class,
             SimCommand.class, DoctorCommand.class, ClientHistoryCommand.class, EndureCommand.class,
             ScenarioCommand.class, KeygenCommand.class, BackupCommand.class);

@@ -18,7 +18,8 @@ import picocli.CommandLine.Parameters;
 
         Headlines, verdicts, distributions, phases, percentile curves, window sweep, and what the
         figures cannot say; each figure with its data and the command that made it. Several runs
-        share the figures, and are compared with the first.
+        share the figures, and are compared with the first. Curves by heartbeat, by offered load and
+        by window are also written as SVG files beside the page.
         """,
         footer = """
 
@@ -52,6 +53,8 @@ final class ReportCommand extends Verb {
         final Path place = file == null ? report.place() : file;
         report.write(place);
         out().println(report.figures() + " figures in " + place);
+        report.plots().forEach(plot ->
+                out().println("picture " + plot.writeSvg(place.toAbsolutePath().getParent())));
         if (pictures != null) {
             ChartPictures.take(place, chosen(report.ids()), pictures)
                     .forEach(picture -> out().println("picture " + picture));

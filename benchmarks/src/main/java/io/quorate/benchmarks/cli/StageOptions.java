@@ -3,7 +3,6 @@ package io.quorate.benchmarks.cli;
 import io.quorate.server.BadInputException;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Option;
 
@@ -50,18 +49,12 @@ final class StageOptions {
         if (isBelow(trials, 1) || isBelow(measured, 1) || isBelow(warmups, 0)) {
             throw new BadInputException("--trials and -i must be 1 or more, and -wi 0 or more");
         }
-        final Map<String, List<String>> typed = new TreeMap<>();
-        for (final String param : params) {
-            if (!param.matches("\\w+=[^,]+(,[^,]+)*")) {
-                throw new BadInputException("-p " + param + " is not KEY=VALUES; an example:"
-                        + " -p window=1,64");
-            }
-            final String[] words = param.split("=", 2);
-            if (sides.stream().anyMatch(side -> ("," + side).contains("," + words[0] + "="))) {
-                throw new BadInputException("-p " + param + " would replace the " + words[0]
+        final Map<String, List<String>> typed = Catalogue.parse(params);
+        for (final String key : typed.keySet()) {
+            if (sides.stream().anyMatch(side -> ("," + side).contains("," + key + "="))) {
+                throw new BadInputException("-p " + key + " would replace the " + key
                         + " that is compared; leave it out");
             }
-            typed.put(words[0], List.of(words[1].split(",", -1)));
         }
         return new ComparedStages(benchmark, typed, new ComparedStages.Iterations(trials, warmups,
                 measured, seconds(warmupTime), seconds(time)));

@@ -8,6 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import one.profiler.AsyncProfiler;
 
 /**
@@ -36,13 +37,18 @@ public final class FlameGraphs {
             return Optional.empty();
         }
         final AsyncProfiler profiler = AsyncProfiler.getInstance(library.toString());
-        return EVENTS.stream().filter(event -> works(profiler, event)).findFirst()
-                .map(event -> new FlameGraphs(library, event));
+        return event(event -> works(profiler, event)).map(event -> new FlameGraphs(library, event));
+    }
+
+    /** The first event that truly works, by whether the profiler starts with a given one. */
+    static Optional<String> event(final Predicate<String> starts) {
+        return EVENTS.stream().filter(event -> starts.test(event.equals("cpu") ? PERF_ONLY : event))
+                .findFirst();
     }
 
     private static boolean works(final AsyncProfiler profiler, final String event) {
         try {
-            profiler.execute("start,event=" + (event.equals("cpu") ? PERF_ONLY : event));
+            profiler.execute("start,event=" + event);
             profiler.stop();
             return true;
         } catch (final IOException | IllegalStateException | IllegalArgumentException e) {

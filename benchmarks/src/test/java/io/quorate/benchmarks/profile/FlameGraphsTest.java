@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import one.profiler.AsyncProfiler;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,5 +34,11 @@ class FlameGraphsTest {
         assertEquals(List.of(directory.resolve("a-01.html")), FlameGraphs.in(directory));
         assertTrue(Files.readString(directory.resolve("a-01.html")).contains("<canvas"));
         assertEquals(List.of(), FlameGraphs.in(directory.resolve("none")));
+    }
+
+    @Test
+    void whereTheProfilerFallsBackToATimerWithoutAWordTheTimerIsNamed() {
+        assertEquals(Optional.of("ctimer"), FlameGraphs.event(Set.of("cpu", "ctimer")::contains));
+        assertEquals(Optional.of("cpu"), FlameGraphs.event(any -> true));
     }
 }

@@ -1,0 +1,48 @@
+package io.quorate.benchmarks.cli;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.openjdk.jmh.runner.options.Options;
+
+/** Runs stages one after another into one folder, with a line of progress. */
+record StagedRun(List<JmhStage> stages) {
+    /** How long it should take. */
+    int seconds() {
+        return stages.stream().mapToInt(JmhStage::allSeconds).sum();
+    }
+
+    /**
+     * Runs it, and returns the finished folder.
+     *
+     * @param words     what was typed
+     * @param isResumed whether to go on with the interrupted run of these words
+     */
+    Path record(final String name, final List<String> words, final boolean isResumed) {
+        try (BenchmarkRun run = isResumed ? BenchmarkRun.resume(name, words)
+                : new BenchmarkRun(name, words, stages.stream().flatMap(stage ->
+                        Catalogue.params(stage.chosen(), stage.options()).stream()).toList())) {
+            run(run);
+            run.finish();
+            return run.path();
+        }
+    }
+
+    private void run(final BenchmarkRun run) {
+        final ProgressLine progress = ProgressLine.of(stages.size());
+        int left = seconds();
+        int ended = run.ended();
+        for (final JmhStage stage : stages) {
+            left -= stage.allSeconds();
+            progress.begin(stage.title(), stage.allIterations(), stage.allSeconds(), left);
+            for (final Options fork : ForkSchedule.of(stage.options(), stage.chosen())) {
+                if (ended > 0) {
+                    ended--;
+                } else {
+                    run.run(fork, progress);
+                    run.check();
+                }
+            }
+        }
+        progress.end();
+    }
+}

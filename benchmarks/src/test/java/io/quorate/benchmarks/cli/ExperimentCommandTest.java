@@ -1,0 +1,60 @@
+package io.quorate.benchmarks.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.server.BadInputException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+class ExperimentCommandTest {
+    private static List<JmhStage> stages(final String words) {
+        final ExperimentCommand command = new ExperimentCommand();
+        new CommandLine(command).parseArgs(words.split(" ", -1));
+        return command.stages();
+    }
+
+    @Test
+    void everyCellHasAForkOfEachBenchmarkInEachRoundAndEveryOtherRoundRunsBackwards() {
+        final List<String> round = List.of("election, heartbeat 20 ms", "failover, heartbeat 20 ms",
+                "commits, heartbeat 20 ms", "election, heartbeat 20 ms, checks 30 ms",
+                "failover, heartbeat 20 ms, checks 30 ms",
+                "commits, heartbeat 20 ms, checks 30 ms");
+
+        final List<String> titles = new ArrayList<>(stages("--heartbeats 20 --checks 0,30 -f 2")
+                .stream().map(JmhStage::title).toList());
+
+        assertEquals(round, titles.subList(0, round.size()));
+        Collections.reverse(titles);
+        assertEquals(round, titles.subList(0, round.size()));
+    }
+
+    @Test
+    void timeoutsFollowTheHeartbeatExceptWhereCommitsAreMeasured() {
+        final List<JmhStage> stages = stages("--heartbeats 20 --checks 30 -f 1 -p rate=500");
+
+        assertEquals(List.of(List.of("100"), List.of("100"), List.of("1000")), stages.stream()
+                .map(stage -> stage.params().get("electionTimeoutMinMs")).toList());
+        assertEquals(Arrays.asList(null, List.of("500"), null),
+                stages.stream().map(stage -> stage.params().get("rate")).toList());
+        stages.forEach(stage -> assertEquals(List.of("30"), stage.params().get("checkIntervalMs")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--heartbeats 0, must be 1 to 1000", "--trials 2, for a median of each fork",
+        "-p heartbeatMs=5, the grid is set by", "-p nodes=2, no majority",
+        "-p nods=3, has a parameter nods", "-f 0, must be 1 or more"})
+    void whatCannotBeRunIsRefusedBeforeAnyFork(final String words, final String reason) {
+        final String message =
+                assertThrows(BadInputException.class, () -> stages(words)).getMessage();
+
+        assertTrue(message.contains(reason), message);
+    }
+}
