@@ -61,7 +61,7 @@ public final class DirectoryLock implements AutoCloseable {
         }
     }
 
-    /** The same for each name of a directory: links, mounts and relative paths. */
+    /** A key that is equal for all names of a directory: links, mounts and relative paths. */
     private static Object identityOf(final Path path) throws IOException {
         final Object key = Files.readAttributes(path, BasicFileAttributes.class).fileKey();
         return key == null ? path.toRealPath() : key;

@@ -57,7 +57,10 @@ public final class LoopbackNames {
         return address.substring(0, Math.max(0, address.lastIndexOf(':')));
     }
 
-    /** Null if the member is on loopback, is unknown, or has no route. Nothing is sent. */
+    /**
+     * The local address from which a member is reached; null if it is on loopback, unknown or
+     * without a route. Sends nothing.
+     */
     private static InetAddress localAddressTo(final Peer member, final Lookup names) {
         try (DatagramSocket socket = new DatagramSocket()) {
             final InetAddress remote = names.find(hostOf(member.address()));

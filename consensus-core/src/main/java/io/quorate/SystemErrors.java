@@ -59,7 +59,9 @@ public final class SystemErrors {
                 || NO_ROOM_IN_ENGLISH.stream().anyMatch(text::contains);
     }
 
-    /** This process's text for ENOSPC, which each write to /dev/full fails with; else null. */
+    /**
+     * Writes to /dev/full to learn this process's text for ENOSPC; null if that is not possible.
+     */
     private static String provokeNoSpace() {
         if (!Files.exists(FULL_DEVICE)) {
             return null;

@@ -11,9 +11,8 @@ public class ThreadEnd {
     }
 
     /**
-     * Returns when that thread, which has been told to end, has ended. An interrupt of the
-     * caller does not shorten that, for half a close is none; it is the caller's to know
-     * afterwards.
+     * Waits until a thread that was told to stop has ended. An interrupt does not end the wait, and
+     * is set again afterwards.
      */
     public static void awaitEnd(final Thread thread) {
         boolean isInterrupted = false;
@@ -30,9 +29,8 @@ public class ThreadEnd {
     }
 
     /**
-     * Returns true when that thread has ended, as {@link #awaitEnd} does. Returns false if the
-     * thread has called {@link System#exit}: it never ends, and runs no more code. Who waits for it
-     * in a shutdown hook would keep the process from ending.
+     * Waits like {@link #awaitEnd} and returns true. Returns false if the thread has called
+     * {@link System#exit}: it never ends then, and a shutdown hook that waited for it would hang.
      */
     public static boolean awaitEndOrExit(final Thread thread) {
         boolean isInterrupted = false;

@@ -11,6 +11,6 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface Answers {
-    /** One sentence that ends with a question mark. */
+    /** The question that the benchmark answers, as one sentence. */
     String value();
 }

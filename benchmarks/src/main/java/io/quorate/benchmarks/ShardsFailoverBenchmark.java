@@ -76,7 +76,9 @@ public class ShardsFailoverBenchmark {
         client = ShardedClient.connect(NodeConfig.loadCluster(cluster.remote().file()));
     }
 
-    /** Waits until all copies are there and leaders are spread, then chooses who is killed. */
+    /**
+     * Waits until all replicas are up and the leaders are spread, then chooses the member to kill.
+     */
     @Setup(Level.Invocation)
     public void choose() {
         cluster.await("GREEN with a third of the leaders at each member", this::isReady);

@@ -39,12 +39,12 @@ public final class Backup {
         return new Backup(file, TIMEOUT, (step, doneBytes, totalBytes) -> {});
     }
 
-    /** The same, with a listener for the progress. */
+    /** A copy that reports its progress to that listener. */
     public Backup reportingTo(final BackupProgress listener) {
         return new Backup(file, timeout, listener);
     }
 
-    /** The same, with another limit than a minute for a snapshot that comes no closer. */
+    /** A copy with another limit for a snapshot that makes no progress; the default is a minute. */
     public Backup withTimeout(final Duration limit) {
         return new Backup(file, limit, progress);
     }

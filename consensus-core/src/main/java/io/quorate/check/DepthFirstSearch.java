@@ -150,7 +150,7 @@ final class DepthFirstSearch<S, C> implements HistorySearch<S, C> {
                 : model.step(from, unknown.get(candidate - timeline.end() - 1).call(), false);
     }
 
-    /** Takes the last operation back, and goes on behind it. */
+    /** Takes back the last operation; the search continues with the candidate after it. */
     private int undo() {
         final Step<S> step = steps.pop();
         final int candidate = step.candidate;

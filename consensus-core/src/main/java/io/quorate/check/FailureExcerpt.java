@@ -112,7 +112,10 @@ final class FailureExcerpt<S, C> {
         return lines;
     }
 
-    /** Of calls that are unknown here, any write may matter. */
+    /**
+     * Whether an operation may have seen a write. For calls of an unknown type, any write may
+     * matter.
+     */
     private static boolean isSeenBy(final Operation<?> write, final Operation<?> by) {
         return !(write.call() instanceof KeyValueCall written)
                 || !(by.call() instanceof KeyValueCall seeing) || seeing.sees(written);

@@ -45,7 +45,7 @@ public final class History<C> {
         return operations.get(number);
     }
 
-    /** All but the refused; what was never answered is unknown. */
+    /** All operations except refused ones. One that was never answered has an unknown outcome. */
     public List<Operation<C>> operations() {
         return operations.stream().filter(operation -> operation != null).toList();
     }

@@ -5,7 +5,7 @@ import java.util.Set;
 
 /** Looks for an order of one key's operations that explains every answer. */
 interface HistorySearch<S, C> {
-    /** Looks until it knows, or has asked the model so many times. */
+    /** Searches until it has a result, or has taken that many steps of the model. */
     Verdict.Result run(long maxSteps);
 
     /** How often the model was asked. */

@@ -42,7 +42,7 @@ public record KeyValueCall(Kind kind, long value, long expect, long result) {
         return new KeyValueCall(Kind.CAS, value, expect, UNANSWERED);
     }
 
-    /** The same call, with what it got. */
+    /** A copy of this call with its result. */
     public KeyValueCall answered(final long result) {
         return new KeyValueCall(kind, value, expect, result);
     }

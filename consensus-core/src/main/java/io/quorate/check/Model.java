@@ -8,7 +8,7 @@ package io.quorate.check;
  * @param <C> calls, each with the answer it got
  */
 public interface Model<S, C> {
-    /** The state of a key that nobody has touched. */
+    /** The state of a key before its first operation. */
     S initial();
 
     /**

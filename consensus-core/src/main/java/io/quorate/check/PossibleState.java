@@ -29,7 +29,7 @@ final class PossibleState {
         return value;
     }
 
-    /** The same with another value. */
+    /** A copy with another value. */
     PossibleState at(final int newValue) {
         return newValue == value ? this : new PossibleState(newValue, effective, used);
     }
@@ -38,7 +38,7 @@ final class PossibleState {
         return place >> 6 < effective.length && (effective[place >> 6] & 1L << place) != 0;
     }
 
-    /** The same with the operation at that place in effect, or without. */
+    /** A copy in which the operation at that place has taken effect, or has not. */
     PossibleState with(final int place, final boolean isEffective) {
         final int word = place >> 6;
         final long[] changed = Arrays.copyOf(effective, Math.max(effective.length, word + 1));
@@ -60,12 +60,12 @@ final class PossibleState {
         return 0;
     }
 
-    /** The same with one more unanswered write of that kind in effect. */
+    /** A copy in which one more unanswered write of that kind has taken effect. */
     PossibleState use(final int kind) {
         return new PossibleState(value, effective, add(used, kind, 1));
     }
 
-    /** The same with other numbers for kinds of writes; one below 0 is left out. */
+    /** A copy with the kinds of writes renumbered; a kind with a negative number is dropped. */
     PossibleState rename(final int[] newKinds) {
         int[] renamed = NONE;
         for (int i = 0; i < used.length; i += 2) {
@@ -114,7 +114,7 @@ final class PossibleState {
         return true;
     }
 
-    /** The same for all that are {@link #isLike} each other. */
+    /** A hash that is equal for all states that are {@link #isLike} each other. */
     int hashOfLike() {
         return Arrays.hashCode(effective) * 31 + value;
     }

@@ -121,7 +121,10 @@ final class RegisterHistory {
         return operations.get(number);
     }
 
-    /** A value's number after so many returns: {@link #OTHER} if no later one depends on it. */
+    /**
+     * The number of a value after that many returns; {@link #OTHER} if no later return depends on
+     * it.
+     */
     int valueAfter(final int returns, final int value) {
         return lastNeeded[value] >= returns ? value : OTHER;
     }

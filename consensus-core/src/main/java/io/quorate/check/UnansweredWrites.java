@@ -21,7 +21,7 @@ final class UnansweredWrites {
     private final List<Kind> kinds = new ArrayList<>();
     private final List<Integer> called = new ArrayList<>();
 
-    /** Clients call so many more writes of that kind. */
+    /** Adds that many unanswered writes of a kind. */
     private int add(final Kind kind, final int count) {
         final Integer known = numbers.get(kind);
         if (known != null) {

@@ -30,7 +30,7 @@ final class AskedMembers {
         answeredNs = nowNs;
     }
 
-    /** That member has refused a request for now. */
+    /** Records that a member has refused a request for now. */
     void refused(final int member, final Outcome refusal) {
         said.put(member, switch (refusal) {
             case NOT_LEADER -> "does not lead";
@@ -40,7 +40,7 @@ final class AskedMembers {
         });
     }
 
-    /** That member has not answered in time, or its process has ended. */
+    /** Records that a member has not answered in time, or that its process has ended. */
     void silent(final int member) {
         said.put(member, "does not answer");
     }
@@ -64,7 +64,7 @@ final class AskedMembers {
         return "member " + member + (address.isEmpty() ? "" : " at " + address);
     }
 
-    /** Each member with its address and what it said. */
+    /** Lists each member with its address and its last answer. */
     @Override
     public String toString() {
         final StringJoiner all = new StringJoiner(", ", "asked: ", "");

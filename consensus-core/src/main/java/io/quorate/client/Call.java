@@ -112,8 +112,8 @@ final class Call {
     }
 
     /**
-     * No attempt so far can be executed any more, or it does no harm if one is: the next attempt is
-     * like the first.
+     * Treats the next attempt as the first. Call it when earlier attempts can no longer be
+     * executed, or may be without harm.
      */
     void forgetAttempts() {
         attempts = 0;

@@ -106,12 +106,12 @@ public final class ClientBuilder {
         return this;
     }
 
-    /** The same by a constant. */
+    /** Chooses by a constant how the client notices that a member's process has ended. */
     public ClientBuilder link(final Link kind) {
         return link(kind.label());
     }
 
-    /** The same by links of that factory, such as one that several clients share. */
+    /** Watches the members' processes by links of that factory, which several clients may share. */
     public ClientBuilder link(final LivenessFactory factory) {
         links = factory;
         return this;
@@ -192,7 +192,10 @@ public final class ClientBuilder {
         return this;
     }
 
-    /** The same; the listener receives the answers to {@link QuorateClient#offer}. */
+    /**
+     * Runs the client in the caller's loop; the listener receives the answers to
+     * {@link QuorateClient#offer}.
+     */
     public ClientBuilder inline(final CommandListener answers) {
         isInline = true;
         listener = answers;

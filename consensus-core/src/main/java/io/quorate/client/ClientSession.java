@@ -86,7 +86,7 @@ final class ClientSession {
         lastSentNs = nowNs;
     }
 
-    /** That request was answered, or is no longer waited for. */
+    /** Forgets the pending request, which was answered or given up. */
     void forgetRequest() {
         awaitsReply = false;
     }

@@ -251,7 +251,7 @@ public final class QuorateClient implements AutoCloseable {
         return future(CallKind.SNAPSHOT, 0, NOTHING);
     }
 
-    /** One request of {@code io.quorate.backup.Backup}. */
+    /** Sends one request on behalf of {@code io.quorate.backup.Backup}. */
     @Internal
     public CompletableFuture<Reply> backupRequest(final int level, final byte[] body) {
         return future(CallKind.BACKUP, level, body);
@@ -269,8 +269,8 @@ public final class QuorateClient implements AutoCloseable {
     }
 
     /**
-     * The same, for an entry whose timers stop every state machine: all timers that expire with it
-     * are lost, and its command, if it has one. All members must know this request.
+     * Skips an entry whose timers stop every state machine. Its command and all timers that expire
+     * with it are lost. All members must know this request.
      */
     public CompletableFuture<Reply> skipWithTimers(final long index) {
         return skip(index, Long.BYTES + 1);

@@ -18,7 +18,7 @@ public interface ElectionSchedule {
      */
     long roundNs();
 
-    /** This member has started an election. */
+    /** Tells the schedule that this member has started an election. */
     void stood();
 
     /** A leader is established: an entry of its own term is committed. */

@@ -27,7 +27,10 @@ final class NormalDistribution {
         return high;
     }
 
-    /** -log10 of the probability that so many deviations, 1 or more, are exceeded (Laplace). */
+    /**
+     * The negative decimal logarithm of the probability of exceeding that many deviations, 1 or
+     * more (Laplace's approximation).
+     */
     static double phi(final double deviations) {
         double fraction = deviations;
         for (int term = TERMS; term > 0; term--) {

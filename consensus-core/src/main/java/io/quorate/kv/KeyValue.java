@@ -194,7 +194,7 @@ public final class KeyValue {
                 && HEAD_LENGTH + key + value + expected == length;
     }
 
-    /** Total check of any command or query; returns the length of its key, or -1 if it is none. */
+    /** Validates any command or query; returns the length of its key, or -1 if it is malformed. */
     static int longKeyLength(final DirectBuffer command, final int at, final int length) {
         if (length < HEAD_LENGTH) {
             return -1;

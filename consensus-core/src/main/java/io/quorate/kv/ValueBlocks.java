@@ -143,7 +143,7 @@ final class ValueBlocks {
         return firstUnused++;
     }
 
-    /** No direct buffer, as the JVM's limit for those would be a second one beside max-state. */
+    /** Allocates a page outside any direct buffer, so that max-state is the only limit. */
     private void addPage() {
         if (pageCount == pages.length) {
             pages = Arrays.copyOf(pages, 2 * pageCount);

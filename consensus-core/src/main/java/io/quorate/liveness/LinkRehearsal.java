@@ -38,7 +38,7 @@ public final class LinkRehearsal {
     }
 
     /**
-     * Loses so many connections.
+     * Loses that many connections.
      *
      * @return how many of them were noticed; fewer if this host is short of sockets or very busy
      */

@@ -111,7 +111,7 @@ public final class TcpLiveness implements Liveness {
     }
 
     /**
-     * Watches members on behalf of a client, which itself nobody watches.
+     * Watches the members for a client, without listening for watchers itself.
      *
      * @throws TransportException if the process may open nothing more
      */
@@ -235,7 +235,10 @@ public final class TcpLiveness implements Liveness {
         selector.selectedKeys().clear();
     }
 
-    /** No failure ends the thread: a closed port would tell watchers that this process is gone. */
+    /**
+     * Pauses after a failure instead of ending the thread, as a closed port would tell watchers
+     * that this process is gone.
+     */
     private void pauseAfter(final Throwable failure) {
         LockSupport.parkNanos(RETRY_NS);
         try {

@@ -46,7 +46,7 @@ final class WatcherPlaces {
         numbers.answerTo(Handshake.CLIENT, LinkNumbers.NONE);    // links the call
     }
 
-    /** No place from this one on was ever taken. */
+    /** The number of places ever used; all higher ones are free. */
     int count() {
         return count;
     }

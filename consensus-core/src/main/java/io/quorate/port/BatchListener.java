@@ -7,7 +7,7 @@ package io.quorate.port;
  */
 public interface BatchListener {
     /**
-     * No command follows in this duty cycle.
+     * Called after the last command of a duty cycle.
      *
      * @param index the last entry that was applied
      */

@@ -11,14 +11,14 @@ package io.quorate.port;
  */
 public interface LeadershipListener {
     /**
-     * This member leads, and has applied all commands of earlier leaders.
+     * Called when this member leads and has applied all commands of earlier leaders.
      *
      * @param term rises with each leader
      */
     default void onLeading(final long term) {
     }
 
-    /** This member no longer leads in that term, or its node stops. */
+    /** Called when this member's leadership in that term ends, or its node stops. */
     default void onLeadingEnded(final long term) {
     }
 

@@ -64,7 +64,7 @@ final class BootstrapGuard {
         return digest | Long.MIN_VALUE;
     }
 
-    /** Stands for the members that this member's file lists; below 0. */
+    /** A negative hash of the members that this member's file lists. */
     long listDigest() {
         return listDigest;
     }
@@ -80,7 +80,7 @@ final class BootstrapGuard {
         }
     }
 
-    /** This member starts a pre-vote or a vote, in which earlier answers do not count. */
+    /** Starts to count answers anew, as this member begins a pre-vote or a vote. */
     void onElection(final long number) {
         if (state.lastIndex() > 0) {
             return;

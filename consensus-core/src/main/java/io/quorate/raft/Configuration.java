@@ -283,7 +283,7 @@ public final class Configuration {
         return isForced;
     }
 
-    /** In the order in which a leader sends to them: voters, then learners, then observers. */
+    /** The members in the order in which a leader sends to them: voters, learners, observers. */
     Stream<Member> inReplicationOrder() {
         return members.stream().sorted(Comparator.comparingInt(member ->
                 member.isVoter() ? 0 : member.before == MemberRole.LEARNER ? 1 : 2));
@@ -322,7 +322,7 @@ public final class Configuration {
         return members.hashCode();
     }
 
-    /** For example {@code 1:voter 4:learner-voter}. */
+    /** Lists the members with their roles, such as {@code 1:voter 4:learner-voter}. */
     @Override
     public String toString() {
         final StringBuilder words = new StringBuilder(isForced ? "forced" : "");

@@ -200,7 +200,10 @@ final class Election {
                 ? VoteRefusal.ASKS_FIRST : VoteRefusal.NONE;
     }
 
-    /** One vote in each term, first come, first served (§5.2); pre-votes are for a newer term. */
+    /**
+     * Whether this term's one vote is still free for that candidate (§5.2). A pre-vote for a newer
+     * term always is.
+     */
     private boolean isVoteFree(final RequestVote request) {
         if (request.isPreVote() && request.term() > state.term()) {
             return true;

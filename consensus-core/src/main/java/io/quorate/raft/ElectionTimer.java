@@ -112,7 +112,7 @@ final class ElectionTimer {
         electionAtNs = state.nowNs() + schedule.roundNs();
     }
 
-    /** This member starts an election: sets the time after which it starts the next one. */
+    /** Sets the timeout of an election that this member starts. */
     void startElection() {
         schedule.stood();
         electionRounds = Math.min(electionRounds + 1, ROUNDS_MAX);
@@ -120,9 +120,8 @@ final class ElectionTimer {
     }
 
     /**
-     * Gives an election time to end. If the leader's process is known to have ended, that is a
-     * short time, as nobody waits for a timeout. It doubles with each election, to outlast any
-     * delay that spoils them, and differs between members.
+     * Sets the timeout of one round of votes. After the leader's process has ended it is short,
+     * differs between members, and doubles with each election.
      */
     void startElectionRound() {
         waitForLeader();
@@ -144,7 +143,7 @@ final class ElectionTimer {
         startElectionRound();
     }
 
-    /** This member has been elected. */
+    /** Resets the timer after this member has won an election. */
     void onElected() {
         isLeaderGone = false;
         hasYielded = false;

@@ -154,9 +154,7 @@ final class Follower {
         return 1;
     }
 
-    /**
-     * This log agrees with a snapshot of the leader, which ends with that entry: it is committed.
-     */
+    /** Commits up to the last entry of a leader's snapshot with which this log agrees. */
     void onSnapshotAgreed(final long index, final long newRound) {
         round = Math.max(round, newRound);
         agreedIndex = Math.max(agreedIndex, index);

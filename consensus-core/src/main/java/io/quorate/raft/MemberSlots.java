@@ -40,8 +40,8 @@ final class MemberSlots {
     }
 
     /**
-     * The slot of a member, which gets a free one if it has none, or that of a member not needed
-     * any more; -1 if there is none.
+     * The slot of a member. A new one gets a free slot, or that of a member that is no longer
+     * needed; -1 if there is none.
      */
     int assign(final int id, final IntPredicate isNeeded) {
         final int held = slotOf(id);

@@ -54,7 +54,7 @@ public record MembershipChange(long configurationIndex, List<Wanted> members) {
         }
     }
 
-    /** No change yet, based on that configuration. */
+    /** An empty change, based on that configuration. */
     public static MembershipChange of(final Configuration now, final long configurationIndex) {
         return new MembershipChange(configurationIndex, now.members().stream()
                 .filter(m -> m.after() != MemberRole.NONE)

@@ -92,7 +92,7 @@ public final class Raft {
         return state.log().append(state.term(), type, count, payload, offset, length);
     }
 
-    /** The same for a client's entries, whose payload is a head, then a body. */
+    /** Appends a client's entries, whose payload is a head followed by a body. */
     public long append(final int type, final int count, final DirectBuffer head,
             final DirectBuffer body, final int offset, final int length) {
         return state.log().append(state.term(), type, count, head, body, offset,

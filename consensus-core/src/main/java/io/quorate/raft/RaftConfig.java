@@ -84,7 +84,7 @@ public record RaftConfig(long clusterId, int self, Configuration configuration,
                 PREFERENCE_HOLD_NS, Detection.OF_THE_PAPER);
     }
 
-    /** The same for voters with those ids. */
+    /** The settings of a member of a cluster whose voters have those ids. */
     public static RaftConfig of(final long clusterId, final int self,
             final List<Integer> voters, final long heartbeatNs, final long electionTimeoutNsMin,
             final long electionTimeoutNsMax, final long seed) {

@@ -146,7 +146,7 @@ final class RaftState {
         return votes.identity();
     }
 
-    /** This opening of the storage. */
+    /** The number that identifies this opening of the storage. */
     Incarnation incarnation() {
         return incarnation;
     }

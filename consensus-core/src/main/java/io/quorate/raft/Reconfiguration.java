@@ -47,7 +47,7 @@ final class Reconfiguration {
         hasHandedOver = false;
     }
 
-    /** This member leads no more: a change under way is lost. */
+    /** Marks a change under way as lost, as this member no longer leads. */
     void onSteppedDown() {
         if (requested != null) {
             finish(ChangeState.LOST);

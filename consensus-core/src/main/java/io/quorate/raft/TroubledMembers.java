@@ -28,7 +28,7 @@ public final class TroubledMembers {
         Arrays.fill(reported, Trouble.NONE);
     }
 
-    /** Notes whom a message of the leader names. */
+    /** Records the troubled member that a leader's message names. */
     void onAppendEntries(final AppendEntries message) {
         isLeaderDegraded = message.isDegraded();
         if (message.trouble() != Trouble.NONE) {

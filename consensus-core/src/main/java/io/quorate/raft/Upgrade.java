@@ -123,8 +123,8 @@ public final class Upgrade {
     }
 
     /**
-     * This member starts an election. A founder's mark goes to the disk with its vote, so that the
-     * first entry does not wait for it.
+     * Stores a founder's upgrade mark with its vote, so that its first entry need not wait for the
+     * disk.
      */
     void onElection() {
         if (isFounding()) {

@@ -90,7 +90,7 @@ final class VoteTally {
                 && (state.lastIndex() > 0 || bootstrap.mayFound());
     }
 
-    /** Whether so many have refused that no quorum is left. */
+    /** Whether too many voters have refused for a quorum to remain. */
     boolean isLost() {
         return quorum().reached(answers) == REFUSED;
     }

@@ -34,7 +34,7 @@ public final class KeyList {
         return of(List.of(keys));
     }
 
-    /** The same for a collection. */
+    /** Creates a list of these keys. */
     public static KeyList of(final Collection<TrustedKey> keys) {
         final KeyList list = new KeyList();
         keys.forEach(list::add);

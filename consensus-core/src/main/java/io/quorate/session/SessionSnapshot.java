@@ -98,7 +98,10 @@ final class SessionSnapshot implements SnapshotView {
         return HEAD_LENGTH;
     }
 
-    /** Writes nothing for 0, which stands for no limit: old builds do not know the item. */
+    /**
+     * Writes the limit of kept replies. For 0, no limit, it writes nothing, as old builds do not
+     * know the item.
+     */
     static int writeKeptBytes(final int bytes, final MutableDirectBuffer target, final int at) {
         if (bytes == 0) {
             return at;

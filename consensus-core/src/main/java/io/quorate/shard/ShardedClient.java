@@ -67,13 +67,13 @@ public final class ShardedClient implements AutoCloseable {
         return connect(cluster, UnaryOperator.identity());
     }
 
-    /** The same with other settings, such as timeouts, for the client of each shard. */
+    /** Connects with other settings, such as timeouts, for the client of each shard. */
     public static ShardedClient connect(final NodeConfig cluster,
             final UnaryOperator<ClientBuilder> settings) {
         return connect(cluster, cluster.members(), settings);
     }
 
-    /** The same with only some of the members, such as one whose status is wanted. */
+    /** Connects to only some of the members, such as one whose status is wanted. */
     public static ShardedClient connect(final NodeConfig cluster, final List<Peer> members,
             final UnaryOperator<ClientBuilder> settings) {
         final SharedLiveness links = cluster.wire().hasLinks()
@@ -129,7 +129,9 @@ public final class ShardedClient implements AutoCloseable {
         return shard(shardOf(key)).submit(command);
     }
 
-    /** The same for a handler, which is told by the client's thread, whatever the outcome. */
+    /**
+     * Submits a command to its key's shard. The client's thread passes any outcome to the handler.
+     */
     public void submit(final byte[] key, final byte[] command, final Consumer<Reply> onReply) {
         shard(shardOf(key)).submit(command, onReply);
     }

@@ -45,7 +45,9 @@ abstract class SharedConnections implements Transport {
         return locked(() -> shared.memberKey(memberId));
     }
 
-    /** Only the first group tells, so that a member counts and warns once. */
+    /**
+     * The unencrypted connections. Only the first group reports them, so that a member warns once.
+     */
     @Override
     public List<ClearText> clearText() {
         return isFirst ? locked(shared::clearText) : List.of();

@@ -107,7 +107,9 @@ public final class Rehearsal {
         return sim.node(id).counters();
     }
 
-    /** By how much its monotonic clock, which began anywhere, is ahead of {@link #nowNs}. */
+    /**
+     * How far a member's monotonic clock, which has a random origin, is ahead of {@link #nowNs}.
+     */
     public long aheadNs(final int id) {
         return sim.node(id).clock().nanoTime() - nowNs();
     }

@@ -16,6 +16,6 @@ public interface SimulatedDatabase {
      */
     void commit(DirectBuffer content, int offset, int length);
 
-    /** Removes the content, in the same way. */
+    /** Removes the content, in one transaction that is durable on return. */
     void clear();
 }

@@ -99,8 +99,8 @@ public final class Simulation {
     }
 
     /**
-     * Makes the state machine of a node, anew for each life of its process. It must be
-     * deterministic; its replies have at most 256 bytes, or {@link #maxReply}.
+     * Sets what creates a node's state machine at each start of its process. The state machine must
+     * be deterministic; its replies have at most 256 bytes, or {@link #maxReply}.
      */
     public Simulation stateMachine(final Supplier<StateMachine> stateMachine) {
         set.put("stateMachine", YOURS);
@@ -109,8 +109,8 @@ public final class Simulation {
     }
 
     /**
-     * The same for a {@link io.quorate.port.PersistentStateMachine}, which keeps its state in the
-     * database that it is given.
+     * Sets what creates a {@link io.quorate.port.PersistentStateMachine}, which keeps its state in
+     * the database that it is given.
      */
     public Simulation persistentStateMachine(
             final Function<SimulatedDatabase, StateMachine> stateMachine) {

@@ -36,7 +36,7 @@ public record SimulationReport(long seed, int nodes, long simulatedNs, long even
         return served.committed;
     }
 
-    /** One line. */
+    /** Summarizes the run in one line. */
     @Override
     public String toString() {
         return String.format(Locale.ROOT, "seed %d: %d nodes, %.0f s, %,d events, %,d of %,d "

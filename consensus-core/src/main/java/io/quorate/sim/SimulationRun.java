@@ -139,7 +139,10 @@ final class SimulationRun {
         return new SeededRandom(simulation.seed ^ part);
     }
 
-    /** One's own state machine is given one's own commands; half of the others get a store. */
+    /**
+     * Chooses the workload: the user's commands for the user's state machine; otherwise a key-value
+     * store in half of the runs.
+     */
     private Workload workload(final SeededRandom random) {
         final boolean isOnesOwn = simulation.stateMachine != null || simulation.commands != null;
         if (!isOnesOwn && random.chance(0.5)) {

@@ -90,7 +90,7 @@ public final class DiskReserve implements AutoCloseable {
                 + " MiB; the member goes on until that is used up, and stops then: make room");
     }
 
-    /** Whether so many bytes can surely be stored through a mapping. Allocates nothing. */
+    /** Whether that many bytes can surely be stored through a mapping. Allocates nothing. */
     public boolean isAmpleFor(final int bytes) {
         return !isNeeded || directory.getUsableSpace() >= (long) bytes + AMPLE_BYTES;
     }

@@ -20,7 +20,10 @@ final class RecordCodec implements Codec {
         return encode(value, type, used -> {});
     }
 
-    /** The same; {@code onUsed} gets each field, constant and variant that a reader must know. */
+    /**
+     * Encodes a value, and passes each field, constant and variant that a reader must know to
+     * {@code onUsed}.
+     */
     byte[] encode(final Object value, final Type type, final Consumer<Object> onUsed) {
         return Cbor.write(new CborTreeBuilder(onUsed).tree(value, type));
     }

@@ -62,7 +62,7 @@ final class RecordShape {
         return SHAPES.get(type);
     }
 
-    /** In the order of the constructor's parameters. */
+    /** The fields, in the order of the constructor's parameters. */
     Collection<Field> fields() {
         return fields.values();
     }

@@ -42,7 +42,7 @@ record RequestFormat(boolean isCheck, String name, ByteBuffer payload) {
                 .put(form).put((byte) text.length).put(text).put(payload).array();
     }
 
-    /** Reads a request; null if the bytes are none. */
+    /** Reads a request; null if the bytes are not one. */
     static RequestFormat read(final DirectBuffer buffer, final int offset, final int length) {
         if (length < HEAD || buffer.getByte(offset) != MAGIC || buffer.getByte(offset + 1) != 'Q') {
             return null;

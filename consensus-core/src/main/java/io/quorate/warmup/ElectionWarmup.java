@@ -56,7 +56,7 @@ public final class ElectionWarmup {
     private ElectionWarmup() {
     }
 
-    /** Loses the leader so many times, and returns the term of the last one. */
+    /** Replaces the leader that many times, and returns the term of the last one. */
     public static long run(final int elections) {
         final ElectionWarmup cluster = new ElectionWarmup();
         try {

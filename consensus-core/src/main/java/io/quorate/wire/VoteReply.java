@@ -76,7 +76,7 @@ public final class VoteReply extends Message {
         return Math.max(0, getLong(REMAINING_NS));
     }
 
-    /** Stands for the members that a voter with an empty log lists; 0 if it does not tell. */
+    /** A hash of the members that a voter with an empty log lists; 0 if it sent none. */
     public long listDigest() {
         return Math.min(0, getLong(REMAINING_NS));
     }

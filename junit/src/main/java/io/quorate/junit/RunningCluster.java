@@ -109,7 +109,7 @@ final class RunningCluster<M extends StateMachine> implements AutoCloseable {
         return await("a leader", this::currentLeader);
     }
 
-    /** Returns 0 if there is none. */
+    /** The id of the leader; 0 if there is none. */
     private int currentLeader() {
         return members.stream().filter(this::isFollowedByMajority).mapToInt(TestMember::id)
                 .findFirst().orElse(0);

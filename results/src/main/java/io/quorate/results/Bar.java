@@ -72,7 +72,7 @@ public record Bar(String figure, boolean isAtLeast, double bound, double measure
         return isMetBy(interval.low()) || isMetBy(interval.high()) ? Verdict.OPEN : Verdict.MISSED;
     }
 
-    /** One row for each, with its verdict. */
+    /** A table with a row and a verdict for each bar. */
     public static TextTable table(final List<Bar> bars) {
         final boolean hasIntervals = bars.stream().anyMatch(bar -> bar.interval != null);
         final TextTable table = new TextTable().left("bar").right("needed").right("measured");

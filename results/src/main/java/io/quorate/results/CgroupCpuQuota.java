@@ -15,7 +15,7 @@ final class CgroupCpuQuota {
         this.files = files;
     }
 
-    /** In processors, such as 1.5; empty where nothing limits us. */
+    /** The quota in processors, such as 1.5; empty if there is no limit. */
     OptionalDouble cpuQuota() {
         return Stream.concat(
                 groups("").map(group -> V2 + group).map(this::quotaV2),

@@ -78,7 +78,7 @@ public record Comparison(
                     : headlines.stream().anyMatch(row::isCalled);
         }
 
-        /** The same about these rows. */
+        /** A copy of this comparison with only these rows. */
         public Options about(final List<String> rows) {
             return new Options(effect, allowDifferent, seed, List.copyOf(rows));
         }

@@ -28,7 +28,7 @@ public final class ComparisonAnswer {
                 .collect(Collectors.joining("\n", "", "\n"));
     }
 
-    /** The metric, with as much more as tells it from the other headlines. */
+    /** Names a row's metric, with the details that distinguish it from the other headlines. */
     private static String subject(final ComparisonRow row, final List<ComparisonRow> headlines) {
         final boolean isOfSeveral = headlines.stream().anyMatch(other ->
                 other.metric().equals(row.metric()) && !other.benchmark().equals(row.benchmark()));

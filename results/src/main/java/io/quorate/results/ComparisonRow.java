@@ -63,7 +63,8 @@ public record ComparisonRow(
     }
 
     /**
-     * By the forks' own quantiles where each has observations enough, else by a bootstrap of all.
+     * Compares a quantile: by each fork's own if all have enough observations, else by a bootstrap
+     * over all.
      *
      * @param isInTurns whether the forks of A and B ran in turns
      */

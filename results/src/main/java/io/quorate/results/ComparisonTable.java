@@ -23,7 +23,7 @@ public final class ComparisonTable {
     private ComparisonTable() {
     }
 
-    /** For a terminal. */
+    /** Formats the comparison for a terminal. */
     public static String render(final Comparison comparison) {
         return render(comparison, TextTable::toString);
     }
@@ -42,7 +42,7 @@ public final class ComparisonTable {
         return out.toString();
     }
 
-    /** For a page of Markdown. */
+    /** Formats the comparison as Markdown. */
     public static String markdown(final Comparison comparison) {
         return render(comparison, table -> table.markdown() + "\n");
     }
@@ -61,7 +61,7 @@ public final class ComparisonTable {
         return out.toString();
     }
 
-    /** Only its rows. */
+    /** Formats only the rows of the comparison. */
     static String rows(final Comparison comparison) {
         return table(comparison).toString();
     }

@@ -50,7 +50,7 @@ public final class Counts implements Observations {
                 histogram.values().stream().mapToLong(Long::longValue).toArray());
     }
 
-    /** These and those of further forks. */
+    /** Combines these observations with those of further forks. */
     Counts and(final Counts more) {
         final List<List<SortedMap<Double, Long>>> joined = new ArrayList<>(histograms);
         joined.addAll(more.histograms);

@@ -75,7 +75,7 @@ final class DisturbedSamples {
         return disturbed.getOrDefault(key(benchmark, params, fork), Set.of()).contains(iteration);
     }
 
-    /** The same of an interval of a log of latencies. */
+    /** Whether an interval of a latency log was disturbed. */
     boolean isDisturbed(final String log, final int fork, final int interval) {
         return disturbed.getOrDefault(logKey(log, fork), Set.of()).contains(interval);
     }

@@ -30,9 +30,8 @@ public record ElectionModel(int nodes, int survivors, double timeoutMin, double 
             "detector", "election-timeout", "election", "random", "evidence", "timeout");
 
     /**
-     * Of trials with these parameters, on a perfect machine. Empty where it is not the silence of
-     * the leader that is timed. Under load each command is a message of the leader's. With more
-     * of them than heartbeats, less of a timeout has passed when the leader crashes.
+     * The model for trials with these parameters on a perfect machine; empty unless they time a
+     * leader's silence. Under load, commands count as heartbeats.
      */
     public static Optional<ElectionModel> of(final Map<String, String> params) {
         final String min = params.getOrDefault("electionTimeoutMinMs", "");
@@ -66,8 +65,8 @@ public record ElectionModel(int nodes, int survivors, double timeoutMin, double 
     }
 
     /**
-     * The chance that a round ends in split votes: so many others start an election before the
-     * first candidate's request reaches them that it gets no majority.
+     * The probability of a split vote: too many others become candidates before the first one's
+     * request reaches them.
      */
     public double splitVote() {
         final double reached = timeoutMax > timeoutMin
@@ -80,7 +79,9 @@ public record ElectionModel(int nodes, int survivors, double timeoutMin, double 
         return Math.min(1, split);
     }
 
-    /** So many candidates within one latency of the first leave it without a majority. */
+    /**
+     * The number of candidates within one latency of the first that leaves it without a majority.
+     */
     private int tooMany() {
         return survivors - nodes / 2;
     }
@@ -112,7 +113,7 @@ public record ElectionModel(int nodes, int survivors, double timeoutMin, double 
         return heartbeat > 0 ? Math.min(1, Math.max(0, late / heartbeat)) : late > 0 ? 1 : 0;
     }
 
-    /** Times of so many elections by the same reasoning, ascending; the seed decides them. */
+    /** Draws the times of that many elections from the model, in ascending order. */
     public double[] sample(final int elections, final long seed) {
         final SplittableRandom random = new SplittableRandom(seed);
         final double[] times = new double[elections];

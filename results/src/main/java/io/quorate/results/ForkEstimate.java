@@ -17,7 +17,7 @@ public record ForkEstimate(double log, double variance, double freedom) {
     private static final int PAIRS_MIN = 4;
     private static final double TAIL = (1 - Replicates.CONFIDENCE) / 2;
 
-    /** Of what each fork measured; one of them at least. */
+    /** Estimates a figure from the measurements of one or more forks. */
     public static ForkEstimate of(final double... forks) {
         return ofLogs(Arrays.stream(forks).map(Math::log).toArray());
     }

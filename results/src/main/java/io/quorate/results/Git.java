@@ -123,7 +123,7 @@ public record Git(String sha, String branch, Boolean dirty) {
         }
     }
 
-    /** For names and tables: {@code 3f2c1ab}, {@code 3f2c1ab-dirty} or {@code nogit}. */
+    /** The commit for names and tables: {@code 3f2c1ab}, {@code 3f2c1ab-dirty} or {@code nogit}. */
     public String label() {
         if (sha == null) {
             return "nogit";

@@ -51,7 +51,7 @@ final class HiccupMeter {
         lateNs[at] = byNs;
     }
 
-    /** The longest that ended after then, or that goes on; of one that began before, all of it. */
+    /** The longest hiccup that ended after that time or still lasts, counted in full. */
     synchronized long longestSince(final long fromNs) {
         long longest = Math.max(0, System.nanoTime() - dueNs);
         for (int i = 0; i < Math.min(hiccups, REMEMBERED); i++) {

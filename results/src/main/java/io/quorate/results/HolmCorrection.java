@@ -15,7 +15,7 @@ final class HolmCorrection {
     private HolmCorrection() {
     }
 
-    /** By how many the allowed chance of error is divided for each row, in the rows' order. */
+    /** The divisor of each row's significance level, in the order of the rows. */
     static int[] divisors(final List<Double> chances) {
         final int[] order = IntStream.range(0, chances.size()).boxed()
                 .sorted(Comparator.comparing(chances::get)).mapToInt(Integer::intValue).toArray();

@@ -130,7 +130,7 @@ final class HostFacts {
         return flag.map(value -> value == 0 ? "off" : "on");
     }
 
-    /** Of {@code always [madvise] never}. */
+    /** The value in brackets of a line such as {@code always [madvise] never}. */
     private static String chosen(final String line) {
         final int from = line.indexOf('[');
         final int to = line.indexOf(']');

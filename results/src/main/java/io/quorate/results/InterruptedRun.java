@@ -33,7 +33,7 @@ public final class InterruptedRun {
         return newest(results, name, commandLine, Git.ofThisBuild());
     }
 
-    /** The same for a build of that commit. */
+    /** Finds the newest interrupted run of a build of that commit. */
     public static Optional<InterruptedRun> newest(final Path results, final String name,
             final List<String> commandLine, final Git git) {
         final Path runs = results.resolve("runs");
@@ -102,7 +102,7 @@ public final class InterruptedRun {
     }
 
     /**
-     * The same for a run that keeps its own record of the forks that ended.
+     * Resumes a run that keeps its own record of finished forks.
      *
      * @param from when the last of them had ended
      */

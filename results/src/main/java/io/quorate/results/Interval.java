@@ -21,7 +21,9 @@ public record Interval(double estimate, double low, double high) {
         return from <= low && high <= to;
     }
 
-    /** This interval of a positive figure, stretched about the figure as ratios are. */
+    /**
+     * A copy of this interval of a positive figure, widened by that factor on a logarithmic scale.
+     */
     Interval stretched(final double factor) {
         return new Interval(
                 estimate,

@@ -64,7 +64,7 @@ final class Json {
         }
     }
 
-    /** As text on one line. */
+    /** Formats a value as JSON on one line. */
     static String text(final Object value) {
         try {
             return MAPPER.writer().without(SerializationFeature.INDENT_OUTPUT)

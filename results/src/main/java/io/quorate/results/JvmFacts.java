@@ -38,7 +38,7 @@ final class JvmFacts {
         return beans.isEmpty() ? Environment.UNKNOWN : collector(beans);
     }
 
-    /** {@code G1 Young Generation}, {@code G1 Old Generation} are known to everybody as G1. */
+    /** The collector's usual name, such as G1 for {@code G1 Young Generation}. */
     static String collector(final List<String> beans) {
         final String first = beans.get(0);
         final int blank = first.indexOf(' ');

@@ -23,7 +23,10 @@ final class LatencyLogReader {
     private LatencyLogReader() {
     }
 
-    /** All of them, in the order of their files' names; null for quiet leaves nothing out. */
+    /**
+     * Reads all latency logs, in the order of their names. If {@code quiet} is null, nothing is
+     * left out.
+     */
     static List<Series> read(final Path run, final DisturbedSamples quiet) {
         final Path hist = run.resolve(RunPart.HIST);
         if (!Files.isDirectory(hist)) {
@@ -42,7 +45,7 @@ final class LatencyLogReader {
     }
 
     /**
-     * Null for a log in which nothing was recorded.
+     * Reads one log as a series; null if the log is empty.
      *
      * @param typed the parameters by the name of their log, which abbreviates paths
      */
@@ -68,7 +71,7 @@ final class LatencyLogReader {
                 new Counts(List.copyOf(forks.values())));
     }
 
-    /** Of {@code commit_nodes=3_window=64}. */
+    /** Parses the parameters from a name such as {@code commit_nodes=3_window=64}. */
     static SortedMap<String, String> params(final String... words) {
         final SortedMap<String, String> params = new TreeMap<>();
         for (int i = 1; i < words.length; i++) {

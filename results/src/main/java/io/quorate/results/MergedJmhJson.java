@@ -151,7 +151,7 @@ final class MergedJmhJson {
         }
     }
 
-    /** As JMH writes a number that there is not. */
+    /** Adds a number; one that is missing is written as JMH writes it. */
     private static void put(final ObjectNode node, final String name, final double value) {
         if (Double.isNaN(value)) {
             node.put(name, "NaN");

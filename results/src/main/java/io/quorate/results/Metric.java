@@ -49,7 +49,7 @@ public record Metric(String name, Unit unit, List<Double> quantiles, boolean isA
         return new Metric("time", Unit.NANOS, TAIL, false);
     }
 
-    /** This metric by that of the floor. */
+    /** This metric relative to that of the floor benchmark. */
     Metric byFloor() {
         return new Metric(name + " by the floor's",
                 unit == Unit.NANOS ? Unit.TIMES_FLOOR : Unit.OF_FLOOR, MIDDLE, isAverage);

@@ -31,7 +31,10 @@ public record NeedlessElections(double seen, double hours, double atMost, double
     public static final int BURST_GAP_MINUTES = 10;
     private static final double CONFIDENCE = 0.95;
 
-    /** By the pauses of a leader's host; the model says which of them end its term. */
+    /**
+     * Estimates needless elections from the pauses of a leader's host; the model decides which
+     * pauses end its term.
+     */
     public static NeedlessElections of(final PauseSample sample, final ElectionModel model) {
         double seen = 0;
         double squares = 0;

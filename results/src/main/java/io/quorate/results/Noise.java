@@ -24,7 +24,7 @@ public record Noise(long atNs, Long stealTicks, Long totalTicks, Map<String, Lon
         return now(new HostFiles(Path.of("/")), System.nanoTime());
     }
 
-    /** The same without the pressures: a single file is read. */
+    /** Takes a snapshot of stolen time only, which reads a single file. */
     static Noise stealAlone() {
         return of(System.nanoTime(), ticks(new HostFiles(Path.of("/"))), Map.of());
     }
@@ -81,7 +81,10 @@ public record Noise(long atNs, Long stealTicks, Long totalTicks, Map<String, Lon
         return sum;
     }
 
-    /** Of {@code some avg10=9.39 avg60=4.14 avg300=1.23 total=7488952}. */
+    /**
+     * Parses the total from a line such as
+     * {@code some avg10=9.39 avg60=4.14 avg300=1.23 total=7488952}.
+     */
     private static Optional<Long> total(final Optional<String> line) {
         return line.filter(text -> text.startsWith("some ") && text.contains(" total="))
                 .map(text -> text.substring(text.lastIndexOf('=') + 1))

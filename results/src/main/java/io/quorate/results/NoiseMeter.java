@@ -46,12 +46,12 @@ public final class NoiseMeter {
         return Holder.METER;
     }
 
-    /** This moment, with everything; it takes about a millisecond. */
+    /** Takes a full reading, which costs about a millisecond. */
     public Moment now() {
         return new Moment(Noise.now(), switches());
     }
 
-    /** This moment, without pressure and switches; it takes a tenth of that. */
+    /** Takes a reading without pressure and context switches, which costs about 0.1 ms. */
     public Moment briefly() {
         final Noise noise = Noise.stealAlone();
         return new Moment(noise, -1);
@@ -80,7 +80,7 @@ public final class NoiseMeter {
                 ? compiler.getTotalCompilationTime() : 0;
     }
 
-    /** Of all threads that there are; what ended took its number with it. */
+    /** The context switches of all live threads; those of ended threads no longer count. */
     private static long switches() {
         try (Stream<Path> tasks = Files.list(Path.of("/proc/self/task"))) {
             final List<String> ids = tasks.map(task -> task.getFileName().toString()).toList();

@@ -11,7 +11,10 @@ public final class NoiseTable {
     private NoiseTable() {
     }
 
-    /** Of one run: empty without {@code noise.csv}, a sentence if nothing was disturbed. */
+    /**
+     * Formats the noise of one run: empty without {@code noise.csv}, a sentence if nothing was
+     * disturbed.
+     */
     public static String render(final RecordedRun run) {
         final String sentence = run.noiseSentence();
         if (sentence.isEmpty()) {
@@ -29,7 +32,7 @@ public final class NoiseTable {
                         : "Without them:\n\n" + SummaryTable.render(left));
     }
 
-    /** Of two runs that are compared; the rows again without what was disturbed in either. */
+    /** Formats the noise of two compared runs, and repeats the rows without disturbed samples. */
     static String render(final Comparison comparison) {
         final RecordedRun a = comparison.a();
         final RecordedRun b = comparison.b();

@@ -65,14 +65,14 @@ public final class PauseSample {
         }
     }
 
-    /** Of these minutes, each a histogram in nanoseconds with its start and end. */
+    /** Creates a sample from histograms of one minute each, in nanoseconds. */
     static PauseSample of(final List<? extends EncodableHistogram> intervals) {
         final PauseSample sample = new PauseSample();
         intervals.forEach(sample::add);
         return sample;
     }
 
-    /** Of these minutes, in order of time. */
+    /** Creates a sample from these minutes, in order of time. */
     static PauseSample ofMinutes(final List<Minute> minutes) {
         final PauseSample sample = new PauseSample();
         minutes.forEach(sample::add);
@@ -120,7 +120,7 @@ public final class PauseSample {
         return id;
     }
 
-    /** For how long pauses were looked for. */
+    /** How many hours were sampled. */
     public double hours() {
         return watchedMs / TimeUnit.HOURS.toMillis(1);
     }

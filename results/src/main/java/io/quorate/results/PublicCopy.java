@@ -81,7 +81,7 @@ public final class PublicCopy {
         }
     }
 
-    /** What everybody may see of a text. */
+    /** A text without the local paths in it. */
     static String shown(final String text, final List<String> homes) {
         String homeless = text;
         for (final String home : homes) {

@@ -17,12 +17,12 @@ public final class Quantiles {
         this.sorted = sorted;
     }
 
-    /** Of a sample of at least one observation; nanoseconds are exact up to 104 days. */
+    /** The quantiles of a sample that is not empty; nanoseconds are exact up to 104 days. */
     public static Quantiles of(final long[] sample) {
         return of(Arrays.stream(sample).asDoubleStream().toArray());
     }
 
-    /** Of a sample of at least one observation, none of them NaN. */
+    /** The quantiles of a sample that is not empty and has no NaN. */
     public static Quantiles of(final double[] sample) {
         if (sample.length == 0) {
             throw new IllegalArgumentException("an empty sample has no quantiles");

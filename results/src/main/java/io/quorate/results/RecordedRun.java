@@ -77,7 +77,10 @@ public record RecordedRun(Path path, RunInfo info, Environment environment, List
         }
     }
 
-    /** In the order in which they were written: {@code 100.json} comes after {@code 99.json}. */
+    /**
+     * A run's JMH files in the order in which they were written: {@code 100.json} after
+     * {@code 99.json}.
+     */
     static List<Path> jmhFiles(final Path run) {
         final Path jmh = run.resolve("jmh");
         if (!Files.isDirectory(jmh)) {

@@ -57,7 +57,7 @@ public final class Replicates {
                 estimate * Math.pow(Math.max(1, high / estimate), stretch));
     }
 
-    /** By how much the interval of a ratio is stretched: the smaller side decides. */
+    /** The factor by which a ratio's interval is widened; the side with fewer forks decides. */
     static double stretchOfRatio(final int forksA, final int forksB) {
         return stretch(Math.min(forksA, forksB), forksA + forksB - 2);
     }

@@ -58,7 +58,7 @@ public final class RunFolder {
         return create(results, plan, environment, Git.ofThisBuild(), Instant.now());
     }
 
-    /** The same for another build than the one that runs. */
+    /** Creates the folder for a run of another build than the running one. */
     public static RunFolder create(final Path results, final RunPlan plan,
             final Environment environment, final Git git) {
         return create(results, plan, environment, git, Instant.now());
@@ -89,7 +89,7 @@ public final class RunFolder {
         }
     }
 
-    /** One that was begun before; its noise counts from now. */
+    /** Reopens the folder of an earlier run; its noise is measured from now on. */
     static RunFolder reopened(final Path path, final RunInfo info) {
         return new RunFolder(path, info, Noise.now());
     }

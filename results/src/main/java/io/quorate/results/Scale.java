@@ -12,7 +12,7 @@ public record Scale(String symbol, double size) {
     private static final Scale OPS_PER_SECOND = new Scale("ops/s", 1);
     private static final Scale RATIO = new Scale("x", 1);
 
-    /** For figures about as large as a typical one: the largest unit in which it is at least 1. */
+    /** The largest unit in which a typical figure is at least 1. */
     public static Scale of(final Metric.Unit unit, final double typical) {
         return switch (unit) {
             case NANOS -> ofNanos(typical);

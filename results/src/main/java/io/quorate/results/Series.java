@@ -54,7 +54,7 @@ public record Series(
         return names;
     }
 
-    /** Only some of the parameters. */
+    /** The values of the named parameters. */
     SortedMap<String, String> params(final Set<String> names) {
         final SortedMap<String, String> some = new TreeMap<>(params);
         some.keySet().retainAll(names);

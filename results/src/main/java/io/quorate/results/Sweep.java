@@ -92,7 +92,7 @@ public final class Sweep {
         cells.put(cell.key(), cell);
     }
 
-    /** Only some of the cells: a folder may hold others that were measured otherwise. */
+    /** A view with only these cells, as a folder may hold others that were measured differently. */
     public Sweep only(final Collection<String> keys) {
         final Sweep some = new Sweep(folder);
         some.cells.putAll(cells);
@@ -100,13 +100,13 @@ public final class Sweep {
         return some;
     }
 
-    /** Only the cells of a cluster with so many commands a second. */
+    /** A view with only the cells that were measured at that many commands a second. */
     public Sweep ofRate(final int rate) {
         return only(cells.values().stream().filter(cell -> cell.rate() == rate)
                 .map(SweepCell::key).toList());
     }
 
-    /** All that are known. */
+    /** All cells measured so far. */
     public List<SweepCell> cells() {
         return List.copyOf(cells.values());
     }

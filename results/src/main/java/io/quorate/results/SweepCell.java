@@ -93,7 +93,7 @@ public record SweepCell(String mode, int nodes, int heartbeatMs, int timeoutMinM
         return String.join(",", cells);
     }
 
-    /** Of a line; anything else is an {@link IllegalArgumentException}. */
+    /** Parses a line; throws {@link IllegalArgumentException} if it is not a cell. */
     static SweepCell parse(final String line) {
         final String[] c = line.split(",", -1);
         if (c.length != HEADER.split(",", -1).length) {

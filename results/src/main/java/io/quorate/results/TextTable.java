@@ -78,7 +78,7 @@ public final class TextTable {
         return out.toString();
     }
 
-    /** The same as a table of Markdown. */
+    /** Formats the table as Markdown. */
     public String markdown() {
         final StringBuilder out = new StringBuilder();
         markdown(out, headings);
@@ -95,7 +95,7 @@ public final class TextTable {
         out.append('\n');
     }
 
-    /** The rows of all tables that stand in a text as printed, cells by the headings above them. */
+    /** Parses all printed tables in a text into rows, whose cells are keyed by their headings. */
     public static List<Map<String, String>> read(final String text) {
         final List<Map<String, String>> rows = new ArrayList<>();
         String rule = "";

@@ -48,7 +48,7 @@ public record Timeline(String benchmark, SortedMap<String, String> params, int f
         moments = List.copyOf(moments);
     }
 
-    /** Of a trial of this JVM. */
+    /** Creates the timeline of a trial of this JVM. */
     public static Timeline of(final Trial trial, final List<Moment> moments) {
         return new Timeline(trial.benchmark(), trial.params(), 0, trial.trial(), moments);
     }
@@ -72,7 +72,7 @@ public record Timeline(String benchmark, SortedMap<String, String> params, int f
         WholeFile.append(file, text.toString());
     }
 
-    /** All of a file, as far as its lines are whole; none if there is no file. */
+    /** Reads all complete lines of a file; none if the file is missing. */
     static List<Timeline> read(final Path file) {
         if (!Files.exists(file)) {
             return List.of();

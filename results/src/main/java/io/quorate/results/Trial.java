@@ -77,7 +77,7 @@ public record Trial(
         return new Trial(benchmark, params, fork, trial, seed, more, measures);
     }
 
-    /** This trial as one of another JVM. */
+    /** A copy of this trial with another fork number. */
     public Trial ofFork(final int number) {
         return new Trial(benchmark, params, number, trial, seed, flags, measures);
     }

@@ -164,7 +164,7 @@ final class TrialCharts {
                 command(), Map.of("trials", lanes));
     }
 
-    /** Of those trials whose time line was kept. */
+    /** The lanes of the trials whose timeline was kept. */
     private List<Object> lanes() {
         final List<Object> lanes = new ArrayList<>();
         for (final Cell cell : cells) {

@@ -55,7 +55,7 @@ final class TrialFormat {
         return Csv.join(cells);
     }
 
-    /** Reads a header; the reason why it is none is the message of an IllegalArgumentException. */
+    /** Parses a header; throws IllegalArgumentException with the reason if it is invalid. */
     static TrialFormat ofHeader(final String header) {
         final List<String> columns = Csv.split(header);
         for (final String needed : IDENTITY) {

@@ -17,14 +17,14 @@ public final class Values implements Observations {
         this.all = Quantiles.of(forks.stream().flatMapToDouble(Arrays::stream).toArray());
     }
 
-    /** These and those of further forks. */
+    /** Combines these observations with those of further forks. */
     Values and(final Values more) {
         final List<double[]> joined = new ArrayList<>(List.of(forks));
         joined.addAll(List.of(more.forks));
         return new Values(joined);
     }
 
-    /** Those that are not to be left out, by fork and place; null if none stays. */
+    /** A copy without the observations at those forks and places; null if none remains. */
     Values without(final BiPredicate<Integer, Integer> leftOut) {
         final List<double[]> kept = new ArrayList<>();
         for (int i = 0; i < forks.length; i++) {

@@ -21,7 +21,7 @@ abstract class ChangeCommand extends ClientVerb {
     /** Returns the members as they are to be; its argument itself if they are so already. */
     abstract MembershipChange wanted(MembershipChange members);
 
-    /** This member among those. */
+    /** Finds this member among those. */
     final Optional<MembershipChange.Wanted> in(final MembershipChange members) {
         return members.members().stream().filter(member -> member.id() == id).findFirst();
     }

@@ -58,12 +58,12 @@ final class ClusterAccess {
         }
     }
 
-    /** The same for that shard, from 0. */
+    /** Access to another shard, counted from 0. */
     ClusterAccess shard(final int other) {
         return new ClusterAccess(cluster, timeout, other);
     }
 
-    /** The same for the shard that has this key. */
+    /** Access to the shard that has this key. */
     ClusterAccess ofKey(final String key) {
         return shard(ShardMap.shardOf(key.getBytes(StandardCharsets.UTF_8), shards()));
     }

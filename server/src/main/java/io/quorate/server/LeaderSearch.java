@@ -88,7 +88,10 @@ final class LeaderSearch implements AutoCloseable {
         return search(Long.MAX_VALUE);
     }
 
-    /** The same; or, if no leader is found soon, as the newest log that answers has them. */
+    /**
+     * The members as the leader knows them or, if none is found soon, as the newest answering log
+     * has them.
+     */
     MembershipView newestView() {
         return search(Math.min(BRIEF_NS, timeout.toNanos() / 2));
     }
@@ -130,7 +133,10 @@ final class LeaderSearch implements AutoCloseable {
                 : member.client.members().thenApply(view -> new Answer(status, view));
     }
 
-    /** That of the leader of the newest term; else the one with the newest members. */
+    /**
+     * The answer of the newest term's leader; without one, the answer with the newest
+     * configuration.
+     */
     private Optional<Answer> best() {
         return asked.values().stream().map(member -> member.answer)
                 .filter(answer -> answer != null && answer.view != null)

@@ -23,7 +23,7 @@ import org.agrona.CloseHelper;
 final class MemberQuestion<T> {
     /** What one member has said of its copy of one shard. */
     record Said<T>(Peer member, int shard, T answer) {
-        /** The fields that tell who has said it. */
+        /** The fields that name the member that has answered. */
         Json source() {
             return new Json().with("member", member.id()).with("shard", shard);
         }

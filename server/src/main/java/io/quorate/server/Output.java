@@ -53,7 +53,7 @@ final class Output {
         }
     }
 
-    /** Prints one line of a verb that goes on, in the form that is wanted and at once. */
+    /** Prints one event of a running verb at once, in the chosen format. */
     void event(final String text, final Json object) {
         out.println(isJson ? object : text);
         out.flush();
@@ -76,7 +76,7 @@ final class Output {
         end(new Json().with("ok", true));
     }
 
-    /** Ends the answer of a verb that was not done. What it has set so far stays in it. */
+    /** Ends the output of a verb that has failed, keeping the fields set so far. */
     void endAsFailed(final Failure failure, final String message) {
         end(new Json().with("ok", false).with("error", failure).with("message", message));
     }

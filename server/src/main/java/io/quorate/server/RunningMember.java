@@ -21,7 +21,7 @@ interface RunningMember extends AutoCloseable {
     /** Whether it follows a leader; with shards, whether each of them has a leader. */
     boolean isFollowing();
 
-    /** What it is to its cluster, in words. */
+    /** The member's role in its cluster, in words. */
     String role();
 
     /** Why it stopped; null while it runs, or after a clean stop. */

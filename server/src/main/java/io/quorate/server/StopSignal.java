@@ -30,7 +30,10 @@ final class StopSignal {
         return signal;
     }
 
-    /** By reflection, as the compiler warns of each use of {@code sun.misc.Signal}. */
+    /**
+     * Ignores SIGHUP. Uses reflection, as the compiler warns of each use of
+     * {@code sun.misc.Signal}.
+     */
     private static void ignoreHangUp() {
         try {
             final Class<?> signal = Class.forName("sun.misc.Signal");

@@ -23,12 +23,15 @@ public final class AnswerOrder {
         }
     }
 
-    /** From now on, no answer waits for one that may never come. */
+    /** Stops holding answers back for earlier ones, which may have been lost. */
     public void onLoss() {
         isLossy = true;
     }
 
-    /** An answer has come; {@code handler} is told it, and those that waited for it, or not yet. */
+    /**
+     * Passes an answer to the handler, with those that waited for it; holds it back if an earlier
+     * one is missing.
+     */
     public void onAnswer(final long number, final LongConsumer handler) {
         if (number >= next) {
             early.add(number);

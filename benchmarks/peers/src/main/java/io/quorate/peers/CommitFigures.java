@@ -50,7 +50,7 @@ final class CommitFigures {
                 .orElseThrow();
     }
 
-    /** The figures of each fork; none if the layout failed in one, whatever was told before. */
+    /** The figures of each fork for a cell; none if the layout failed in any fork. */
     List<Commits> of(final Cell cell) {
         final List<ForkResult> forks = results.getOrDefault(cell.kind(), List.of());
         return forks.stream().anyMatch(fork -> !fork.commitError(cell.layout()).isEmpty())

@@ -17,14 +17,14 @@ import java.util.TreeMap;
  */
 record Commits(String layout, int payload, int window, double perSecond, double p50Ns,
         double p99Ns, double bytesPerOp, double cpuNsPerOp) {
-    /** As words of a line. */
+    /** Encodes these figures as the words of one line. */
     String words() {
         return "layout=" + layout + " payload=" + payload + " window=" + window + " perSecond="
                 + perSecond + " p50Ns=" + p50Ns + " p99Ns=" + p99Ns + " bytesPerOp=" + bytesPerOp
                 + " cpuNsPerOp=" + cpuNsPerOp;
     }
 
-    /** Of what {@link #words} said. */
+    /** Decodes figures from the result of {@link #words}. */
     static Commits of(final String words) {
         final Map<String, String> map = new TreeMap<>();
         for (final String word : words.split(" ", -1)) {

@@ -42,7 +42,9 @@ record Effort(long cpuNs, long allocatedBytes, long hostNs) {
                 hostNs - earlier.hostNs);
     }
 
-    /** Of a difference that took so long: which share of all processors others used. */
+    /**
+     * The share of all processors that other processes used during a measurement of that length.
+     */
     double othersShare(final long tookNs) {
         return Math.max(0, (double) (hostNs - cpuNs) / tookNs
                 / Runtime.getRuntime().availableProcessors());

@@ -96,7 +96,7 @@ final class ExternalPeers {
         return name;
     }
 
-    /** All of them. */
+    /** All external systems. */
     List<PeerKind> kinds() {
         return kinds;
     }

@@ -35,7 +35,7 @@ final class FailoverRun {
         this.command = new UnsafeBuffer(ByteBuffer.allocateDirect(config.payload()));
     }
 
-    /** One failover, in nanoseconds; all nodes are there again afterwards. */
+    /** Measures one failover, in nanoseconds, and restarts the killed node. */
     long trial() {
         int victim;
         do {
@@ -53,8 +53,8 @@ final class FailoverRun {
     }
 
     /**
-     * Goes on for a while, and until all nodes take part, a leader is known and what is sent then
-     * is answered.
+     * Runs for at least that long, until all nodes take part, a leader is known and commands are
+     * answered.
      */
     private void steady(final long forNs) {
         final long startNs = System.nanoTime();

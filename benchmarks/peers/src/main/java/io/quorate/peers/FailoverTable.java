@@ -67,7 +67,7 @@ final class FailoverTable {
                                 .orElseThrow()).toList()));
     }
 
-    /** Of all forks; none if one of them has an error, whatever it told before. */
+    /** The failover times of all forks; none if any fork had an error. */
     private double[] failoversNs(final PeerKind kind, final TimingChoice setting) {
         final List<ForkResult> forks = results.getOrDefault(kind, List.of());
         return forks.stream().anyMatch(fork -> !fork.failoverError(setting).isEmpty())

@@ -61,7 +61,7 @@ final class Fork {
                 .orElseGet(() -> ExternalPeers.ofThisJvm(name));
     }
 
-    /** A measurement that fails is told, and the next one runs. */
+    /** Runs a measurement. If it fails, reports the failure, so that the next one can run. */
     private int guarded(final String what, final Runnable measurement) {
         try {
             measurement.run();
@@ -84,7 +84,7 @@ final class Fork {
         out.flush();
     }
 
-    /** All lengths and windows of one cluster, one after another. */
+    /** Measures all payload lengths and windows on one cluster, one after another. */
     private void commits(final List<Integer> payloads, final String layout, final RunPart part) {
         try (DataDirectory directory = DataDirectory.in(DataDirectory.parent(""), "peer")) {
             final PeerConfig config = PeerConfig.ofLoad(plan.durability(),

@@ -25,7 +25,7 @@ record ForkPlan(Durability durability, List<Integer> payloads, List<Integer> win
         this(durability, payloads, windows, warmUpNs, measureNs, trials, seed, List.of());
     }
 
-    /** As arguments of a fork. */
+    /** Encodes this plan as the arguments of a fork. */
     List<String> arguments() {
         return List.of(durability.label(), joined(payloads), joined(windows),
                 Long.toString(warmUpNs), Long.toString(measureNs), Integer.toString(trials),
@@ -37,7 +37,7 @@ record ForkPlan(Durability durability, List<Integer> payloads, List<Integer> win
         return numbers.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
-    /** Of {@link #arguments}. */
+    /** Decodes a plan from the result of {@link #arguments}. */
     static ForkPlan of(final List<String> arguments) {
         return new ForkPlan(Durability.ofLabel(arguments.get(0)), parted(arguments.get(1)),
                 parted(arguments.get(2)), Long.parseLong(arguments.get(3)),
@@ -50,7 +50,7 @@ record ForkPlan(Durability durability, List<Integer> payloads, List<Integer> win
                 .map(Integer::valueOf).toList();
     }
 
-    /** The same with another seed. */
+    /** A copy of this plan with another seed. */
     ForkPlan seeded(final long other) {
         return new ForkPlan(durability, payloads, windows, warmUpNs, measureNs, trials, other,
                 rates);

@@ -20,7 +20,7 @@ final class ForkResult {
     private final Map<String, String> commitErrors = new TreeMap<>();    // by layout
     private String deathError = "";                      // why its JVM ended early
 
-    /** Of a fork that ended without an error, by what {@link #told} returned. */
+    /** Rebuilds the result of a successful fork from the lines that {@link #told} returned. */
     static ForkResult of(final List<String> told) {
         final ForkResult result = new ForkResult();
         told.forEach(result::onLine);
@@ -85,7 +85,7 @@ final class ForkResult {
         }
     }
 
-    /** It has ended, of itself or not. */
+    /** Records that the fork has exited with that code. */
     void onExit(final int code) {
         if (code != 0 && !hasError()) {
             deathError = "its JVM ended with " + code + ": "

@@ -31,7 +31,7 @@ final class Forks {
         this.external = external;
     }
 
-    /** Measures a peer; {@code onStep} is told of each step that is done. */
+    /** Measures one system, and reports each finished step to {@code onStep}. */
     ForkResult run(final PeerKind kind, final ForkPlan plan, final Runnable onStep) {
         final List<String> words = new ArrayList<>();
         words.add(String.join(File.separator, System.getProperty("java.home"), "bin", "java"));

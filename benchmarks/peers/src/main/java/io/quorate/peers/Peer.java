@@ -22,20 +22,20 @@ public interface Peer extends AutoCloseable {
     boolean send(DirectBuffer command, int offset, int length);
 
     /**
-     * Hears answers. Lets work whatever lives on this thread, and waits a moment, of at most a
-     * millisecond, if there was nothing.
+     * Receives answers, and runs the system's agents that use this thread. Waits up to a
+     * millisecond if there was no work.
      *
      * @param onAnswer told the number of each command that was answered as committed
      */
     void poll(LongConsumer onAnswer);
 
-    /** The node that leads, as far as anybody knows; -1 while nobody is known to. */
+    /** The node that leads; -1 while no leader is known. */
     int leader();
 
-    /** Stops a node without a word to the others, as far as the system allows. */
+    /** Stops a node without notice to the others, as far as the system allows. */
     void kill(int node);
 
-    /** Starts a node that was killed, on what it had stored. */
+    /** Restarts a killed node with its stored data. */
     void restart(int node);
 
     /**
@@ -62,7 +62,10 @@ public interface Peer extends AutoCloseable {
         return 0;
     }
 
-    /** That part of {@link #outsideCpuNs} which their JIT compilers have taken, if it is known. */
+    /**
+     * The part of {@link #outsideCpuNs} that the JIT compilers of those processes took, if it is
+     * known.
+     */
     default long outsideCompilerNs() {
         return 0;
     }

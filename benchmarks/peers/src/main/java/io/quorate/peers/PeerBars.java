@@ -44,7 +44,7 @@ final class PeerBars {
         this.failovers = failovers;
     }
 
-    /** Those for which there is a figure of Quorate and of a peer. */
+    /** The bars that have a figure of Quorate and of another system. */
     List<Bar> held() {
         bars.clear();
         for (final PeerKind.Way way : List.of(PeerKind.Way.NETWORK, PeerKind.Way.IN_PROCESS)) {

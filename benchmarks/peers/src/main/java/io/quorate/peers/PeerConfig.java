@@ -20,14 +20,17 @@ public record PeerConfig(Durability durability, int payload, int window, int hea
     private static final int HEARTBEAT_MS = 50;
     private static final int PATIENT_MS = 5_000;
 
-    /** For a measurement under load: no neighbour's burst shall depose a leader. */
+    /**
+     * The settings for a measurement under load, with timeouts so long that a busy host deposes no
+     * leader.
+     */
     public static PeerConfig ofLoad(final Durability durability, final int payload,
             final int window, final Path directory) {
         return new PeerConfig(durability, payload, window, HEARTBEAT_MS, PATIENT_MS, false,
                 directory);
     }
 
-    /** For failovers. */
+    /** The settings for a measurement of failovers. */
     static PeerConfig ofFailover(final Durability durability, final Timing timing,
             final Path directory) {
         return new PeerConfig(durability, 32, 1024, timing.heartbeatMs(),

@@ -99,7 +99,7 @@ public final class PeerKind implements Comparable<PeerKind> {
             this.label = label;
         }
 
-        /** For a table. */
+        /** The name to show in a table. */
         public String label() {
             return label;
         }
@@ -133,7 +133,7 @@ public final class PeerKind implements Comparable<PeerKind> {
         this.starter = starter;
     }
 
-    /** A system that is not part of Quorate; it stands behind the others in tables. */
+    /** Describes a system that is not part of Quorate; tables list it after the others. */
     static PeerKind external(final String label, final Way way,
             final Function<Durability, String> hindrance, final Timing lowest,
             final Function<PeerConfig, Peer> starter) {
@@ -156,7 +156,7 @@ public final class PeerKind implements Comparable<PeerKind> {
                 + " by apt-get install etcd-server";
     }
 
-    /** Those that are part of Quorate, in the order of the table. */
+    /** The systems that come with Quorate, in the order of the table. */
     public static PeerKind[] values() {
         return ALL.toArray(new PeerKind[0]);
     }
@@ -214,7 +214,7 @@ public final class PeerKind implements Comparable<PeerKind> {
         return start(config, layouts.get(0));
     }
 
-    /** The same in a layout of that name. */
+    /** Starts the system in the layout of that name. */
     Peer start(final PeerConfig config, final String layout) {
         return starter.apply(config, layout);
     }

@@ -13,10 +13,10 @@ public interface PeerNode {
         return 0;
     }
 
-    /** Begins a life: the first with nothing, another on what the last one left. */
+    /** Starts the node: empty the first time, later with the data that it has stored. */
     void start();
 
-    /** Ends this life without a word to the others, as far as the system allows. */
+    /** Stops the node without notice to the others, as far as the system allows. */
     void kill();
 
     /** How many commands its state machine has applied. */

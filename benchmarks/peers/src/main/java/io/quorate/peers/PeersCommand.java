@@ -158,7 +158,7 @@ public final class PeersCommand extends Verb {
         }
     }
 
-    /** Those of users are measured in any case, and beside them the ones of {@code --only}. */
+    /** The systems to measure: all external ones, and those that {@code --only} names. */
     private List<PeerKind> kinds(final List<PeerKind> external) {
         if (isOfGroups) {
             if (!only.isEmpty() || !external.isEmpty() || isFull) {

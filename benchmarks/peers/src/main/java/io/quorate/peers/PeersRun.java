@@ -48,8 +48,7 @@ final class PeersRun implements AutoCloseable {
     }
 
     /**
-     * Goes on with the newest run of that command line that did not finish; forks that ended well
-     * are not run again.
+     * Resumes the newest unfinished run of that command line; successful forks are not run again.
      */
     static PeersRun resume(final List<String> commandLine, final Side side) {
         final InterruptedRun run = Recording.interrupted(NAME, commandLine);
@@ -85,7 +84,7 @@ final class PeersRun implements AutoCloseable {
         return folder.path();
     }
 
-    /** Runs all forks; returns what each peer's told, in their order. */
+    /** Runs all forks; returns the results of each system's forks, in order. */
     Map<PeerKind, List<ForkResult>> measure() {
         final Map<PeerKind, List<ForkResult>> results = new TreeMap<>();
         side.kinds().forEach(kind -> results.put(kind, new ArrayList<>()));
@@ -131,7 +130,10 @@ final class PeersRun implements AutoCloseable {
         }
     }
 
-    /** Records what a fork told; one that failed is set aside, for a resumed run measures again. */
+    /**
+     * Records a fork's result. That of a failed fork is set aside, so that a resumed run repeats
+     * it.
+     */
     private void keep(final ForkResult result, final Instant start, final Path record) {
         if (result.hasError()) {
             InterruptedRun.setAside(folder.path(), start);

@@ -15,7 +15,7 @@ record Side(List<PeerKind> kinds, ForkPlan plan, int forks, ExternalPeers extern
         kinds = List.copyOf(kinds);
     }
 
-    /** Those that this machine and this durability let be measured. */
+    /** The contenders that can be measured on this machine with this durability. */
     List<PeerKind> able() {
         return kinds.stream().filter(kind -> kind.hindrance(plan.durability()).isEmpty()).toList();
     }
@@ -25,7 +25,7 @@ record Side(List<PeerKind> kinds, ForkPlan plan, int forks, ExternalPeers extern
         return forks * able().stream().mapToInt(plan::seconds).sum();
     }
 
-    /** One line for who waits. */
+    /** Describes this contender in one line of progress. */
     String describe() {
         return "Three nodes of each of " + able().size() + " peers on this machine, "
                 + plan.durability().label() + ", commands of "

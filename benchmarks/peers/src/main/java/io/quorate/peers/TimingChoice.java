@@ -15,7 +15,7 @@ enum TimingChoice {
         this.label = label;
     }
 
-    /** For tables and records. */
+    /** The name to show in tables and records. */
     String label() {
         return label;
     }

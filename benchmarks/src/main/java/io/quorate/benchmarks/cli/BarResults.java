@@ -22,7 +22,7 @@ final class BarResults {
     /** One figure of a run: its value over all forks, and that of each. */
     @SuppressWarnings("ArrayRecordComponent")            // never compared
     private record Value(double all, double... forks) {
-        /** What takes that long, as a rate of so many. */
+        /** Converts a duration into the rate at which that many operations were done in it. */
         Value asRateOf(final double count) {
             return new Value(count / all, Arrays.stream(forks).map(time -> count / time).toArray());
         }
@@ -60,7 +60,7 @@ final class BarResults {
                 ForkEstimate.ofTurns(figure.forks(), divisor.forks())));
     }
 
-    /** What turns nanoseconds into seconds, for so many forks. */
+    /** The factor that converts nanoseconds into seconds, once for each fork. */
     private static Value seconds(final int forks) {
         final double[] each = new double[forks];
         Arrays.fill(each, NANOS_PER_SECOND);

@@ -162,7 +162,7 @@ final class CompareCommand extends Verb {
                 + "\n" + ComparisonAnswer.sentences(comparison);
     }
 
-    /** One for each side, if they are builds. */
+    /** The build of each side, if the sides are builds. */
     private List<ComparedBuild> builds() {
         if (sides.stream().anyMatch(side -> side.contains("="))) {
             return List.of();

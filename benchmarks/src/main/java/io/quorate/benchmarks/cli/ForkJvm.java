@@ -142,7 +142,7 @@ final class ForkJvm {
         }
     }
 
-    /** Runs in that JVM: writes what it is into the file that is named. */
+    /** Runs in the JVM under test, and writes its description into the named file. */
     public static void main(final String[] arguments) throws IOException {
         final Properties facts = new Properties();
         facts.putAll(Environment.capture(Path.of("")).sections().get("jvm"));

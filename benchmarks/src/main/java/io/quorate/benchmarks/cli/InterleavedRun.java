@@ -110,7 +110,7 @@ final class InterleavedRun {
         return runs;
     }
 
-    /** Goes on where those runs were interrupted; the forks that ended are not run again. */
+    /** Resumes those interrupted runs; forks that have ended are not run again. */
     List<Path> resume(final List<InterruptedRun> runs, final ProgressLine progress) {
         final List<BenchmarkRun> sessions = new ArrayList<>();
         try {

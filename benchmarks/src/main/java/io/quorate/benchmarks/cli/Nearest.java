@@ -9,7 +9,9 @@ public final class Nearest {
     private Nearest() {
     }
 
-    /** The known word that the fewest slips of a finger set apart; the first of equals. */
+    /**
+     * The known word with the smallest edit distance; the first one if several are equally near.
+     */
     public static String to(final String word, final Collection<String> known) {
         return known.stream().min(Comparator.comparingInt(other -> slips(
                 word.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT)))).orElseThrow();

@@ -281,7 +281,7 @@ final class RunSummary {
         return key;
     }
 
-    /** The same by fork. */
+    /** The latencies of a series, by fork. */
     private Optional<Series> latencies(final Series series) {
         final String prefix = HISTOGRAMS.get(series.title());
         return prefix == null ? Optional.empty() : run.series().stream()

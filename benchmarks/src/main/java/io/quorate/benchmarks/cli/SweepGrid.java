@@ -22,7 +22,7 @@ final class SweepGrid {
      * @param rate commands a second; 0 for an idle cluster
      */
     record Point(int nodes, int heartbeatMs, int timeoutMinMs, int timeoutMaxMs, int rate) {
-        /** As parameters of a benchmark. */
+        /** The grid as parameters of a benchmark. */
         Map<String, List<String>> params() {
             final Map<String, List<String>> params = new TreeMap<>(Map.of(
                     "nodes", List.of("" + nodes),
@@ -88,7 +88,7 @@ final class SweepGrid {
         return word.matches("[A-Za-z]+=.*");
     }
 
-    /** All combinations, those that can't be run too. */
+    /** All combinations, including those that cannot be run. */
     List<Point> points() {
         final List<Point> points = new ArrayList<>();
         for (final Map<String, String> each : Catalogue.combinations(values)) {
@@ -101,7 +101,7 @@ final class SweepGrid {
         return points;
     }
 
-    /** For the folder of the sweep, so that the same grid is found again. */
+    /** The name of the sweep's folder; the same grid always gets the same name. */
     String name() {
         final StringBuilder name = new StringBuilder();
         values.forEach((key, of) -> name.append(name.isEmpty() ? "" : "_").append(key).append('-')

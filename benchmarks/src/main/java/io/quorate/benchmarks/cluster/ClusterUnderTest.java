@@ -34,7 +34,7 @@ public interface ClusterUnderTest extends ObservedGroup, AutoCloseable {
      */
     void strike(int member, Fault fault, FaultStrength by, long forNs);
 
-    /** Injects a fault of its usual strength, until it is mended. */
+    /** Injects a fault of its default strength, which lasts until it is removed. */
     default void strike(final int member, final Fault fault) {
         strike(member, fault, FaultStrength.usual(fault), TimeUnit.DAYS.toNanos(1));
     }

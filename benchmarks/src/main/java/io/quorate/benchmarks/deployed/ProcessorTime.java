@@ -29,7 +29,10 @@ public record ProcessorTime(long otherNs, long compilerNs) {
                 .reduce(NONE, ProcessorTime::plus);
     }
 
-    /** All that a process has taken since its start, on any system that tells; else 0. */
+    /**
+     * The processor time that a process has used since its start; 0 if the system does not report
+     * it.
+     */
     public static long cpuNs(final ProcessHandle process) {
         return process.info().totalCpuDuration().map(Duration::toNanos).orElse(0L);
     }
@@ -43,7 +46,7 @@ public record ProcessorTime(long otherNs, long compilerNs) {
         }
     }
 
-    /** What the busiest member takes within so long from now on. */
+    /** Measures for that long, and returns the processor time of the busiest member. */
     static ProcessorTime ofBusiest(final ProcessCluster cluster, final long forNs) {
         final List<MemberProcess> members = cluster.members();
         final List<ProcessorTime> before = members.stream().map(each -> of(each.pid())).toList();

@@ -15,7 +15,7 @@ public final class LiveLeaderWatch {
                 DetectorEntry.HEARTBEAT_NS, seed);
     }
 
-    /** Lets another hour pass; how often the leader has come to be suspected since the first. */
+    /** Simulates another hour; returns how often the leader has been suspected since the start. */
     public long goOn() {
         untilNs += HEARTBEATS * DetectorEntry.HEARTBEAT_NS;
         leader.pass(untilNs);

@@ -37,7 +37,7 @@ public enum PathCondition {
         this.step = step;
     }
 
-    /** As it is written in tables and parameters. */
+    /** The name in tables and parameters. */
     public String label() {
         return label;
     }

@@ -40,12 +40,12 @@ public final class WatchedLeader {
         checks = random.split();
     }
 
-    /** The leader dies then: what it has not sent by then is not sent. */
+    /** Lets the leader die at that time; it sends nothing afterwards. */
     public void dies(final long atNs) {
         diesNs = atNs;
     }
 
-    /** Lets time pass up to there, and counts how often the leader comes to be suspected. */
+    /** Advances to that time, and counts how often the leader becomes suspected. */
     public void pass(final long untilNs) {
         while (nowNs < untilNs) {
             step(untilNs);
@@ -85,7 +85,7 @@ public final class WatchedLeader {
         return arrived == sent ? NEVER : arrivalsNs[arrived & UNDER_WAY - 1];
     }
 
-    /** A heartbeat goes out; none overtakes another, and a leader that stands still says none. */
+    /** Sends a heartbeat. Heartbeats keep their order, and a paused leader sends none. */
     private void send() {
         final long delayNs = climate.delayNs(sendsNs, heartbeats);
         if (delayNs >= 0 && sendsNs < diesNs) {
@@ -109,7 +109,7 @@ public final class WatchedLeader {
         answeredNs = isAnswered ? answersNs + backNs : NEVER;
     }
 
-    /** How often the leader came to be suspected. */
+    /** How often the leader became suspected. */
     public long suspicions() {
         return suspicions;
     }

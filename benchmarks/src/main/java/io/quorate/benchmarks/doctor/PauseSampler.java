@@ -31,14 +31,14 @@ public final class PauseSampler {
     }
 
     /**
-     * Samples for so long, and adds each minute to the log as soon as it is over; when it is
-     * interrupted, what it had is there.
+     * Samples for that long. Each minute is written to the log when it ends, so an interruption
+     * loses at most one.
      */
     public static void sample(final Path hlog, final Duration duration) {
         new PauseSampler(hlog).run(duration.toNanos());
     }
 
-    /** The same beside three members that commit all they can, with their logs in a directory. */
+    /** Samples while three members commit at full speed, with their logs in that directory. */
     public static void sampleUnderLoad(final Path hlog, final Duration duration,
             final Path directory) {
         try (BusyCluster busy = new BusyCluster(directory)) {

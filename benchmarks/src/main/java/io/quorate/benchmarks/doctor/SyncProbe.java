@@ -18,7 +18,7 @@ final class SyncProbe {
     private SyncProbe() {
     }
 
-    /** Writes pages into blocks that are there, and syncs each, for so many nanoseconds. */
+    /** Overwrites pages of a file and syncs each one, for that many nanoseconds. */
     static Histogram measure(final Path directory, final long durationNs) throws IOException {
         final Path file = Files.createTempFile(directory, "quorate-doctor", ".probe");
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {

@@ -16,7 +16,7 @@ public record TimerJitterProbe(long stepNs, Histogram overshootNs) {
     private static final long LONGEST_NS = TimeUnit.MINUTES.toNanos(1);
     private static final int STEPS = 100_000;
 
-    /** Measures for so many nanoseconds. */
+    /** Measures the jitter for that many nanoseconds. */
     public static TimerJitterProbe take(final long durationNs) {
         final Histogram overshootNs = new Histogram(LONGEST_NS, 3);
         final long endNs = System.nanoTime() + durationNs;

@@ -46,7 +46,7 @@ public class LogLengthBenchmark extends MicroBenchmark {
     private Storage opened;
     private LogFiller filler;
 
-    /** As many as warm the code up, at the very least. */
+    /** Fills the log, with at least enough entries to warm up the code. */
     @Setup(Level.Trial)
     public void fill() {
         directory = DataDirectory.in(DataDirectory.parent(dir), "length");

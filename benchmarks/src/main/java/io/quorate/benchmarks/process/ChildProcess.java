@@ -152,7 +152,10 @@ public class ChildProcess {
         }
     }
 
-    /** Pauses the process for so long in each period; 0 ends that. See {@link ProcessThrottle}. */
+    /**
+     * Pauses the process for that long in each period; 0 ends the throttling. See
+     * {@link ProcessThrottle}.
+     */
     final void slow(final long byNs) {
         if (hasThrottle()) {
             throttle.slow(byNs);

@@ -118,12 +118,12 @@ public final class MemberProcess extends ChildProcess {
         return counter(0, counter);
     }
 
-    /** The same of any shard. */
+    /** Reads a counter of any shard. */
     public long counter(final int shard, final NodeCounter counter) {
         return counters.get(shard).get(counter);
     }
 
-    /** Its position, for an error. */
+    /** Describes the member's progress, for error messages. */
     @Override
     public String toString() {
         return directory.getFileName() + (runs() ? " in term " + counter(NodeCounter.TERM)

@@ -77,7 +77,7 @@ public final class ProcessPlan {
         return setForMember(CLIENTS, key, value);
     }
 
-    /** Has each member touch so many bytes of its heap as it starts; 0 for what it happens to. */
+    /** Makes each member touch that many bytes of its heap as it starts; 0 turns that off. */
     public ProcessPlan touchedHeap(final long bytes) {
         touchedBytes = bytes;
         return this;
@@ -141,7 +141,7 @@ public final class ProcessPlan {
         return hasFakedClocks;
     }
 
-    /** Null for a temporary one. */
+    /** The directory of the members' files; null for a temporary one. */
     Path directory() {
         return directory;
     }
@@ -200,7 +200,10 @@ public final class ProcessPlan {
                 : Stream.concat(launcher.stream(), words.stream()).toList();
     }
 
-    /** As {@code ./quorate node} has it: the kernel frees a killed process sooner. */
+    /**
+     * Whether members use huge pages, as {@code ./quorate node} does; the kernel then frees a
+     * killed process sooner.
+     */
     private static boolean hasHugePages() {
         try {
             return !Files.readString(HUGE_PAGES).contains("[never]");

@@ -116,9 +116,8 @@ public final class Relay implements AutoCloseable {
     }
 
     /**
-     * Loses shares of what a member sends to the others and of what it receives from them, from 0
-     * to 1. TCP links pass everything, or nothing while either share is 1; no link ends then, as in
-     * a network that is cut.
+     * Drops a share, from 0 to 1, of what a member sends and of what it receives. While either
+     * share is 1, its TCP links pass nothing but stay open, as in a partition.
      */
     public void lose(final int member, final double sentShare, final double receivedShare) {
         links.loseOf(member, sentShare, receivedShare);

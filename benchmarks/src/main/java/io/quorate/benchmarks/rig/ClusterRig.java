@@ -217,8 +217,8 @@ public final class ClusterRig extends RigMembers implements ClusterUnderTest {
     }
 
     /**
-     * Has each member cover with a snapshot what it has purged, without which it could not start
-     * again. Call it before each crash, outside of what is timed; it runs {@code load} meanwhile.
+     * Makes each member snapshot the entries that it has purged, so that it can restart. Call it
+     * before each crash, outside the timed part; it runs {@code load} meanwhile.
      */
     public void prepareRestarts(final Runnable load) {
         for (final Member member : members) {

@@ -28,8 +28,8 @@ public interface CommandTarget extends LoadTarget, AutoCloseable {
     }
 
     /**
-     * Requires that the leader has applied so many commands, each of them once. Those that an
-     * election left in doubt were offered again, and may have been applied twice.
+     * Requires that the leader has applied that many commands, each once. Only commands that were
+     * offered again after an election may have been applied twice.
      *
      * @throws SafetyViolation if it has applied fewer or more
      */

@@ -32,7 +32,7 @@ public final class LossyLinks {
         shares.set(way(from, to), Double.doubleToLongBits(share));
     }
 
-    /** Loses shares of what a member sends to all others and of what it receives from them. */
+    /** Drops a share of the messages that a member sends, and of those that it receives. */
     public void loseOf(final int member, final double sentShare, final double receivedShare) {
         for (int other = 1; other <= members; other++) {
             if (other != member) {

@@ -122,7 +122,7 @@ public final class RecordingStateMachine implements StateMachine {
     }
 
     /**
-     * Requires that the member applied a command at the index that its client was told.
+     * Requires that the member applied a command at the index in the client's answer.
      *
      * @throws SafetyViolation if it is another, or none
      */

@@ -126,7 +126,7 @@ final class RigResources implements AutoCloseable {
                 .toList());
     }
 
-    /** All members, those who are yet to join included. */
+    /** All members, including those that have not joined yet. */
     List<Peer> peers() {
         return peers;
     }

@@ -54,7 +54,7 @@ public record Scenario(String name, String title, int nodes, int observers,
                 step instanceof Step.Strike strike && strike.fault() == fault);
     }
 
-    /** The configuration of a member, with a directory and addresses that nobody uses. */
+    /** The configuration of a member, with a placeholder directory and addresses. */
     NodeConfig config() {
         final NodeConfigBuilder builder = NodeConfig.builder().cluster(CLUSTER_ID).self(1)
                 .directory(Path.of("unused")).bootstrap(true);

@@ -58,7 +58,7 @@ final class TomlTable {
         return node.has(key);
     }
 
-    /** Null if it is not there. */
+    /** The text of a key; null if the key is missing. */
     String text(final String key) {
         known.add(key);
         final JsonNode value = node.path(key);
@@ -172,7 +172,7 @@ final class TomlTable {
         }
     }
 
-    /** Throws if a key was not read: nobody knows it. */
+    /** Throws if the table has a key that was never read, and so is unknown. */
     void requireNoMore() {
         node.fieldNames().forEachRemaining(key -> {
             if (!known.contains(key)) {

@@ -106,7 +106,7 @@ public final class Campaign {
         return simulatedNs / 3600e9;
     }
 
-    /** Faults that should have struck in so many seeds, and never did. */
+    /** The faults that never occurred, although this many seeds should have produced them. */
     public List<Fault> missing() {
         return seeds >= ENOUGH_FOR_ALL_FAULTS ? coverage.missing() : List.of();
     }

@@ -62,7 +62,7 @@ public final class OpenLoopClient {
         rig.closeFirst(client);
     }
 
-    /** Begins, or goes on after {@link #drain}. */
+    /** Starts to send, or resumes after {@link #drain}. */
     public void start() {
         oldest = loop.issued();
         loop.start(System.nanoTime() + TimeUnit.SECONDS.toNanos(1) / ratePerSecond, ratePerSecond);
@@ -71,12 +71,14 @@ public final class OpenLoopClient {
         brownout.start();
     }
 
-    /** From now on, a request issued after {@code atNs} that is committed ends the outage. */
+    /** Marks a fault. The outage ends when a request issued after {@code atNs} is committed. */
     public void onFault(final long atNs) {
         onFault(atNs, 0);
     }
 
-    /** The same, and only what was committed in a later term than that one ends it. */
+    /**
+     * Marks a fault. The outage ends when a request issued after it is committed in a later term.
+     */
     public void onFault(final long atNs, final long term) {
         faultNs = atNs;
         faultTerm = term;
@@ -84,13 +86,13 @@ public final class OpenLoopClient {
         brownout.onFault();
     }
 
-    /** From now on, the widest gap between commits is looked for. */
+    /** Starts to measure the widest gap between commits. */
     public void watchGaps(final long nowNs) {
         committedNs = nowNs;
         widestGapNs = 0;
     }
 
-    /** The widest gap since {@link #watchGaps}, the one that goes on included. */
+    /** The widest gap since {@link #watchGaps}, including one that has not ended yet. */
     public long widestGapNs(final long nowNs) {
         return Math.max(widestGapNs, nowNs - committedNs);
     }
@@ -177,7 +179,7 @@ public final class OpenLoopClient {
         return (int) loop.requests().filter(i -> !loop.isCommitted(i)).count();
     }
 
-    /** Whether so much is unanswered that it may soon be too much. */
+    /** Whether the number of unanswered requests is near its limit. */
     boolean isSwamped() {
         return loop.unanswered() > UNANSWERED_MAX / 2;
     }

@@ -68,8 +68,8 @@ public record Phases(long faultNs, long lastHeardNs, long suspectedNs, long stoo
     }
 
     /**
-     * The same, or null if nobody was elected before the end: then the fault struck a member that
-     * had lost its leadership a moment before.
+     * The phases of the election after a fault; null if none ended in time, as the struck member
+     * had just lost its leadership.
      */
     static Phases ofFault(final List<ElectionEvent> events, final long faultNs, final long endNs) {
         return events.stream().noneMatch(

@@ -84,7 +84,7 @@ final class Allocations implements AutoCloseable {
         return perThousand(storage, (index, command, offset, length, reply) -> 0);
     }
 
-    /** The same with that state machine behind each of the nodes. */
+    /** The allocations of a thousand commands, with that state machine on each node. */
     static long perThousand(final String storage, final StateMachine machine) {
         try (DataDirectory directory = DataDirectory.in(DataDirectory.parent(""), "gate");
                 Allocations nodes = new Allocations(storage, directory.path(), machine)) {
@@ -123,7 +123,7 @@ final class Allocations implements AutoCloseable {
         nowNs += TURN_NS;
     }
 
-    /** Has so many commands committed, and applied by every node. */
+    /** Commits that many commands, and waits until every node has applied them. */
     private void commit(final Submitter submitter, final int count) {
         final long target = committed + count;
         while (committed < target || !isApplied()) {

@@ -19,19 +19,19 @@ public record Sample(int n, double median, double mean, double p90, double p99, 
         double firstRound) {
     private static final double NANOS_PER_MILLI = 1e6;
 
-    /** Of so many elections in virtual time. */
+    /** Runs that many elections in virtual time, and summarizes them. */
     public static Sample of(final VirtualSettings settings, final int elections) {
         return of(VirtualElections.run(settings, elections));
     }
 
-    /** Of these elections. */
+    /** Summarizes these elections. */
     public static Sample of(final List<VirtualTrial> trials) {
         return of(millis(trials, VirtualTrial::electionNs),
                 trials.stream().filter(trial -> trial.rounds() == 1).count()
                         / (double) trials.size());
     }
 
-    /** Of times in milliseconds that are no elections: there are no rounds. */
+    /** Summarizes times in milliseconds that are not of elections, and so have no rounds. */
     public static Sample ofTimes(final double... ms) {
         return of(ms, Double.NaN);
     }
@@ -46,7 +46,7 @@ public record Sample(int n, double median, double mean, double p90, double p99, 
                 all.exact(0.99), all.max(), firstRound);
     }
 
-    /** One of their times, in their order. */
+    /** One measured time of each trial, in milliseconds. */
     public static double[] millis(final List<VirtualTrial> trials,
             final ToLongFunction<VirtualTrial> time) {
         return trials.stream().mapToDouble(trial -> time.applyAsLong(trial) / NANOS_PER_MILLI)

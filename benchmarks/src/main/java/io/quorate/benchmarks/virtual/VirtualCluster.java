@@ -96,7 +96,9 @@ public final class VirtualCluster implements ExactTiming {
         new FoundingFaults(sim).begin();    // on a bad network all members may never answer in time
     }
 
-    /** From the slowest for the first member to the fastest for the last. */
+    /**
+     * A member's clock drift: the first member's clock is the slowest, the last one's the fastest.
+     */
     private long driftPpm(final int id) {
         final double middle = (settings.nodes() + 1) / 2.0;
         return Math.round(PPM * settings.wire().drift() * (id - middle) / middle);
@@ -157,7 +159,7 @@ public final class VirtualCluster implements ExactTiming {
         cluster.propose(leader, command);
     }
 
-    /** While all are down: raises each one's term by up to that much; returns the newest. */
+    /** Raises the term of each stopped member by up to {@code apart}; returns the highest term. */
     long raiseTerms(final long apart) {
         final long[] newest = new long[1];
         for (final SimulatedNode node : sim.nodes) {
@@ -173,7 +175,7 @@ public final class VirtualCluster implements ExactTiming {
         return newest[0];
     }
 
-    /** From now on no entries reach that member, only messages without them. */
+    /** Drops all messages with entries to that member, or passes them again. */
     void cutBulk(final SimulatedNode to, final boolean isCut) {
         isBulkCut[to.id()] = isCut;
     }
@@ -214,7 +216,7 @@ public final class VirtualCluster implements ExactTiming {
         }
     }
 
-    /** The one that leads the highest term; null while there is none. */
+    /** The leader of the highest term; null while there is none. */
     public SimulatedNode leader() {
         SimulatedNode leader = null;
         for (final SimulatedNode node : sim.nodes) {

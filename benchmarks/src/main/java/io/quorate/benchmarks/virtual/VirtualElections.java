@@ -36,7 +36,7 @@ public final class VirtualElections {
         cluster.watch(this::onWorked);
     }
 
-    /** So many elections, in order. */
+    /** Runs that many elections, and returns them in order. */
     public static List<VirtualTrial> run(final VirtualSettings settings, final int elections) {
         final VirtualElections all = new VirtualElections(settings);
         final List<VirtualTrial> trials = new ArrayList<>(elections);
@@ -62,13 +62,13 @@ public final class VirtualElections {
         return trial;
     }
 
-    /** All members stop, and start again on their logs: until one leads, in nanoseconds. */
+    /** Restarts all members with their logs; returns the nanoseconds until one leads. */
     public long restartAll() {
         return restartAll(0).electionNs();
     }
 
     /**
-     * The same, all of it told as detection.
+     * Restarts all members with terms up to that far apart; the whole time counts as detection.
      *
      * @param apart by how many terms at most what the members remember differs
      */
@@ -85,7 +85,7 @@ public final class VirtualElections {
     }
 
     /**
-     * Elections that nobody needed: a leader works, members stand still now and then.
+     * Counts the needless elections while the leader is alive and members pause now and then.
      *
      * @param pausesNs    how long, drawn from these
      * @param perSecond   how often each member does

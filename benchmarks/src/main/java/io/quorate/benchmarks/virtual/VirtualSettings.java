@@ -31,7 +31,7 @@ public record VirtualSettings(int nodes, int dead, long heartbeatNs, long timeou
      */
     public record Wire(long delayNsMin, long delayNsMax, double loss, double slowness,
             double drift, long voteDelayNs) {
-        /** The same delay for all, nothing lost. */
+        /** A network with the same delay for all messages, and no loss. */
         public static Wire of(final double delayMs) {
             return of(delayMs, delayMs);
         }
@@ -41,22 +41,22 @@ public record VirtualSettings(int nodes, int dead, long heartbeatNs, long timeou
             return new Wire(nanos(delayMsMin), nanos(delayMsMax), 0, 1, 0, 0);
         }
 
-        /** The same with messages that are lost. */
+        /** A copy that loses that share of the messages. */
         public Wire losing(final double share) {
             return new Wire(delayNsMin, delayNsMax, share, slowness, drift, voteDelayNs);
         }
 
-        /** The same, slower one way than the other. */
+        /** A copy that is that many times slower in one direction. */
         public Wire uneven(final double times) {
             return new Wire(delayNsMin, delayNsMax, loss, times, drift, voteDelayNs);
         }
 
-        /** The same with clocks that run apart. */
+        /** A copy whose clocks drift apart by that share. */
         public Wire drifting(final double share) {
             return new Wire(delayNsMin, delayNsMax, loss, slowness, share, voteDelayNs);
         }
 
-        /** The same with a defect in the handling of votes. */
+        /** A copy with a planted defect that delays votes. */
         public Wire holdingVotes(final double millis) {
             return new Wire(delayNsMin, delayNsMax, loss, slowness, drift, nanos(millis));
         }
@@ -69,32 +69,35 @@ public record VirtualSettings(int nodes, int dead, long heartbeatNs, long timeou
         }
     }
 
-    /** All alive, logs alike, a heartbeat each half of the shortest timeout, as in the paper. */
+    /**
+     * The settings of the paper: all members alive with equal logs, and a heartbeat of half the
+     * shortest timeout.
+     */
     public static VirtualSettings of(final int nodes, final double timeoutMsMin,
             final double timeoutMsMax, final Wire wire) {
         return new VirtualSettings(nodes, 0, nanos(timeoutMsMin / 2), nanos(timeoutMsMin),
                 nanos(timeoutMsMax), wire, false, 42);
     }
 
-    /** With another heartbeat. */
+    /** A copy with another heartbeat interval. */
     public VirtualSettings heartbeatMs(final double heartbeatMs) {
         return new VirtualSettings(nodes, dead, nanos(heartbeatMs), timeoutNsMin, timeoutNsMax,
                 wire, isUnequal, seed);
     }
 
-    /** With followers that are down. */
+    /** A copy in which that many followers are down. */
     public VirtualSettings dead(final int followers) {
         return new VirtualSettings(nodes, followers, heartbeatNs, timeoutNsMin, timeoutNsMax, wire,
                 isUnequal, seed);
     }
 
-    /** With logs of different lengths. */
+    /** A copy whose logs have different lengths. */
     public VirtualSettings unequal() {
         return new VirtualSettings(nodes, dead, heartbeatNs, timeoutNsMin, timeoutNsMax, wire,
                 true, seed);
     }
 
-    /** With other chances. */
+    /** A copy with another seed. */
     public VirtualSettings seed(final long other) {
         return new VirtualSettings(nodes, dead, heartbeatNs, timeoutNsMin, timeoutNsMax, wire,
                 isUnequal, other);

@@ -17,7 +17,7 @@ public record Claim(String what, double published, double ours, double low, doub
                 published * (1 + tolerance));
     }
 
-    /** Agreement within so much of either side. */
+    /** A claim that holds if our figure is within a margin of the published one. */
     public static Claim within(final String what, final double published, final double ours,
             final double margin) {
         return new Claim(what, published, ours, published - margin, published + margin);

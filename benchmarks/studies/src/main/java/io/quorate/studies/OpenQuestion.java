@@ -53,7 +53,7 @@ public enum OpenQuestion {
         return Arrays.stream(values()).filter(each -> each.label.equals(label)).findFirst();
     }
 
-    /** What it is called. */
+    /** The question's name. */
     public String label() {
         return label;
     }
@@ -68,7 +68,7 @@ public enum OpenQuestion {
         return text;
     }
 
-    /** Who tells more of it in real time; none if only the simulator can. */
+    /** The benchmarks that measure it in real time; none if only the simulator can. */
     public List<String> benchmarks() {
         return benchmarks.isEmpty() ? List.of() : List.of(benchmarks.split(" ", -1));
     }

@@ -43,7 +43,7 @@ public final class Papers {
         this.rows = rows;
     }
 
-    /** Elections with these settings, told as a row. */
+    /** Runs elections with these settings, and prints them as a row. */
     public Sample row(final String name, final VirtualSettings settings) {
         final Sample found = Sample.of(settings, elections);
         final double milli = 1e6;

@@ -79,7 +79,10 @@ public final class SelfTest {
                 different <= most && rows > 0);
     }
 
-    /** A vote's answer is held back: the vote phase is different, and no other changes as much. */
+    /**
+     * Delays the answers to vote requests, and checks that the vote phase changes more than any
+     * other.
+     */
     public Outcome plantedDelay() {
         final Comparison comparison = compare(CALM, new VirtualSettings(CALM.nodes(), 0,
                 CALM.heartbeatNs(), CALM.timeoutNsMin(), CALM.timeoutNsMax(),

@@ -40,7 +40,7 @@ final class ThesisOpen {
                                 .map(OpenQuestion::label).collect(Collectors.toSet())) + "?"));
     }
 
-    /** In virtual time: a table and a sentence for each. */
+    /** Answers each question in virtual time, with a table and a sentence. */
     void answer(final int elections, final PrintWriter out) {
         final OpenQuestions answers = new OpenQuestions(elections);
         for (final OpenQuestion question : questions) {

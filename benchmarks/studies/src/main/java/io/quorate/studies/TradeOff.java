@@ -58,7 +58,7 @@ public final class TradeOff {
         return (dying.suspectedNs(diesNs + HOUR_NS) - diesNs) / 1e6;
     }
 
-    /** Who watched. */
+    /** The detector that was measured. */
     public DetectorEntry contender() {
         return contender;
     }

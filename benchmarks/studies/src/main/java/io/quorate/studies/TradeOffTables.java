@@ -15,12 +15,14 @@ public final class TradeOffTables {
     public TradeOffTables() {
     }
 
-    /** Adds a cell; cells come by contender, and by weather within. */
+    /** Adds a cell. Cells must be ordered by detector, then by network condition. */
     public void add(final TradeOff cell) {
         cells.add(cell);
     }
 
-    /** From death to suspicion: half and 99 of 100 within so many milliseconds. */
+    /**
+     * The table of milliseconds from a leader's death to its suspicion: median and 99th percentile.
+     */
     public TextTable detection() {
         return table("detected, ms: p50 / p99", cell -> String.format(Locale.ROOT, "%.0f / %.0f",
                 cell.detectMs(0.5), cell.detectMs(0.99)));

@@ -91,7 +91,7 @@ final class VirtualChanges {
         return leader != null && wanted.stream().anyMatch(member -> member.id() == leader.id());
     }
 
-    /** From asking until the new configuration is agreed on. */
+    /** The time from the request until the new configuration is committed. */
     long changeNs() {
         return changeNs;
     }

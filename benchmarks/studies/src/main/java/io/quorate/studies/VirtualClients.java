@@ -76,7 +76,7 @@ final class VirtualClients {
         return foundNs;
     }
 
-    /** A client that never asked anybody: from its first request until the answer. */
+    /** Measures the time from a new client's first request to the answer. */
     long newcomer() {
         client.close();
         cluster.pass(SETTLED_NS + cluster.random().nextLong(cluster.settings().heartbeatNs()));

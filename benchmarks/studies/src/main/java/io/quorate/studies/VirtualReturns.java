@@ -25,7 +25,8 @@ final class VirtualReturns {
     }
 
     /**
-     * A follower goes, so many commands are committed, it comes back: until it has applied all.
+     * Stops a follower, commits that many commands and restarts it; measures until it has applied
+     * all.
      *
      * @param isCompacted whether its leader has a snapshot in place of those commands by then
      * @return nanoseconds
@@ -63,7 +64,7 @@ final class VirtualReturns {
         cluster.until(() -> leader.agent().appliedIndex() >= last);
     }
 
-    /** So that no log keeps what former trials left, and memory holds many of them. */
+    /** Compacts all logs, so that the entries of earlier trials do not fill the memory. */
     private void compactAll() {
         cluster.nodes().forEach(this::compact);
     }

@@ -70,7 +70,9 @@ final class MajorityGuard implements ListGuard {
                 + " use; keep each old key until its member runs with the new one";
     }
 
-    /** While the members change, both the old and the new voters must have one. */
+    /**
+     * Whether these members are a majority: during a change, of both the old and the new voters.
+     */
     private boolean hasMajority(final View known, final KeyList list) {
         return hasMajority(known, list, Member::before) && hasMajority(known, list, Member::after);
     }

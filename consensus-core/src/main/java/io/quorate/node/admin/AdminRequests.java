@@ -155,7 +155,7 @@ public final class AdminRequests {
         };
     }
 
-    /** The level of a request for the status chooses what is told. */
+    /** Answers a status request, whose level selects the content. */
     private AdminReply describe(final Request request) {
         return switch (request.level()) {
             case ExplanationCodec.LEVEL ->
@@ -178,7 +178,10 @@ public final class AdminRequests {
         return new AdminReply(Outcome.ANSWERED, counters.get(NodeCounter.APPLIED_INDEX), status);
     }
 
-    /** Only a leader vouches for members that are in its file and not yet in its log. */
+    /**
+     * Answers with the members. Only a leader includes those that are in its file and not yet in
+     * its log.
+     */
     private AdminReply members(final Request request) {
         return raft.configurationIndex() == 0 && raft.role() != Role.LEADER
                 ? AdminReply.of(Outcome.NOT_LEADER)

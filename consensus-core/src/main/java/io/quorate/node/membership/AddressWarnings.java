@@ -36,7 +36,7 @@ public final class AddressWarnings {
         }
     }
 
-    /** That explanation with what is wrong now. */
+    /** A copy of that explanation with the current warnings added. */
     public Explanation addTo(final Explanation explanation) {
         final List<Explanation.Finding> findings = new ArrayList<>(explanation.findings());
         sentences().forEach(sentence -> findings.add(

@@ -110,7 +110,10 @@ final class PeerAddressChooser {
         return processes.add(incarnation, newestProbe);
     }
 
-    /** Notes a report. If nobody answers, it goes where the process listens, if it may. */
+    /**
+     * Records a process's report. If the peer answers nowhere, switches to the reported address
+     * where that is allowed.
+     */
     void onReport(final PeerProcess process, final AddressReport report, final Raft raft) {
         boolean isTime = process.onReport(report) || triedTicks >= TICKS_PER_TRY;
         if (report.isRecorded() && !candidates.contains(process.ownAddress())) {
@@ -148,7 +151,7 @@ final class PeerAddressChooser {
         return true;
     }
 
-    /** Goes on to the next address when this one has been tried in vain. */
+    /** Switches to the next address once the current one has gone unanswered for long enough. */
     void onTick() {
         processes.onTick();
         ageTicks++;
@@ -165,7 +168,10 @@ final class PeerAddressChooser {
         }
     }
 
-    /** A process that sends and has not said where it listens is likely to be elsewhere. */
+    /**
+     * How many ticks an address is tried. A process that sends without reporting its address
+     * probably listens elsewhere.
+     */
     private int ticksToTry() {
         final PeerProcess heard = processes.other();
         return address.equals(likeliest) && (heard == null || !heard.ownAddress().isEmpty())
@@ -188,7 +194,10 @@ final class PeerAddressChooser {
                 : hasChoice() && (answering.silentTicks() > 0 || unconfirmedTicks >= TICKS_PER_TRY);
     }
 
-    /** That process has sent a probe. One that is ignored does not displace another's. */
+    /**
+     * Queues the answer to a probe. The probe of an ignored process does not replace that of
+     * another.
+     */
     void oweAnswer(final PeerProcess process, final long probe) {
         if (!process.isIgnored() || owedAnswer == AddressReport.UNASKED) {
             owedAnswer = probe;
@@ -245,7 +254,7 @@ final class PeerAddressChooser {
         return inFile;
     }
 
-    /** The same in UTF-8. The array must not be changed. */
+    /** The address in this member's file, in UTF-8. The array must not be changed. */
     byte[] inFileAsBytes() {
         return inFileAsBytes;
     }

@@ -189,7 +189,10 @@ public final class PeerAddresses {
         return config.self();
     }
 
-    /** Whether this member has led for so long that it has heard all who miss a leader. */
+    /**
+     * Whether this member has led long enough to have heard from every member that looks for a
+     * leader.
+     */
     boolean hasLedForAWhile() {
         return raft.role() == Role.LEADER && leaderTicks > SETTLED_TICKS;
     }

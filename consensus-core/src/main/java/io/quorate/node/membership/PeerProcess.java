@@ -45,7 +45,7 @@ final class PeerProcess {
         return true;
     }
 
-    /** It has answered a probe that was sent to that address. */
+    /** Records that this process has answered a probe sent to that address. */
     void onAnswer(final String address) {
         reachedAt = address;
         isIgnored = false;

@@ -44,8 +44,8 @@ final class PeerProcesses {
     }
 
     /**
-     * A process with the member's storage has answered that probe. Those that were heard before the
-     * probe was sent have ended, or run elsewhere.
+     * Records that a process with the member's storage has answered a probe. Processes first heard
+     * before that probe are ignored from now on.
      */
     void onAnswer(final PeerProcess process, final long probe) {
         answering = process;
@@ -56,7 +56,7 @@ final class PeerProcesses {
         }
     }
 
-    /** No process counts as the member until one answers again. */
+    /** Forgets which process is the member, until one answers a probe again. */
     void forgetAnswer() {
         answering = null;
     }

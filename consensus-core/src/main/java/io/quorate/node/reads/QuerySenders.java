@@ -11,7 +11,10 @@ import io.quorate.security.TrustedKey;
  * query that waits needs no room for a name.
  */
 record QuerySenders(SenderListener listener, Transport transport) {
-    /** Null if the state machine does not ask for senders. */
+    /**
+     * Creates the part that names the senders of queries; null if the state machine does not ask
+     * for them.
+     */
     static QuerySenders of(final StateMachine machine, final Transport transport) {
         final SenderListener listener = machine.ability(SenderListener.class);
         return listener == null ? null : new QuerySenders(listener, transport);

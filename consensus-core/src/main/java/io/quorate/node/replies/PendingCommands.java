@@ -92,7 +92,7 @@ public final class PendingCommands {
         return ((int) range & mask) * FIELDS;
     }
 
-    /** No request waits for this entry, or for any before it. */
+    /** The entry up to which all requests are answered. */
     public long answeredIndex() {
         return answeredIndex;
     }

@@ -42,7 +42,7 @@ final class DateChangeLogger {
         }
     }
 
-    /** No majority of the clocks agrees. Clocks that agree on and off are named once a minute. */
+    /** Logs that no majority of the clocks agrees, at most once a minute. */
     void onAlone(final long ownMs, final long nowNs) {
         if (isAlone || hasWarned && nowNs - warnedNs < REPEAT_NS) {
             return;

@@ -105,7 +105,7 @@ public final class LogClock {
         return timeMs(nowNs);
     }
 
-    /** The same, but later than all stamps that were applied, so that every member follows it. */
+    /** A stamp that is later than all applied ones, so that every member's time advances to it. */
     long newStampMs() {
         return Math.max(stampMs(), newestMs + 1);
     }

@@ -66,7 +66,7 @@ public final class MessageReceiver implements FrameHandler {
         clusterId = config.clusterId();
     }
 
-    /** Sets the links that are told of each member that is heard. */
+    /** Sets the liveness links, which are informed of each message from a member. */
     public void watchProcesses(final Liveness next) {
         links = next;
     }

@@ -80,7 +80,7 @@ public final class Request {
         return kind;
     }
 
-    /** Of a read, the code of its {@link ReadLevel}. */
+    /** The code of a read's {@link ReadLevel}. */
     public int level() {
         return level;
     }

@@ -69,7 +69,7 @@ public final class RequestGuard implements AutoCloseable {
         return admits(request, access.checkClient(request.requester(), key, message));
     }
 
-    /** The same for a write that a member has forwarded with that name. */
+    /** Checks the rights of a write that a member has forwarded in that sender's name. */
     boolean admitsForwarded(final Request request, final int memberId, final String name) {
         sender = name;
         return admits(request,

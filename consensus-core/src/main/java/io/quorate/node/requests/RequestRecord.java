@@ -44,7 +44,7 @@ public final class RequestRecord {
         ring.putLong(at + FIRST_OUTSTANDING, firstOutstanding);
     }
 
-    /** Lets a request stand for the record of that type in the ring. */
+    /** Wraps a request around the ring's record of that type. */
     public static void read(final int type, final DirectBuffer ring, final int at,
             final int length, final Request request) {
         request.from(Requester.ofSubmitter(type - 1), ring.getInt(at + SLOT));

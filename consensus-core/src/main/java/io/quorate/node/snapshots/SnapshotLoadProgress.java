@@ -23,21 +23,21 @@ public final class SnapshotLoadProgress {
         this.notices = notices;
     }
 
-    /** That many bytes of the leader's snapshot, which ends with that entry, are written here. */
+    /** Records how many bytes of the leader's snapshot are written here. */
     void onReceived(final long lastIndex, final long done, final long of, final long nowNs) {
         report("receives", lastIndex, done, of, nowNs);
         received = done;
         restored = 0;
     }
 
-    /** That many bytes of a snapshot are restored. */
+    /** Records how many bytes of a snapshot are restored. */
     void onRestored(final long lastIndex, final long done, final long of, final long nowNs) {
         report("restores", lastIndex, done, of, nowNs);
         received = of;
         restored = done;
     }
 
-    /** No snapshot is received or restored. */
+    /** Records that no snapshot is being received or restored. */
     void clear() {
         length = 0;
         received = 0;

@@ -67,7 +67,10 @@ public final class CommittedHistory {
         }
     }
 
-    /** The newest is looked at: by log matching, who holds it holds all before it. */
+    /**
+     * Requires that a quorum holds the newest committed entry; by log matching, it then holds all
+     * earlier ones.
+     */
     private void requireQuorum(final SimulatedNode node) {
         final SimulatedEntry newest = get(lastIndex());
         int holders = 0;
@@ -83,8 +86,8 @@ public final class CommittedHistory {
     }
 
     /**
-     * Of the members as they were when the entry was appended, or as they are now: a leader may
-     * have gone on to the next configuration in the very cycle, and a follower may lag behind it.
+     * Whether the holders are a quorum of the configuration at that entry, or of the current one,
+     * to which a leader may have moved in the same cycle.
      */
     private boolean isQuorum(final SimulatedNode node, final long index, final int holders) {
         return NaiveQuorum.areReached(node.raft().configuration(), holders)

@@ -45,7 +45,7 @@ public final class DateChecker {
         return isSynchronized;
     }
 
-    /** A node's state machine applies a command, and was told that date last. */
+    /** Checks the date that a state machine had been given when it applied a command. */
     public void onApply(final SimulatedNode node, final long index, final long dateMs) {
         final Long firstMs = datesMs.putIfAbsent(index, dateMs);
         if (firstMs == null) {

@@ -14,7 +14,10 @@ final class ElectionSafetyChecker {
         this.checks = checks;
     }
 
-    /** A node leads in a term, by its role or by its words; whether that is news. */
+    /**
+     * Records that a node leads a term, as its role or a message shows; returns whether that is
+     * new.
+     */
     boolean isNewLeader(final SimulatedNode node, final long term) {
         final Integer leader = leaders.putIfAbsent(term, node.id());
         if (leader != null && leader != node.id()) {

@@ -67,7 +67,7 @@ final class HardStateChecker {
         }
     }
 
-    /** A node was elected: a quorum has truly told it so, its own word included. */
+    /** Checks that a quorum, the node itself included, has really voted for an elected node. */
     void onLeader(final SimulatedNode node, final long term) {
         final int[] ofTerm = voters.get(term);
         final int bits = (ofTerm == null ? 0 : ofTerm[node.id()]) | 1 << node.id();

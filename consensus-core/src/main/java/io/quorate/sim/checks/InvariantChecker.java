@@ -60,7 +60,7 @@ public final class InvariantChecker {
         throw new RuleViolation(told);
     }
 
-    /** A node's life begins; its storage is open and its agent not yet made. */
+    /** Called when a node starts, after its storage is opened and before its agent is created. */
     public void onStart(final SimulatedNode node) {
         hardStates.onStart(node);
         handOvers.onStart(node);
@@ -70,7 +70,7 @@ public final class InvariantChecker {
         commitment.onStart(node);
     }
 
-    /** A node's next life begins with a new disk, or with an older copy of its own. */
+    /** Called before a node restarts with a new disk, or with an older copy of its own. */
     public void onOtherDisk(final SimulatedNode node) {
         hardStates.onOtherDisk(node);
     }
@@ -143,7 +143,7 @@ public final class InvariantChecker {
         }
     }
 
-    /** A node is paused within a duty cycle: checks what it has done so far. */
+    /** Checks what a node has done so far, when it is paused within a duty cycle. */
     public void withinCycle(final SimulatedNode node) {
         if (node.role() == Role.LEADER) {
             onLeader(node, node.raft().term());
@@ -164,7 +164,7 @@ public final class InvariantChecker {
         transfers.afterCycle(node);
     }
 
-    /** A leader begins to hand over to that member, or to the best there is if it is 0. */
+    /** Called when a leader begins a transfer to that member, or to the best one for 0. */
     public void onTransfer(final SimulatedNode node, final int to) {
         transfers.onBegin(node, to);
     }

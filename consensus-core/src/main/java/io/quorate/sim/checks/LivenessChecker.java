@@ -92,7 +92,10 @@ public final class LivenessChecker {
         }
     }
 
-    /** A majority; with half-mended partitions, one without the leader and the next in line. */
+    /**
+     * Picks a majority. In runs with partly healed partitions it lacks the leader and its first
+     * successor.
+     */
     private List<SimulatedNode> someMajority() {
         final List<SimulatedNode> core = new ArrayList<>(sim.nodes);
         final int majority = core.size() / 2 + 1;
@@ -136,7 +139,10 @@ public final class LivenessChecker {
         }
     }
 
-    /** In both directions or one: a node that can only send must not disturb the others. */
+    /**
+     * Cuts a node off from a member, in one direction or both: a node that can only send must not
+     * disturb the others.
+     */
     private void cutOff(final SimulatedNode other, final SimulatedNode member) {
         final int ways = sim.faults.has(Fault.HALF_MENDED)
                 ? new SeededRandom(sim.faults.random(Fault.HALF_MENDED).seed()
@@ -158,7 +164,7 @@ public final class LivenessChecker {
         awaitCatchUp("the same log and state", TIMEOUTS, () -> isLevel(members));
     }
 
-    /** At any of them; what is refused is asked again later, as leaders may still change. */
+    /** Reads at a random member, and retries refusals, as the leader may still change. */
     private void read(final List<SimulatedNode> members) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             awaitLeader(members);
@@ -181,7 +187,7 @@ public final class LivenessChecker {
         return leader(members);
     }
 
-    /** Whom all of them take for their leader, in one term; null while there is none. */
+    /** The leader that all these members follow in the same term; null while there is none. */
     private SimulatedNode leader(final List<SimulatedNode> members) {
         final Raft first = members.get(0).raft();
         for (final SimulatedNode member : members) {

@@ -9,7 +9,9 @@ public final class NaiveQuorum {
     private NaiveQuorum() {
     }
 
-    /** Whether those for whom it holds are a majority before, and one after, a change. */
+    /**
+     * Whether the members that meet the condition are a majority both before and after a change.
+     */
     public static boolean areReached(final Configuration configuration, final IntPredicate holds) {
         int before = 0;
         int after = 0;

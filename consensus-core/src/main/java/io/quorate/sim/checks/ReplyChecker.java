@@ -188,7 +188,7 @@ public final class ReplyChecker {
         replies[(int) id] = reply;
     }
 
-    /** The newest entry that a client was told of. */
+    /** The newest entry that any answer to a client has named. */
     public long newestAnswered() {
         return newestAnswered;
     }

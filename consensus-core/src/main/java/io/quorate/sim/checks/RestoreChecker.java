@@ -51,7 +51,7 @@ final class RestoreChecker {
         liveness.goesOn(sim.nodes);
     }
 
-    /** Asks until it is done, as leaders may still change. */
+    /** Repeats a change of members until it is done, as the leader may still change. */
     private void change(final List<SimulatedNode> members, final SimulatedNode member,
             final MembershipChange wanted) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {

@@ -32,14 +32,16 @@ final class StateMachineSafetyChecker {
         positions[node.id()] = 0;
     }
 
-    /** Its state machine has a state of its own, or of a snapshot, that goes so far at least. */
+    /**
+     * Records that a node starts with a stored state or snapshot that covers at least that entry.
+     */
     void onContinue(final SimulatedNode node, final long appliedIndex) {
         final int restored = positions[node.id()];
         onRestore(node, appliedIndex);
         positions[node.id()] = Math.max(restored, positions[node.id()]);
     }
 
-    /** Its state machine will be as it was after the commands up to that entry. */
+    /** Records that a node restores the state after the commands up to that entry. */
     public void onRestore(final SimulatedNode node, final long lastIndex) {
         int low = 0;
         int high = applied.size();
@@ -54,7 +56,7 @@ final class StateMachineSafetyChecker {
         positions[node.id()] = low;
     }
 
-    /** Whether it is the first node to apply the entry. */
+    /** Checks a node's reply to an entry; returns whether it is the first node to apply it. */
     public boolean onApply(final SimulatedNode node, final long index, final int reply) {
         final int position = positions[node.id()]++;
         final SimulatedEntry entry = node.disk().log().live().get(index);
@@ -94,7 +96,7 @@ final class StateMachineSafetyChecker {
         }
     }
 
-    /** How many commands a node has applied in this life. */
+    /** How many commands a node has applied since its start. */
     int applied(final SimulatedNode node) {
         return positions[node.id()];
     }

@@ -78,7 +78,10 @@ final class TransferChecker {
         return member != null && member.after() == MemberRole.VOTER;
     }
 
-    /** One that votes no more may hand over once again as soon as it could not. */
+    /**
+     * Whether a node is transferring leadership. One that is no longer a voter may retry at once
+     * after a failure.
+     */
     private static boolean isUnderWay(final SimulatedNode node) {
         return node.role() == Role.LEADER
                 && node.raft().transferOutcome() == TransferOutcome.UNDER_WAY

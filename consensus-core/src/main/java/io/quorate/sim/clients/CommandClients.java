@@ -79,7 +79,7 @@ public final class CommandClients {
         ask(any.isUp() ? any : leader, read);
     }
 
-    /** Asks a node that is up, whatever it is, and returns the read's number. */
+    /** Submits a read to a running node of any role, and returns the read's number. */
     public int ask(final SimulatedNode node, final Workload.Read read) {
         final int number = answers.nextReadNumber();
         sim.note(Event.READ, node, read.level().name(), number, 0, 0, 0);

@@ -109,7 +109,7 @@ public final class KeyValueWorkload implements Workload {
         };
     }
 
-    /** No command of the store at all. */
+    /** Bytes that the store does not take for a command. */
     @Override
     public byte[] harmless(final SeededRandom ofSessions) {
         if (sim.faults.has(Fault.MIXED_TRAFFIC)) {
@@ -118,7 +118,7 @@ public final class KeyValueWorkload implements Workload {
         return new byte[ofSessions.below(5)];
     }
 
-    /** One that is free; or a new one, for who asks although none is. */
+    /** An idle client, or a new one if all are busy. */
     private int nextClient() {
         return freeClients.isEmpty() ? ++clients : freeClients.removeFirst();
     }
@@ -223,7 +223,9 @@ public final class KeyValueWorkload implements Workload {
 
     // ---- the end --------------------------------------------------------------------------------
 
-    /** The log's order is the proof, as a rule; where it is none, another is looked for. */
+    /**
+     * Checks linearizability by the log's order, and searches for another order if that one fails.
+     */
     @Override
     public void check(final InvariantChecker checks, final ReplyChecker answers) {
         final List<Placed> placed = new ArrayList<>();

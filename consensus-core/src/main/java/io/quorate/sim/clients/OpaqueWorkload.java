@@ -19,7 +19,7 @@ public final class OpaqueWorkload implements Workload {
         random = new SplittableRandom(seed);
     }
 
-    /** Commands of any bytes, as long as the conditions say. */
+    /** Random commands, of up to the run's payload length. */
     public static Function<SplittableRandom, byte[]> anyBytes(final int longest) {
         return random -> {
             final byte[] command = new byte[random.nextInt() >>> 1 & longest];

@@ -30,14 +30,14 @@ public final class OversizedReplies {
         return isOn && number % ONE_IN == 0;
     }
 
-    /** The state machine writes as much, and returns how much that is. */
+    /** Writes an oversized reply, and returns its length. */
     public int write(final MutableDirectBuffer reply) {
         final int length = 3 * sim.ingress.replyCapacity();
         reply.putByte(length - 1, (byte) 1);
         return length;
     }
 
-    /** One of so many queries is to have such an answer; the others are as they were. */
+    /** Replaces some queries by one with an oversized answer, and returns the others unchanged. */
     DirectBuffer queryOr(final DirectBuffer usual, final long number) {
         return isOf(number) ? QUERY : usual;
     }

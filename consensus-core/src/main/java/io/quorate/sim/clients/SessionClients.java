@@ -35,7 +35,10 @@ public final class SessionClients implements SessionReplyListener {
     private static final long MEAN_NS = RunParameters.SECONDS;
     private static final long SILENCE_NS = 12 * RunParameters.SECONDS;
 
-    /** The same, or enough sessions for all where the production client wants one, too. */
+    /**
+     * The session limits of a run, with enough sessions for all if the production client takes
+     * part.
+     */
     public static SessionLimits limits(final FaultSwitches faults) {
         return !faults.has(Fault.CLIENT) ? LIMITS : new SessionLimits(CLIENTS + 1,
                 LIMITS.window(), LIMITS.timeoutMs());
@@ -139,12 +142,12 @@ public final class SessionClients implements SessionReplyListener {
         }
     }
 
-    /** Whether that client has one: the sessions of those who say nothing any more have ended. */
+    /** Whether the new client has got a session, which requires that idle sessions have expired. */
     public boolean isNewServed() {
         return sessions[CLIENTS] != 0;
     }
 
-    /** One of the clients submits another command there, if it has a session and may do so. */
+    /** Lets one client submit another command to that node, if it has a session with room. */
     void submitAt(final SimulatedNode node, final SeededRandom which) {
         final int client = which.below(CLIENTS);
         if (sessions[client] != 0 && outstanding.get(client).size() < WINDOW
@@ -243,7 +246,10 @@ public final class SessionClients implements SessionReplyListener {
         }
     }
 
-    /** What is outstanding may have been executed or not; it is sent again all the same. */
+    /**
+     * Handles the end of a session. Outstanding commands are sent again, although they may have
+     * been executed.
+     */
     private void ended(final Command command) {
         if (sessions[command.client] == command.session) {
             sessions[command.client] = 0;
@@ -272,7 +278,7 @@ public final class SessionClients implements SessionReplyListener {
         executed++;
     }
 
-    /** In the end, members that have applied the same have the same sessions. */
+    /** Checks that members which have applied the same entries have the same sessions. */
     public void check() {
         for (final SimulatedNode node : sim.nodes) {
             final SimulatedNode first = sim.nodes.get(0);
@@ -286,7 +292,10 @@ public final class SessionClients implements SessionReplyListener {
         sim.trace.note(Event.WEATHER, 0, "commands of sessions executed", executed);
     }
 
-    /** Until the first session is opened, a table has its member's own limits and uses none. */
+    /**
+     * Whether two tables are equal. Limits do not count before the first session, as each member
+     * has its own until then.
+     */
     private static boolean areAlike(final SessionTable one, final SessionTable other) {
         final boolean areUnused = one.maxReply() < 0 && other.maxReply() < 0
                 && one.size() == 0 && other.size() == 0;
@@ -298,7 +307,7 @@ public final class SessionClients implements SessionReplyListener {
         return executed;
     }
 
-    /** Answers that told again what had been told before. */
+    /** How many answers repeated an earlier reply. */
     long repeated() {
         return repeated;
     }

@@ -5,7 +5,7 @@ import io.quorate.sim.cluster.SimulatedNode;
 
 /** Clients with sessions: receives their replies, and learns when a command is executed. */
 public interface SessionReplyListener {
-    /** Hears the answers of a node, as it gives them. */
+    /** The handler of a node's answers. */
     AnswerHandler of(SimulatedNode node);
 
     /**

@@ -15,7 +15,7 @@ import org.agrona.DirectBuffer;
  * numbers the commands and checks what holds for any of them; a workload adds what it alone knows.
  */
 public interface Workload {
-    /** A state machine for one life of a node, whose disk has that database. */
+    /** Creates the state machine for one start of a node, whose disk has that database. */
     StateMachine machine(SimulatedDatabase database);
 
     /** Something to be read. */
@@ -30,7 +30,7 @@ public interface Workload {
     /** The bytes of the next command, of at most 2,000. */
     byte[] command(int number);
 
-    /** Bytes of a command whose answer it is not told, as it changes nothing that it watches. */
+    /** A command that changes nothing this workload checks, so that its answer can be ignored. */
     byte[] harmless(SeededRandom random);
 
     /**
@@ -61,7 +61,7 @@ public interface Workload {
             final long index, final DirectBuffer reply) {
     }
 
-    /** Looks at all of it once the run has come to its end. */
+    /** Checks the whole history after the run has ended. */
     default void check(final InvariantChecker checks, final ReplyChecker answers) {
     }
 

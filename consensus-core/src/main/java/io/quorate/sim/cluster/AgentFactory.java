@@ -20,7 +20,7 @@ public final class AgentFactory {
         machines = new StateMachineFactory(sim, workload);
     }
 
-    /** The node's agent in the life that begins; what it publishes goes to these counters. */
+    /** Creates the agent of a node that starts, which publishes to these counters. */
     public NodeAgent next(final SimulatedNode node, final RaftConfig config, final Storage storage,
             final SimulatedTransport wire, final NodeCounters counters) {
         final NodeAgent next = new NodeAgent(sim.limits.draw(config), sim.limits.draw(node),

@@ -40,7 +40,7 @@ public final class CrashPoints {
         return isInCycle;
     }
 
-    /** The process will end within so many calls of a port. */
+    /** Makes the process crash within that many calls of a port. */
     public void crashWithin(final int calls) {
         fuse = calls;
     }

@@ -37,7 +37,9 @@ public final class EventQueue {
         at(nowNs + delayNs, event);
     }
 
-    /** Lets the next event happen, unless it lies beyond {@code untilNs}: then that is now. */
+    /**
+     * Runs the next event. If that is later than {@code untilNs}, only advances the time to there.
+     */
     public boolean next(final long untilNs) {
         if (size == 0 || times[1] > untilNs) {
             nowNs = Math.max(nowNs, untilNs);
@@ -56,7 +58,7 @@ public final class EventQueue {
         return true;
     }
 
-    /** Puts the event there, or as many places up as it is earlier than others. */
+    /** Inserts an event into the heap at that place, and moves it up past later events. */
     private void rise(final int from, final long timeNs, final long number,
             final Runnable event) {
         int at = from;
@@ -67,7 +69,7 @@ public final class EventQueue {
         put(at, timeNs, number, event);
     }
 
-    /** Puts the event at the top, or as many places down as it is later than others. */
+    /** Inserts an event at the top of the heap, and moves it down past earlier events. */
     private void sink(final long timeNs, final long number, final Runnable event) {
         int at = 1;
         while (2 * at <= size) {

@@ -35,7 +35,7 @@ public final class HashChainMachine implements StateMachine {
         return replied + Long.BYTES;
     }
 
-    /** As the state machine within answers it: no query changes the hash. */
+    /** Passes a query to the wrapped state machine; the hash does not change. */
     @Override
     public int query(final DirectBuffer query, final int offset, final int length,
             final MutableDirectBuffer reply) {

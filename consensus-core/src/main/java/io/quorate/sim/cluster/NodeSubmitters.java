@@ -37,22 +37,22 @@ public final class NodeSubmitters {
                 + (client == null ? 0 : client.poll(onClient, Integer.MAX_VALUE));
     }
 
-    /** Of commands and reads that the workload makes. */
+    /** The submitter for the workload's commands and reads. */
     public Submitter commands() {
         return commands;
     }
 
-    /** Of reads that ask only how far the member has come. */
+    /** The submitter for reads that only ask for the applied index. */
     public Submitter reads() {
         return reads;
     }
 
-    /** Of clients with sessions. */
+    /** The submitter for clients with sessions. */
     public Submitter sessions() {
         return sessions;
     }
 
-    /** Of the production client. */
+    /** The submitter for the production client. */
     public Submitter client() {
         return client;
     }

@@ -15,17 +15,17 @@ public interface PlantedBug {
     PlantedBug NONE = new PlantedBug() {
     };
 
-    /** The storage that the node is given instead, for one life. */
+    /** Replaces the storage of a node that starts. */
     default Storage storage(final SimulatedNode node, final Storage storage) {
         return storage;
     }
 
-    /** The transport that the node is given instead, for one life. */
+    /** Replaces the transport of a node that starts. */
     default Transport transport(final SimulatedNode node, final Transport transport) {
         return transport;
     }
 
-    /** The clocks that the node is given instead, for one life. */
+    /** Replaces the clocks of a node that starts. */
     default Clocks clocks(final SimulatedNode node, final Clocks clocks) {
         return clocks;
     }
@@ -40,7 +40,7 @@ public interface PlantedBug {
         return asked;
     }
 
-    /** The state machine that the node is given instead, for one life. */
+    /** Replaces the state machine of a node that starts. */
     default StateMachine stateMachine(final SimulatedNode node, final StateMachine machine) {
         return machine;
     }

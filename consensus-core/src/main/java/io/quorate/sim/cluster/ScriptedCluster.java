@@ -82,7 +82,7 @@ public final class ScriptedCluster {
         create(machines, clients, PlantedBug.NONE);
     }
 
-    /** The same, with something between each node and its parts. */
+    /** Creates the nodes, with a planted bug between each node and its parts. */
     public void create(final Supplier<StateMachine> machines, final SessionReplyListener clients,
             final PlantedBug between) {
         sim.sessions = clients;
@@ -97,7 +97,9 @@ public final class ScriptedCluster {
         }
     }
 
-    /** Appends a command to a leader's log directly, of 8 bytes at least; nobody is answered. */
+    /**
+     * Appends a command of at least 8 bytes directly to a leader's log; no client gets an answer.
+     */
     public void propose(final SimulatedNode leader, final UnsafeBuffer command) {
         command.putLong(0, replies.nextCommandNumber());
         leader.raft().propose(EntryType.COMMAND, command, 0, command.capacity());

@@ -35,7 +35,7 @@ public final class SimulatedClock implements NanoClock {
     }
 
     /**
-     * The machine is suspended for so long; nobody asks the clock meanwhile.
+     * Suspends the machine for that long. The clock must not be read meanwhile.
      *
      * @return false if it can't be: its wall clock was just set back, which would hide it
      */
@@ -55,24 +55,27 @@ public final class SimulatedClock implements NanoClock {
         steppedMs += byNs / RunParameters.MILLIS;
     }
 
-    /** Both clocks go on by exactly that much, whatever their rate. */
+    /** Advances both clocks by exactly that much, whatever their rate. */
     public void skip(final long byNs) {
         offsetNs += byNs;
         steppedMs += byNs / RunParameters.MILLIS;
     }
 
-    /** The wall clock alone is set forward, or back if that is negative. */
+    /** Sets only the wall clock forward, or back for a negative step. */
     public void stepWall(final long byMs) {
         steppedMs += byMs;
         isSetBack |= byMs < 0;
     }
 
-    /** The duty cycle that is running spends time on its work. */
+    /** Lets the running duty cycle take that much time. */
     public void spend(final long workNs) {
         spentNs += workNs;
     }
 
-    /** What the work since the last call has taken; nobody asks the clock until it is over. */
+    /**
+     * The time that work has taken since the last call. The clock must not be read before it has
+     * passed.
+     */
     long spent() {
         final long spent = spentNs;
         spentNs = 0;
@@ -80,8 +83,8 @@ public final class SimulatedClock implements NanoClock {
     }
 
     /**
-     * With the wall clock of the same machine, which any operator may have set to anything. It has
-     * the same rate, and goes on while the machine is suspended.
+     * This clock and the machine's wall clock, which has any offset and the same rate, and keeps
+     * running during a suspend.
      */
     public Clocks both() {
         return new Clocks(this, () -> {
@@ -95,12 +98,12 @@ public final class SimulatedClock implements NanoClock {
         return wallOffsetMs + steppedMs + rated(time.nowNs()) / RunParameters.MILLIS;
     }
 
-    /** From the start on it runs faster by that many millionths, or slower if that is negative. */
+    /** Makes the clock run faster by that many millionths from its start, or slower if negative. */
     public void drift(final long ppm) {
         driftPpm = ppm;
     }
 
-    /** How long it takes until this clock has gone on by so much. */
+    /** The virtual time in which this clock advances by that much. */
     long trueNs(final long ratedNs) {
         return driftPpm == 0 ? ratedNs : (long) (ratedNs / (1 + driftPpm / 1e6));
     }

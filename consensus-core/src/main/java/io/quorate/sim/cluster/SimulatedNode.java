@@ -99,7 +99,7 @@ public final class SimulatedNode {
         return sim.settings.raft(id, random.seed());
     }
 
-    /** No process of it runs until {@link #comeBack}. */
+    /** Keeps the node down until {@link #comeBack}. */
     public void stayAway() {
         isAway = true;
         if (agent != null) {
@@ -111,7 +111,7 @@ public final class SimulatedNode {
         return isAway;
     }
 
-    /** Its process runs again, on the disk that it has now. */
+    /** Starts the node again with its current disk. */
     public void comeBack() {
         isAway = false;
         startIfDown();

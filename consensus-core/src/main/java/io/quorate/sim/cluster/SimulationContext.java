@@ -120,7 +120,7 @@ public final class SimulationContext {
         }
     }
 
-    /** A fault has struck a node, as what it is. */
+    /** Records that a fault has struck a node, by the node's current role. */
     public void struck(final Fault fault, final SimulatedNode node) {
         coverage.count(fault);
         count(fault, node);
@@ -132,7 +132,9 @@ public final class SimulationContext {
         together.forEach(node -> count(fault, node));
     }
 
-    /** Counts by what the node was when the fault struck it; one that is down is not counted. */
+    /**
+     * Counts a fault by the role of the node that it struck; a node that is down is not counted.
+     */
     public void count(final Fault fault, final SimulatedNode node) {
         if (node.isUp()) {
             coverage.count(fault, partOf(node), node.raft().configuration().isJoint());
@@ -150,7 +152,9 @@ public final class SimulationContext {
         };
     }
 
-    /** A leader is told to hand over, to that member or to the best there is; it may refuse. */
+    /**
+     * Asks a leader to transfer leadership to that member, or to the best one for 0; it may refuse.
+     */
     public void transfer(final SimulatedNode leader, final int to) {
         if (leader.raft().transfer(to) > 0) {
             leader.raft().startTransferTimer(leader.clock().nanoTime());

@@ -42,7 +42,7 @@ final class GroupCommit {
         return isDue;
     }
 
-    /** The process has ended: what was under way tells nobody any more. */
+    /** Cancels the syncs under way, as the process has ended. */
     public void close() {
         isClosed = true;
     }

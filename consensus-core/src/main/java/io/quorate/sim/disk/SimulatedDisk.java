@@ -45,7 +45,7 @@ public final class SimulatedDisk {
         database = new DatabaseFile(node);
     }
 
-    /** Begins another life of the node with what the disk has. */
+    /** Opens the disk's content as the storage of a node that starts. */
     public Storage open() {
         isPoisoned = false;
         if (change != null) {
@@ -75,15 +75,12 @@ public final class SimulatedDisk {
         };
     }
 
-    /**
-     * The next life of the node finds what that copy says. Until then checkers see what the disk
-     * had.
-     */
+    /** Restores a copy when the node starts next. Until then checkers see the old content. */
     public void putBack(final Consumer<SimulatedDisk> copy) {
         change = copy;
     }
 
-    /** The next life of the node finds a new disk. */
+    /** Replaces the disk by an empty one when the node starts next. */
     public void replace(final long newIdentity) {
         change = disk -> {
             disk.hold(newIdentity, new EntryList(), new SimulatedVoteStore.HardState(0, 0, 0), null,
@@ -163,7 +160,7 @@ public final class SimulatedDisk {
         }
     }
 
-    /** A caller owes the port what it did not keep: the node's bug, not the disk's. */
+    /** Fails the run because the node has broken the contract of a storage port. */
     void misused(final String how) {
         sim.checks.fail("node {} misused its storage: {}", node.id(), how);
     }
@@ -172,7 +169,10 @@ public final class SimulatedDisk {
         afterSync(random, synced);
     }
 
-    /** A sync for somebody whose draws are not to disturb the disk's own. */
+    /**
+     * Runs an action after a sync, whose duration is drawn from the caller's generator instead of
+     * the disk's.
+     */
     void afterSync(final SeededRandom itsOwn, final Runnable synced) {
         final long syncNs = sim.conditions.disk().syncNs();
         if (sim.exact != null) {
@@ -207,7 +207,7 @@ public final class SimulatedDisk {
         return !isFull;
     }
 
-    /** Until {@link #open}, nothing works any more. */
+    /** Makes every operation fail until the next {@link #open}. */
     public void poison() {
         isPoisoned = true;
     }
@@ -243,7 +243,7 @@ public final class SimulatedDisk {
         return random.chance(0.7);
     }
 
-    /** How many of so many bytes the disk takes at once. */
+    /** How many of these bytes the disk accepts in one write. */
     int takes(final int length) {
         return sim.exact != null || random.chance(0.8) ? length : random.below(length + 1);
     }
@@ -293,12 +293,12 @@ public final class SimulatedDisk {
         return votes.image();
     }
 
-    /** The snapshots of the life that is, or of the last one. */
+    /** The snapshots of the running process, or of the last one. */
     public SimulatedSnapshotStore snapshots() {
         return snapshots;
     }
 
-    /** The log of the life that is, or of the last one. */
+    /** The log of the running process, or of the last one. */
     public SimulatedLog log() {
         return log;
     }

@@ -30,7 +30,7 @@ public final class SimulatedDiskProbes {
                 : random.logUniform(cluster.heartbeatNs(), 10 * cluster.electionNsMax()));
     }
 
-    /** One node's, in the life that begins. */
+    /** Creates the probe of a node that starts. */
     public DiskProbe of(final SimulatedNode node) {
         return intervalNs == 0 ? DiskProbe.NONE : new Asking(node);
     }

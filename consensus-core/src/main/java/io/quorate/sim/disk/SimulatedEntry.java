@@ -23,12 +23,12 @@ public record SimulatedEntry(long index, long term, int crc, int nth, DirectBuff
                 chunk, offset, EntryFrame.frameLengthAt(chunk, offset));
     }
 
-    /** Not an entry, but the mark that all before it is void: the log begins after it. */
+    /** A marker that discards all earlier entries: the log begins after it. */
     static SimulatedEntry reset(final long index, final long term) {
         return new SimulatedEntry(index, term, 0, 0, null, 0, 0);
     }
 
-    /** The one after it in its frame; null if it is the last. */
+    /** The next entry in the same frame; null after the last. */
     public SimulatedEntry next() {
         return index == lastOfFrame() ? null
                 : new SimulatedEntry(index + 1, term, crc, nth + 1, chunk, offset, length);
@@ -43,7 +43,7 @@ public record SimulatedEntry(long index, long term, int crc, int nth, DirectBuff
         return chunk == null;
     }
 
-    /** Whether both could lie in one log: the same entry, by the checksum over all that it says. */
+    /** Whether both are the same entry, by their checksums. */
     public boolean isSame(final SimulatedEntry other) {
         return index == other.index && term == other.term && crc == other.crc;
     }
@@ -68,13 +68,13 @@ public record SimulatedEntry(long index, long term, int crc, int nth, DirectBuff
                 EntryFrame.payloadLength(chunk, offset));
     }
 
-    /** The members that it names, if it is of that type. */
+    /** The members that a configuration entry names. */
     public Configuration configuration() {
         return Configuration.decode(chunk, offset + EntryFrame.HEADER_LENGTH,
                 EntryFrame.payloadLength(chunk, offset));
     }
 
-    /** Where its command begins, if it is a plain one. */
+    /** Where the command begins, in an entry without a session. */
     public int commandOffset() {
         int at = offset + EntryFrame.HEADER_LENGTH;
         if (EntryFrame.count(chunk, offset) == 1) {

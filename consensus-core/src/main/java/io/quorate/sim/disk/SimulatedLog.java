@@ -113,7 +113,7 @@ public final class SimulatedLog implements LogStorage {
         }
     }
 
-    /** Adds a frame, whose first entry that is. */
+    /** Adds the frame that begins with this entry. */
     private void add(final SimulatedEntry first) {
         written.add(first);
         for (SimulatedEntry entry = first; entry != null; entry = entry.next()) {

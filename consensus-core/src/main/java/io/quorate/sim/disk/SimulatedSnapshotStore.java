@@ -69,7 +69,7 @@ public final class SimulatedSnapshotStore implements SnapshotStore {
         return newest == null ? 0 : newest.lastIndex();
     }
 
-    /** The last entry of what a crash would leave at the least; 0 if that is none. */
+    /** The last entry of the snapshot that would surely survive a crash; 0 if there is none. */
     public long durableIndex() {
         return image == null ? 0 : image.lastIndex();
     }

@@ -150,7 +150,7 @@ public final class AddressChanges {
         sim.time.after(ofFiles.exponential(5 * RunParameters.SECONDS), this::makeMistake);
     }
 
-    /** A file gets an address where nobody listens, while the log has the right one. */
+    /** Writes a wrong address into a member's file, while the log has the right one. */
     private void makeMistake() {
         if (sim.isHealed) {
             return;

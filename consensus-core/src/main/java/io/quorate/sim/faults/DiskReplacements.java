@@ -106,7 +106,7 @@ public final class DiskReplacements {
         return absences.isEmpty() && sim.nodes.stream().noneMatch(SimulatedNode::isAway);
     }
 
-    /** Whether nobody is on the way out or back in. */
+    /** Whether all replacements are complete. */
     public boolean hasEnded() {
         return absences.isEmpty();
     }
@@ -228,7 +228,7 @@ public final class DiskReplacements {
         }
     }
 
-    /** The change, with a priority above 0 for one voter if none that is left has any. */
+    /** Gives one voter of the change a priority above 0, if none would be left with one. */
     private static MembershipChange withPriority(final MembershipChange change) {
         final List<MembershipChange.Wanted> voters = change.members().stream()
                 .filter(member -> member.role() == MemberRole.VOTER).toList();
@@ -246,7 +246,7 @@ public final class DiskReplacements {
         }
     }
 
-    /** It is no member any more: it starts with an empty disk, and is added at once or later. */
+    /** Restarts a removed member with an empty disk, and adds it at once or later. */
     private void comeBack(final Absence absence) {
         final SimulatedNode node = absence.node;
         if (!absence.isLate) {

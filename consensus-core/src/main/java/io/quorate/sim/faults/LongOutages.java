@@ -58,7 +58,7 @@ public final class LongOutages {
         sim.nodes.forEach(SimulatedNode::startIfDown);
     }
 
-    /** Lets hours pass in which the processes go on and no command comes. */
+    /** Lets hours pass in which the processes run and no command arrives. */
     public void passQuietHours() {
         sim.struck(Fault.QUIET_HOURS, sim.nodes);
         skipHours("no command comes, for seconds");

@@ -52,7 +52,7 @@ public final class MembershipChurn {
         return isOn;
     }
 
-    /** Who votes when the cluster begins: ids from 1 to this. */
+    /** The number of initial voters, whose ids begin at 1. */
     public int voters() {
         return voters;
     }
@@ -90,7 +90,7 @@ public final class MembershipChurn {
         }
     }
 
-    /** To a voter that the change removes, while those who are new catch up. */
+    /** Transfers leadership to a voter that the change removes, while new members catch up. */
     private void handOver(final SimulatedNode leader, final MembershipChange change) {
         if (leader.role() != Role.LEADER
                 || leader.raft().changeState() != ChangeState.CATCHING_UP) {
@@ -127,7 +127,7 @@ public final class MembershipChurn {
         return wanted;
     }
 
-    /** At times nobody is given any but 0: such a change is to be refused. */
+    /** Draws a priority. Sometimes all members get 0, a change that must be refused. */
     private int priority() {
         return priorities == null || isEnding ? Configuration.DEFAULT_PRIORITY
                 : priorities.below(3);

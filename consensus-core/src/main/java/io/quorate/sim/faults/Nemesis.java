@@ -124,7 +124,7 @@ public final class Nemesis {
         }
     }
 
-    /** To one that is named, or to the best there is; it may be refused, as any such wish. */
+    /** Asks for a transfer to a random member or to the best one; the leader may refuse. */
     private void transfer(final SimulatedNode victim) {
         final int to = random.chance(0.5) ? 0 : 1 + random.below(sim.nodes.size());
         sim.transfer(victim, to);
@@ -148,7 +148,7 @@ public final class Nemesis {
         }
     }
 
-    /** Cut off for less than it takes to notice; mended while it sleeps. */
+    /** Cuts a leader off too briefly for it to notice, suspends it, and heals the cut meanwhile. */
     private void sendToSleep(final SimulatedNode leader, final long durationNs) {
         final long electionNs = sim.conditions.cluster().electionNsMin();
         if (leader.role() == Role.LEADER && !isOver) {

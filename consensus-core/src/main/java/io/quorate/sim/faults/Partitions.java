@@ -30,7 +30,7 @@ final class Partitions {
         isMendedByHalves = sim.faults.has(Fault.HALF_MENDED);
     }
 
-    /** From now on, nothing is cut any more, and mending is somebody else's work. */
+    /** Stops making cuts. The caller heals those that exist. */
     public void end() {
         isOver = true;
     }
@@ -136,7 +136,7 @@ final class Partitions {
         }
     }
 
-    /** Those cuts that one side's messages suffer from; none if only one direction was cut. */
+    /** Of a two-way cut, the direction that is healed later; empty for a one-way cut. */
     private List<Cut> oneDirection(final List<Cut> cuts) {
         final int pivot = cuts.get(ofHalves.below(cuts.size())).from;
         final List<Cut> out = cuts.stream().filter(cut -> !cuts.contains(new Cut(pivot, cut.from)))

@@ -75,12 +75,12 @@ public final class RestoredDisks {
                 && !isAlone(raft.configuration(), node.id());
     }
 
-    /** Whether that member needs no other's vote: with such a log it is a cluster of its own. */
+    /** Whether that member is a quorum by itself in this configuration. */
     private static boolean isAlone(final Configuration members, final int self) {
         return NaiveQuorum.areReached(members, id -> id == self);
     }
 
-    /** Whether the member would find itself alone on its way from the copy to the present. */
+    /** Whether the member is a quorum by itself in any configuration since the copy was made. */
     private boolean wasAloneSince(final Copy copy) {
         final CommittedHistory commitment = sim.checks.commitment();
         for (long i = copy.lastIndex + 1; i <= commitment.lastIndex(); i++) {

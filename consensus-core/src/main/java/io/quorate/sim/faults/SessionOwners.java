@@ -52,7 +52,7 @@ public final class SessionOwners {
         }
     }
 
-    /** A member applies the command of that number, whose sender it was told. */
+    /** Checks the sender that a state machine was given for the command of that number. */
     public void onApply(final SimulatedNode node, final long index, final long number,
             final String sender) {
         if (!isOn) {

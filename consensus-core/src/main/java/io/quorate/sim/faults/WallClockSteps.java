@@ -46,7 +46,7 @@ public final class WallClockSteps {
         begin();
     }
 
-    /** Not while a machine sleeps: it could not know then for how long it did. */
+    /** Steps a wall clock, unless its machine is suspended: the step would hide the suspend. */
     private void step(final SimulatedNode node, final long byMs) {
         if (sim.checks.dates().keepsClocks()) {
             return;                          // it is right already: a step back would make it wrong

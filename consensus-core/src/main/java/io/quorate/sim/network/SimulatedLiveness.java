@@ -25,7 +25,9 @@ public final class SimulatedLiveness {
     private final List<Link> links = new ArrayList<>();
     private final IntHashSet gone = new IntHashSet();    // as their hosts report
 
-    /** Links that half of the runs have, and all with half-mended partitions. */
+    /**
+     * Draws whether a run has links: half of the runs do, and all with partly healed partitions.
+     */
     public static SimulatedLiveness draw(final SimulationContext sim, final SeededRandom random) {
         return new SimulatedLiveness(sim, random, sim.faults.has(Fault.HALF_MENDED) ? 1 : 0.5);
     }
@@ -41,7 +43,7 @@ public final class SimulatedLiveness {
         }
     }
 
-    /** One node's end, in the life that begins. */
+    /** Creates the links of a node that starts. */
     public Liveness of(final SimulatedNode node) {
         links.set(node.id(), new Link());
         gone.remove(node.id());

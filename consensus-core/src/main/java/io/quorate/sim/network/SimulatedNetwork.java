@@ -74,7 +74,7 @@ public final class SimulatedNetwork {
         now = isCalm ? calm : bad;
     }
 
-    /** Cuts one direction; it is whole again after as many mendings as cuts. */
+    /** Cuts one direction. Cuts are counted, and each needs its own {@link #mend}. */
     public void cut(final int from, final int to) {
         cuts[from][to]++;
     }
@@ -83,7 +83,7 @@ public final class SimulatedNetwork {
         cuts[from][to] = Math.max(0, cuts[from][to] - 1);
     }
 
-    /** From now on so many of the frames in one direction are lost, from 0 to 1. */
+    /** Sets the share of frames, from 0 to 1, that is lost in one direction. */
     public void lose(final int from, final int to, final double share) {
         losses[from][to] = share;
     }
@@ -122,7 +122,7 @@ public final class SimulatedNetwork {
         return refusesUntilNs[from][to] > sim.time.nowNs() || random.chance(now.refusal());
     }
 
-    /** Takes a frame: from here on it is in nobody's hands. */
+    /** Sends a frame, which may then be lost, duplicated, damaged or delayed. */
     void carry(final SimulatedNode from, final int to, final Message message, final byte[] frame,
             final boolean isBulk) {
         if (sim.exact != null) {
@@ -214,7 +214,7 @@ public final class SimulatedNetwork {
         return damaged;
     }
 
-    /** The same words, whole and sound, as another cluster would say them. */
+    /** A valid copy of a frame with another cluster's id. */
     private byte[] foreign(final byte[] frame) {
         final byte[] copy = frame.clone();
         view.wrap(copy);
@@ -273,7 +273,7 @@ public final class SimulatedNetwork {
         }
     }
 
-    /** A node takes a frame from its inbox: tells the trace what it is. */
+    /** Records in the trace that a node has received a frame. */
     public void onReceived(final SimulatedNode node, final DirectBuffer frame, final int length) {
         final int offset = SimulatedTransport.FRAME_OFFSET;
         if (Message.validate(frame, offset, length, CLUSTER_ID) != Message.Validity.SOUND) {

@@ -58,7 +58,7 @@ public final class FaultSwitches {
                         && new SeededRandom(~seedOf(fault)).chance(fault.share());
     }
 
-    /** All chance of that fault. */
+    /** The random generator of that fault. */
     public SeededRandom random(final Fault fault) {
         return new SeededRandom(seedOf(fault));
     }

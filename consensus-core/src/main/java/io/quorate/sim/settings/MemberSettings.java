@@ -35,7 +35,7 @@ public final class MemberSettings {
         sim.has(Fault.LONG_ROUND_TRIP, sim.faults.has(Fault.LONG_ROUND_TRIP));
     }
 
-    /** Those members with other priorities, if the run has them; one voter at least has some. */
+    /** A copy with random priorities, if the run uses them; at least one voter's is above 0. */
     public static Configuration withPriorities(final Configuration members,
             final SeededRandom random) {
         final List<Configuration.Member> drawn = members.members().stream()
@@ -45,7 +45,7 @@ public final class MemberSettings {
         return isFit ? Configuration.of(drawn) : members;
     }
 
-    /** What the core of a node is told, in the life that begins. */
+    /** The Raft settings of a node that starts. */
     public RaftConfig raft(final int id, final long chanceSeed) {
         final Configuration listed = sim.network.addresses.asInFile(id, listed(id));
         final RunParameters.Cluster cluster = sim.conditions.cluster();
@@ -85,8 +85,8 @@ public final class MemberSettings {
     }
 
     /**
-     * The members as its file lists them: the founders; all others if it is to join them; all if it
-     * is started beside a standalone member.
+     * The members in a node's file: the founders, all others if it joins, or all if it starts
+     * beside a standalone member.
      */
     private Configuration listed(final int id) {
         final boolean listsAll = sim.churn.growsStandalone() && sim.founders.member(id) == null;

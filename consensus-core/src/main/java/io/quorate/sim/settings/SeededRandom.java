@@ -18,7 +18,7 @@ public final class SeededRandom {
         return new SeededRandom(random.nextLong());
     }
 
-    /** A seed for somebody else's generator. */
+    /** Draws a seed for another generator. */
     public long seed() {
         return random.nextLong();
     }

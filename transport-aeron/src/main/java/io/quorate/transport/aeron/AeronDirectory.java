@@ -45,7 +45,8 @@ final class AeronDirectory {
     }
 
     /**
-     * The same, below {@code memory} if it has room after the removal, else below {@code disk}.
+     * An unused directory below {@code memory} if that has room after a clean-up, else below
+     * {@code disk}.
      *
      * @param memory a directory in memory; it need not exist
      * @param disk   a directory that may be on a disk, which is slower
@@ -100,7 +101,10 @@ final class AeronDirectory {
         }
     }
 
-    /** Renames it first, so that others who start now do not look into what is half removed. */
+    /**
+     * Removes a directory. It is renamed first, so that starting processes never see it half
+     * removed.
+     */
     private static void remove(final Path directory) {
         final Path removed = directory.resolveSibling(REMOVED + token());
         try {

@@ -85,7 +85,9 @@ public final class AeronDriver implements AutoCloseable {
         return embedded(idle, DriverSettings.SILENCE_NS);
     }
 
-    /** The same; it takes a peer for gone after that long a silence. */
+    /**
+     * Creates a driver with its own thread, which considers a peer gone after that long a silence.
+     */
     static AeronDriver embedded(final IdleStrategy idle, final long silenceNs) {
         final Thread[] thread = new Thread[1];
         return start(DriverSettings.context(AeronDirectory.unused(), silenceNs)
@@ -107,7 +109,10 @@ public final class AeronDriver implements AutoCloseable {
         return invoked(DriverSettings.SILENCE_NS);
     }
 
-    /** The same; it takes a peer for gone after that long a silence. */
+    /**
+     * Creates a driver that its users' threads run, which considers a peer gone after that long a
+     * silence.
+     */
     static AeronDriver invoked(final long silenceNs) {
         return start(DriverSettings.context(AeronDirectory.unused(), silenceNs)
                 .threadingMode(ThreadingMode.INVOKER), () -> null);

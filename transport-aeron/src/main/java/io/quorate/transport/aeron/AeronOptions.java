@@ -62,7 +62,10 @@ record AeronOptions(String directory, boolean isInvoked, Idle idle, int mtu) {
                 options.containsKey(MTU) ? mtu(options.get(MTU)) : DatagramSize.ETHERNET);
     }
 
-    /** By default on few processors, unless the options say how its own thread idles. */
+    /**
+     * Whether the node's thread runs the driver: by default on few processors, unless the driver's
+     * idle strategy is set.
+     */
     private static boolean isInvoked(final Map<String, String> options, final int processors) {
         return options.containsKey(THREADING)
                 ? choice(options, THREADING, "shared", "invoker").equals("invoker")

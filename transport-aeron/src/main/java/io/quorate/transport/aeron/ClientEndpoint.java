@@ -110,7 +110,7 @@ abstract class ClientEndpoint {
     }
 
     /**
-     * Goes on with the handshakes of clients.
+     * Continues the handshakes of clients.
      *
      * @param hasChanged whether all connections must be looked at, as the list of keys is new
      * @return whether it should be called again at once

@@ -68,7 +68,7 @@ final class ClientSealing implements FragmentHandler {
         isUnderWay = false;
     }
 
-    /** Goes on with the handshake of a connected publication. */
+    /** Continues the handshake of a connected publication. */
     void tend(final ExclusivePublication publication, final Subscription subscription,
             final String endpoint, final long nowNs) {
         if (keys == null) {

@@ -42,7 +42,7 @@ final class DatagramForecast {
         readableAfter = wait;
     }
 
-    /** This driver sends a datagram to the socket. */
+    /** Records that this driver sends a datagram to the socket. */
     void onSent(final long nowNs) {
         expected++;
         sentNs = nowNs;

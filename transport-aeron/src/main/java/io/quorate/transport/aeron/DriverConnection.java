@@ -87,7 +87,7 @@ final class DriverConnection implements AutoCloseable {
         }
     }
 
-    /** The same for a member, which also removes the clients of its dead processes. */
+    /** Maintains a member's connection, and removes the Aeron clients of its dead processes. */
     void tend(final long nowNs) {
         countClients(nowNs);
         if (staleClients != null) {

@@ -35,7 +35,9 @@ final class DriverInvocations {
         seenRuns = driver.runs();
     }
 
-    /** Runs the driver before a poll if nobody has lately, or if data waits; returns the work. */
+    /**
+     * Runs the driver before a poll, if it has not run lately or data waits; returns the work done.
+     */
     int beforePoll() {
         polls++;
         final boolean isDue = driver.runs() == seenRuns && !isFresh || driver.isBusy()

@@ -179,7 +179,10 @@ final class MemberAddresses {
         }
     }
 
-    /** Its interface has another name on each host, and Aeron drops it. */
+    /**
+     * Describes why a link-local address is refused: its interface name differs between hosts, and
+     * Aeron drops it.
+     */
     private static TransportException linkLocal(final Peer member) {
         return new TransportException("member." + member.id() + " = " + member.address()
                 + " is a link-local IPv6 address, over which members cannot connect; give a global"

@@ -155,7 +155,7 @@ final class MemberConnections implements Connections {
         return clients;
     }
 
-    /** Makes the next poll tend the connections, as a handshake goes on. */
+    /** Makes the next poll maintain the connections, because a handshake is under way. */
     void hurry() {
         isConnecting = true;
     }

@@ -256,7 +256,10 @@ final class MemberTransportStartup {
                 BitUtil.findNextPositivePowerOfTwo(FRAMES_PER_TERM * controlMtu()));
     }
 
-    /** Its messages are short, and longer datagrams would need longer terms. */
+    /**
+     * The datagram length of the control stream. It is small, as longer datagrams would need longer
+     * terms.
+     */
     private int controlMtu() {
         return Math.min(options.mtu(), DatagramSize.ONE_HOST);
     }

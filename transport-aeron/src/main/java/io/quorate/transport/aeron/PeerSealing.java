@@ -67,7 +67,9 @@ final class PeerSealing {
             isWaiting = false;
         }
 
-        /** Goes on with the handshake of a connected publication; returns whether to hurry. */
+        /**
+         * Continues the handshake of a connected publication; returns whether to call again soon.
+         */
         boolean tend(final ExclusivePublication publication, final long nowNs) {
             if (keys == null) {
                 connectedNs = nowNs;
@@ -135,7 +137,7 @@ final class PeerSealing {
         hurry.run();
     }
 
-    /** Reads answers and goes on with the peer's handshakes; returns whether to hurry. */
+    /** Reads answers and continues the peer's handshakes; returns whether to call again soon. */
     boolean tend(final long nowNs) {
         final boolean hasRead = answersIn.poll(onResponse, ANSWERS_PER_POLL) > 0;
         final boolean isControlBusy = images[StreamIds.CONTROL].tend(nowNs);

@@ -141,7 +141,9 @@ final class ReplyPublications {
         }
     }
 
-    /** Whether another client may connect beside so many; reports an error if not. */
+    /**
+     * Whether another client may connect while that many are connected; reports an error if not.
+     */
     boolean hasRoomBeside(final int clients) {
         if (clients >= ClientEndpoint.CLIENTS_MAX) {
             errors.onError(new TransportException("a client is not served, as "
@@ -157,7 +159,7 @@ final class ReplyPublications {
         return true;
     }
 
-    /** Closes what has ended, and goes on with long replies; returns the work done. */
+    /** Closes ended publications, and continues long replies; returns the work done. */
     int poll() {
         while (!toClose.isEmpty()) {
             final ToClient ended = toClose.remove();
@@ -170,7 +172,7 @@ final class ReplyPublications {
         return sendingPieces.isEmpty() ? 0 : sendPieces();
     }
 
-    /** Goes on with all long replies; returns how many pieces were sent. */
+    /** Continues all long replies; returns how many pieces were sent. */
     private int sendPieces() {
         int sent = 0;
         for (int i = sendingPieces.size() - 1; i >= 0; i--) {

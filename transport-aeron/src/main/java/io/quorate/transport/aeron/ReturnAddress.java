@@ -15,7 +15,7 @@ record ReturnAddress(String endpoint, int streamId) {
         return ByteBuffer.allocate(Integer.BYTES + text.length).putInt(streamId).put(text).array();
     }
 
-    /** Null if those bytes are no address of this transport. */
+    /** Decodes an address; null if the bytes are not one of this transport. */
     static ReturnAddress decode(final byte[] bytes, final MemberAddresses addresses) {
         if (bytes.length < Integer.BYTES) {
             return null;

@@ -27,7 +27,7 @@ final class RoundTripMeter {
     private long busyNs;                  // since the request
     private long bytes;                   // likewise
 
-    /** That many bytes of the stream have arrived. */
+    /** Records that bytes of the stream have arrived. */
     void onData(final long length, final long nowNs) {
         if (isUnderWay) {
             busyNs += keepIfLongest(Math.max(0, nowNs - arrivedNs));

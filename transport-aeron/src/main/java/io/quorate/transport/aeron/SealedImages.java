@@ -129,7 +129,7 @@ final class SealedImages implements FragmentHandler {
         }
     }
 
-    /** Goes on with the handshakes; returns whether one is about to be answered. */
+    /** Continues the handshakes; returns whether one is about to be answered. */
     boolean tend(final long nowNs) {
         boolean isBusy = false;
         int stillSealed = 0;

@@ -99,7 +99,7 @@ final class AeronMember implements PeerNode {
         return text.toString();
     }
 
-    /** Begins a life on what the last one left, once the driver has let go of that one. */
+    /** Starts the member with its stored data, once the driver has released its previous run. */
     @Override
     public void start() {
         Deadline.await("the end of member " + node + "'s last life", () -> ClusterCounters.find(

@@ -18,7 +18,10 @@ final class ClusterMediaDriver {
     private ClusterMediaDriver() {
     }
 
-    /** Of the members: on a thread, or run by the one thread that runs all else. */
+    /**
+     * The driver of the members: with a thread of its own, or run by the thread that runs all other
+     * agents.
+     */
     static MediaDriver.Context ofMembers(final PeerConfig config, final AeronLayout layout) {
         return context(config).threadingMode(
                 layout.isOneThread() ? ThreadingMode.INVOKER : ThreadingMode.SHARED);

@@ -50,7 +50,7 @@ final class DutyCycle implements IdleStrategy, Runnable {
         entries = more;
     }
 
-    /** For clients that wait for an answer of the driver or an archive. */
+    /** An invoker that runs this cycle while a client waits for the driver or an archive. */
     AgentInvoker invoker() {
         final AgentInvoker invoker = new AgentInvoker(error -> {}, null, new Agent() {
             @Override

@@ -64,7 +64,10 @@ final class LogPurger implements AutoCloseable {
         }
     }
 
-    /** Of {@code 0-134217728.rec}: recording and position of its first byte. */
+    /**
+     * Parses the recording and the first byte's position from a name such as
+     * {@code 0-134217728.rec}.
+     */
     private static long position(final Path segment) {
         final String name = segment.getFileName().toString();
         return Long.parseLong(name.substring(name.indexOf('-') + 1, name.indexOf('.')));

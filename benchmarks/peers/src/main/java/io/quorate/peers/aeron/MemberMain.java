@@ -14,7 +14,7 @@ final class MemberMain {
     private MemberMain() {
     }
 
-    /** What {@link #main} is to be told. */
+    /** The arguments to pass to {@link #main}. */
     static List<String> arguments(final PeerConfig config, final AeronLayout layout,
             final int node, final List<Integer> ports, final String driverDirectory) {
         return Stream.of(config.durability().label(), config.payload(), config.window(),

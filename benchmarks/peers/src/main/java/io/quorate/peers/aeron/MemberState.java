@@ -25,13 +25,13 @@ final class MemberState {
         this.buffer = buffer;
     }
 
-    /** For a service in this process. */
+    /** Creates a state in memory, for a service in this process. */
     static MemberState inMemory() {
         return new MemberState(new UnsafeBuffer(
                 BufferUtil.allocateDirectAligned(LENGTH, Long.BYTES)));
     }
 
-    /** In a file that is made if it is not there. */
+    /** Creates a state in a file, which is created if necessary. */
     static MemberState in(final Path file) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE,
                 StandardOpenOption.READ, StandardOpenOption.WRITE)) {
@@ -42,7 +42,7 @@ final class MemberState {
         }
     }
 
-    /** Forgets what an earlier service has told. */
+    /** Clears the values that an earlier service has written. */
     void reset() {
         buffer.putLongVolatile(APPLIED, 0);
         leads(false);

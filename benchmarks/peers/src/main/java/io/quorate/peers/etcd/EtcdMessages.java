@@ -67,12 +67,12 @@ final class EtcdMessages {
         return kv.length == 0 ? 0 : number(kv, KV_VERSION);
     }
 
-    /** Who leads, as the answer to a question for the status says; 0 if nobody does. */
+    /** The id of the leader in a status response; 0 if there is none. */
     static long leader(final byte[] status) {
         return number(status, STATUS_LEADER);
     }
 
-    /** Who gave an answer. */
+    /** The id of the member that sent a response. */
     static long member(final byte[] answer) {
         return number(bytes(answer, HEADER), HEADER_MEMBER);
     }

@@ -107,7 +107,7 @@ final class JRaftMember implements PeerNode {
         return node != null && node.isLeader(false);
     }
 
-    /** Hands over a command; its closure is told what became of it. */
+    /** Submits a command; its closure receives the outcome. */
     void apply(final Task task) {
         node.apply(task);
     }

@@ -45,7 +45,7 @@ final class MicroRaftMember implements PeerNode, Transport, StateMachine, AutoCl
                 .setTransport(this).setStateMachine(this).setClock(new FastClock(speed)).build();
     }
 
-    /** Begins, or goes on with what it had in memory, which no real process could. */
+    /** Starts the member. A restart keeps its state in memory, which a real process could not. */
     @Override
     public void start() {
         if (hasLived) {

@@ -44,7 +44,7 @@ public final class MicroRaftPeer extends EmbeddedPeer<MicroRaftMember> {
         return asked.handle((done, failure) -> failure == null).join();
     }
 
-    /** Its heartbeats are whole seconds; for shorter ones its clock has to run faster. */
+    /** How many times faster MicroRaft's clock must run, since its heartbeats are whole seconds. */
     private static int speed(final PeerConfig config) {
         return config.keepsLog() ? MS_PER_SECOND / config.heartbeatMs() : 1;
     }

@@ -91,12 +91,12 @@ final class RaftThread implements RaftNodeExecutor, AutoCloseable {
         isAsleep = false;
     }
 
-    /** From now on nothing is done, and what comes is lost. */
+    /** Stops running tasks, and drops those that arrive. */
     void stop() {
         isStopped = true;
     }
 
-    /** Goes on. */
+    /** Runs tasks again after {@link #stop}. */
     void resume() {
         Runnable lost;
         do {

@@ -55,7 +55,10 @@ abstract class QuoratePeer implements Peer {
         return params;
     }
 
-    /** As nodes in production may have them, where a leader is killed and there is a network. */
+    /**
+     * Whether members watch each other by TCP links: only over a network, and where leaders are
+     * killed.
+     */
     private static boolean hasLinks(final PeerConfig config, final String transport) {
         return config.keepsLog() && transport.equals("aeron-udp");
     }

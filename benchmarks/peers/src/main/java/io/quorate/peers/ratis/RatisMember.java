@@ -128,8 +128,8 @@ final class RatisMember implements PeerNode {
     }
 
     /**
-     * Ends this life, on a thread of its own: the server closes its sockets at once, and then waits
-     * long for what has nothing more to do.
+     * Stops the server on a separate thread, since it closes its sockets at once but then waits
+     * long.
      */
     @Override
     public void kill() {

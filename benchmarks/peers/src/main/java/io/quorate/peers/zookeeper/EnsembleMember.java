@@ -40,7 +40,7 @@ final class EnsembleMember implements PeerNode {
         return servers * PORTS;
     }
 
-    /** Begins a life on what the last one left, once that one is over. */
+    /** Starts the server with its stored data, once its previous run has ended. */
     @Override
     public void start() {
         try {
@@ -123,7 +123,7 @@ final class EnsembleMember implements PeerNode {
                 : server.getZKDatabase().getDataTree().getNode(PATH).stat.getVersion();
     }
 
-    /** Ends this life; its sockets are closed when this returns. */
+    /** Stops the server; its sockets are closed when this returns. */
     @Override
     public void kill() {
         isAlive = false;

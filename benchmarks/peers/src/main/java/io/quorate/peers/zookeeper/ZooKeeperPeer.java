@@ -54,7 +54,7 @@ public final class ZooKeeperPeer extends EmbeddedPeer<EnsembleMember> {
         create();
     }
 
-    /** Its authors' advice for writes; the JVM is this peer's alone. */
+    /** Applies the settings that ZooKeeper's authors advise for writes, to the whole JVM. */
     private static void tune(final PeerConfig config) {
         System.setProperty("zookeeper.forceSync", config.isSynced() ? "yes" : "no");
         System.setProperty("zookeeper.digest.enabled", "false");
