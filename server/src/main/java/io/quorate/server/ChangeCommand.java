@@ -47,8 +47,12 @@ abstract class ChangeCommand extends ClientVerb {
         out.set("changed", isChanged);
         MembersCommand.print(cluster.membership(), out);
         if (!isChanged) {
-            out.note("nothing was changed: the members were as wanted before");
+            out.note("nothing was changed: " + whyUnchanged());
         }
+    }
+
+    String whyUnchanged() {
+        return "the members were as wanted before";
     }
 
     /** Returns whether a change was sent. */
@@ -83,6 +87,12 @@ abstract class ChangeCommand extends ClientVerb {
             return in(members)
                     .filter(member -> member.role() == role && member.address().equals(address))
                     .isPresent() ? members : members.add(id, role, address);
+        }
+
+        @Override
+        String whyUnchanged() {
+            return "member " + id + " was there before; if it has a new, empty directory, remove"
+                    + " it first, then add it";
         }
     }
 

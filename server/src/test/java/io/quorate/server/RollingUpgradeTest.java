@@ -92,6 +92,8 @@ class RollingUpgradeTest {
             restart(1, Build.TODAY);
             restart(2, Build.TODAY);
             assertContains("0 handed over", client("transfer 1"));
+            assertContains("{\"member\":3,\"shard\":0,\"values\":{}}", client("counters --json"));
+            assertContains("3 of 3 members", client("report " + directory.resolve("report.zip")));
             assertContains("1 quorate: REFUSED: the cluster was not upgraded: member 3 at "
                     + builds.address(3) + " runs an old build", client("upgrade"));
             restart(3, Build.TODAY);
