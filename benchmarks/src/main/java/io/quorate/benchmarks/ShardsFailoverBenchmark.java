@@ -170,7 +170,7 @@ public class ShardsFailoverBenchmark {
         return writes.size();
     }
 
-    /** Health tells of a lost member after a moment; only then can it tell that it is back. */
+    /** Restarts the member, after the health has shown its loss, so that it can show its return. */
     @TearDown(Level.Invocation)
     public void restart() {
         cluster.await("every shard misses a copy", () -> IntStream.range(0, shards)

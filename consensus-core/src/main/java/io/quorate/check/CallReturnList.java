@@ -43,7 +43,7 @@ final class CallReturnList {
         previous[after] = before;
     }
 
-    /** Above all entries. */
+    /** The position that ends the list, higher than that of any entry. */
     int end() {
         return end;
     }
@@ -57,7 +57,7 @@ final class CallReturnList {
         return next[end];
     }
 
-    /** What comes after an entry: a call, a return, or once more the end. */
+    /** The entry after this one: a call, a return, or the end. */
     int after(final int entry) {
         return next[entry];
     }
@@ -70,7 +70,9 @@ final class CallReturnList {
         return entry >> 1;
     }
 
-    /** The operation that returns first of those that are left: none called later comes before. */
+    /**
+     * The remaining operation that returns first. No operation that is called later can precede it.
+     */
     int firstToReturn() {
         int entry = first();
         while (isCall(entry)) {

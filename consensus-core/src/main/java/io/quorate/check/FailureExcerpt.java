@@ -55,7 +55,7 @@ final class FailureExcerpt<S, C> {
         return byReturn.get(bad - 1).returnNs();
     }
 
-    /** What was known at a time: what returned later is still open. */
+    /** The history as it was known at that time; operations that returned later are still open. */
     private List<Operation<C>> until(final long nowNs) {
         final List<Operation<C>> prefix = new ArrayList<>();
         for (final Operation<C> operation : byReturn) {

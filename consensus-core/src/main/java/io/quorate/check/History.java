@@ -17,20 +17,20 @@ public final class History<C> {
     public History() {
     }
 
-    /** A client asks something; returns the operation's number. */
+    /** Records that a client has made a call; returns the operation's number. */
     public int called(final int client, final String key, final C call, final long nowNs) {
         operations.add(new Operation<>(client, key, call, next(nowNs), Operation.NEVER));
         return operations.size() - 1;
     }
 
-    /** An operation got its answer, which {@code call} has now. */
+    /** Records the answer of an operation, which {@code call} now contains. */
     public void answered(final int number, final C call, final long nowNs) {
         final Operation<C> asked = operations.get(number);
         operations.set(number, new Operation<>(asked.client(), asked.key(), call, asked.callNs(),
                 next(nowNs)));
     }
 
-    /** An operation was refused: it surely never happened, and never will. */
+    /** Records that an operation was refused, and so never takes effect. */
     public void refused(final int number) {
         operations.set(number, null);
     }

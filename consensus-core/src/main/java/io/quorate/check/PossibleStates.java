@@ -34,7 +34,7 @@ final class PossibleStates {
         return size;
     }
 
-    /** A copy that does not change. */
+    /** All states, in a new list. */
     List<PossibleState> all() {
         final List<PossibleState> all = new ArrayList<>(size);
         byHash.values().forEach(all::addAll);

@@ -89,7 +89,7 @@ final class RegisterHistory {
         return last;
     }
 
-    /** What an answered operation tells. */
+    /** What an answered operation reveals about the key's value. */
     RegisterEffect effect(final int operation) {
         final KeyValueCall call = operations.get(operation).call();
         final int value = number(call.value());

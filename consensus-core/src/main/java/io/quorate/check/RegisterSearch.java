@@ -110,7 +110,7 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
         }
     }
 
-    /** The operation at that place has returned, so it has taken effect by now. */
+    /** Keeps only the states in which the operation that has just returned has taken effect. */
     private PossibleStates onReturn(final int place) {
         final PossibleStates after = new PossibleStates();
         final PossibleStates visited = new PossibleStates();
@@ -206,7 +206,10 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
         }
     }
 
-    /** Has an unanswered write change the value that an operation did not find. */
+    /**
+     * Adds the states in which an unanswered write has changed the value that an operation did not
+     * find.
+     */
     private void addOverwritten(final PossibleState state, final int place,
             final Deque<PossibleState> to) {
         for (int number = 0; number < writes.size(); number++) {

@@ -31,7 +31,9 @@ record CallExceptions(CallKind kind, Reply reply, AskedMembers asked, int target
         };
     }
 
-    /** A call that does no harm if it is repeated is never in doubt: it just has no answer. */
+    /**
+     * The outcome of a failed call. One that is safe to repeat is never in doubt, only unanswered.
+     */
     private Outcome outcome(final boolean isClosed) {
         if (reply.outcome() == Outcome.INDETERMINATE && kind.remedyInDoubt() == null) {
             return isClosed ? Outcome.STOPPED : Outcome.NOT_LEADER;
@@ -39,7 +41,9 @@ record CallExceptions(CallKind kind, Reply reply, AskedMembers asked, int target
         return reply.outcome();
     }
 
-    /** A refusal for lack of a right has the code of that right as its index. */
+    /**
+     * The exception for a refusal. If a right was lacking, the reply's index is that right's code.
+     */
     private ClientException refused() {
         final Right missing = Right.ofCode(reply.index());
         if (missing != null) {

@@ -21,6 +21,6 @@ public interface ElectionSchedule {
     /** Tells the schedule that this member has started an election. */
     void stood();
 
-    /** A leader is established: an entry of its own term is committed. */
+    /** Tells the schedule that a leader has committed an entry of its own term. */
     void established();
 }

@@ -66,7 +66,7 @@ final class KeyValueTable {
         return -1 - slot;
     }
 
-    /** What is looked at first to tell a key from others. */
+    /** A word that is compared first, to tell most keys apart quickly. */
     private static long mark(final DirectBuffer key, final int offset, final int length) {
         long hash = length;
         int at = 0;
@@ -84,7 +84,7 @@ final class KeyValueTable {
         return product ^ product >>> 29;
     }
 
-    /** 1 to 7 bytes as one number; some are read twice. */
+    /** Reads 1 to 7 bytes as one number, possibly reading some of them twice. */
     private static long rest(final DirectBuffer buffer, final int at, final int length) {
         if (length >= Integer.BYTES) {
             return (long) buffer.getInt(at + length - Integer.BYTES) << Integer.SIZE
@@ -231,7 +231,7 @@ final class KeyValueTable {
         return frozen;
     }
 
-    /** The view is closed; copies serve again for the next one. */
+    /** Ends the snapshot's view, and keeps the copied pages for the next one. */
     void thaw() {
         for (int i = 0; i < pages.length; i++) {
             if (frozen[i] != null && !isShared[i]) {

@@ -252,7 +252,7 @@ public final class TcpLiveness implements Liveness {
         }
     }
 
-    /** Done on this thread, as the first call of the C library in a JVM takes 0.2 s. */
+    /** Starts the server on this thread, as a JVM's first call of the C library takes 0.2 s. */
     private void startServer() throws IOException {
         server = isUnshared ? WatcherServer.start(self, keyring, listener) : null;
         if (server == null) {

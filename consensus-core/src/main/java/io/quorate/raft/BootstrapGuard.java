@@ -118,7 +118,7 @@ final class BootstrapGuard {
         return sent;
     }
 
-    /** A member without a vote takes part in an election by its answer to this. */
+    /** Builds the inquiry by which a member without a vote takes part in an election. */
     private RequestVote inquiryTo(final Configuration.Member member) {
         return inquiry.term(state.term() + 1).inquiry(true).preVote(true).ordered(isOrdered())
                 .electionNumber(member.isVoter() ? NO_ELECTION : electionNumber)

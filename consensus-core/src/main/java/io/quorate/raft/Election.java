@@ -267,7 +267,7 @@ final class Election {
         tally.begin();
     }
 
-    /** A leader that has won only as a last resort, and was not chosen, hands over at once. */
+    /** Makes this member the leader. One that has won only as a last resort hands over at once. */
     private void becomeLeader() {
         timer.onElected();
         state.checkInvariants();                      // of the messages received as a candidate

@@ -135,7 +135,7 @@ final class ProgressTracker {
         return isVoter && peer.matchIndex() < earlierCommit ? Trouble.BEHIND : Trouble.NONE;
     }
 
-    /** A message has room for one troubled member, so they take turns. */
+    /** Puts the next troubled member into the message, which has room for one at a time. */
     private void nameNextTroubled() {
         for (int step = 1; step <= peers.length; step++) {
             final ReplicationProgress peer = peers[(named + step) % peers.length];

@@ -35,7 +35,7 @@ final class VoteReplyQueue {
         electionNumbers[slot] = request.electionNumber();
     }
 
-    /** A vote of an older term is worth nothing: its candidate asks again. */
+    /** Drops the queued replies of an older term; their candidates ask again. */
     private void dropRepliesOfOldTerm() {
         if (replyTerm != state.term()) {
             replyTerm = state.term();

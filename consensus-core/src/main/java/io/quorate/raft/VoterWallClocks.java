@@ -95,7 +95,10 @@ public final class VoterWallClocks {
         return agreedMs;
     }
 
-    /** What a majority has reached, of the clocks that are at most the tolerance after that one. */
+    /**
+     * The time that a majority has reached, counting only clocks within the tolerance after
+     * {@code earliestMs}.
+     */
     private long reachedFrom(final long earliestMs) {
         for (int slot = 0; slot < nowMs.length; slot++) {
             final long ms = nowMs[slot];

@@ -68,7 +68,7 @@ public final class Sealing {
         list = keyring.list();
     }
 
-    /** Has the cipher compiled in the background. A member calls it as it starts. */
+    /** Warms up the cipher in the background. A member calls it as it starts. */
     public static void rehearse() {
         HandshakeThreads.rehearse();
     }

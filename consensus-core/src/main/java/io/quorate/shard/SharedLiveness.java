@@ -91,7 +91,7 @@ final class SharedLiveness implements LivenessFactory {
         }
     }
 
-    /** A node's first group decides on a member's address, as in {@link SharedTransport}. */
+    /** Watches all members, at the addresses that the node's first group has chosen. */
     private synchronized void watchAll() {
         final Map<Integer, Peer> all = new TreeMap<>();
         groups.forEach(group -> group.peers.forEach(peer -> all.putIfAbsent(peer.id(), peer)));

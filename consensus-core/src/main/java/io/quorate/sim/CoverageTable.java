@@ -22,7 +22,7 @@ public final class CoverageTable {
         this.coverage = coverage;
     }
 
-    /** The lines: two of heads, then one for each fault that strikes single nodes. */
+    /** The table's lines: two of headings, then one for each fault that strikes single nodes. */
     public List<String> lines() {
         final StringBuilder parts = new StringBuilder(" ".repeat(NAME_WIDTH));
         final StringBuilder phases = new StringBuilder(" ".repeat(NAME_WIDTH));
@@ -62,7 +62,7 @@ public final class CoverageTable {
         return name.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
-    /** Beyond five digits in thousands; a dot for nothing, which is to be seen at once. */
+    /** Formats a count: in thousands beyond five digits, and as a dot for zero. */
     private static String number(final long count) {
         return count == 0 ? "." : count < MANY ? Long.toString(count) : count / 1000 + "k";
     }

@@ -75,7 +75,7 @@ public enum Event {
         this.format = format;
     }
 
-    /** A number for a hash: of its name, so that it stays when others join. */
+    /** A hash of the event's name, which stays the same when events are added. */
     public int mark() {
         return name().hashCode();
     }

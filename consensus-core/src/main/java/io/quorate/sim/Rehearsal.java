@@ -126,7 +126,9 @@ public final class Rehearsal {
 
     // ---- trouble --------------------------------------------------------------------------------
 
-    /** The process ends at once; with a loss of power, what was not durable may be lost. */
+    /**
+     * Ends a member's process at once. With a power loss, data that was not durable may be lost.
+     */
     public void crash(final int id, final boolean isPowerLost) {
         if (isUp(id)) {
             sim.node(id).crash(isPowerLost);

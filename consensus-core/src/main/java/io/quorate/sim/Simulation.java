@@ -77,7 +77,7 @@ public final class Simulation {
         return this;
     }
 
-    /** Whether members come, go and change their roles: some of the nodes are there to join. */
+    /** Sets whether members join, leave and change their roles during the run. */
     public Simulation churn(final boolean isChurning) {
         set.put("churn", Boolean.toString(isChurning));
         this.isChurning = isChurning;
@@ -91,7 +91,7 @@ public final class Simulation {
         return this;
     }
 
-    /** What an acknowledged entry survives; with {@code MEMORY} no process ends. */
+    /** Sets the members' durability. With {@code MEMORY} no process is crashed. */
     public Simulation durability(final Durability durability) {
         set.put("durability", "Durability." + durability);
         this.durability = durability;
@@ -149,7 +149,7 @@ public final class Simulation {
     }
 
     /**
-     * Has these faults in the run, whatever the seed would draw.
+     * Turns these faults on, whatever the seed would draw.
      *
      * @throws IllegalArgumentException if one of them has no switch, see {@link Fault#hasSwitch}
      */
@@ -212,7 +212,7 @@ public final class Simulation {
         }
     }
 
-    /** The command that was given, or the calls that make this simulation once more. */
+    /** The command that replays this simulation: the one that was set, or else its Java calls. */
     private String replay() {
         if (replay != null) {
             return String.format(Locale.ROOT, replay, seed);

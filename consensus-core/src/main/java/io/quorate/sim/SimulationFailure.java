@@ -22,7 +22,7 @@ public final class SimulationFailure extends RuntimeException {
         this.sentence = sentence;
     }
 
-    /** The seed that found it, and finds it again. */
+    /** The seed that reproduces the failure. */
     public long seed() {
         return seed;
     }

@@ -78,7 +78,7 @@ final class CborTreeBuilder {
         throw JavaTypes.unsupported(declared);
     }
 
-    /** UTF-8 has no bytes for half a surrogate pair: two such texts would become one. */
+    /** Rejects text with half a surrogate pair, which UTF-8 cannot encode. */
     private static String wellFormed(final String text) {
         for (int at = 0; at < text.length(); at += Character.charCount(text.codePointAt(at))) {
             if (Character.getType(text.codePointAt(at)) == Character.SURROGATE) {

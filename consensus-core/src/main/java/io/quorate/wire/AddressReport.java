@@ -107,7 +107,7 @@ public final class AddressReport extends Message {
         return buffer().getStringWithoutLengthUtf8(at + 1, buffer().getByte(at) & ADDRESS_MAX);
     }
 
-    /** An address that is too long for a configuration is sent as none. */
+    /** Writes an address; one that is too long for a configuration is written as empty. */
     private AddressReport putAddress(final int at, final byte[] bytes) {
         final int length = bytes.length > ADDRESS_MAX ? 0 : bytes.length;
         buffer().putByte(at, (byte) length);

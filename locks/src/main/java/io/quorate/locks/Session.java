@@ -240,7 +240,7 @@ public final class Session implements AutoCloseable {
         put(key, value.getBytes(UTF_8));
     }
 
-    /** The same with bytes. */
+    /** Puts a key with a value of bytes, which ends with this session. */
     public void put(final String key, final byte[] value) {
         final long id;
         synchronized (connection) {

@@ -50,7 +50,7 @@ public final class Store {
         put(key, value.getBytes(UTF_8));
     }
 
-    /** The same with bytes. */
+    /** Puts a key with a value of bytes. */
     public void put(final String key, final byte[] value) {
         replyOf(write(putOf(key, value)));
     }
@@ -64,7 +64,7 @@ public final class Store {
         put(key, value.getBytes(UTF_8), condition);
     }
 
-    /** The same with bytes. */
+    /** Puts a key with a value of bytes, if the condition holds. */
     public void put(final String key, final byte[] value, final Condition condition) {
         replyOf(condition.check(write(condition.guard(putOf(key, value)))));
     }
@@ -77,7 +77,7 @@ public final class Store {
         put(key, value.getBytes(UTF_8), timeToLive);
     }
 
-    /** The same with bytes. */
+    /** Puts a key with a value of bytes, which expires after that time. */
     public void put(final String key, final byte[] value, final Duration timeToLive) {
         if (timeToLive.toMillis() < 1) {
             throw new IllegalArgumentException("a time to live is 1 ms or more, not " + timeToLive);

@@ -34,7 +34,7 @@ final class Comparability {
         return List.copyOf(obstacles);
     }
 
-    /** A container's name may change with every start; the boot of its host does not. */
+    /** Compares the hosts by their boot, as a container's name may change with every start. */
     private List<String> host() {
         final List<String> obstacles = new ArrayList<>();
         final boolean sameName = a.info().host().equals(b.info().host());

@@ -20,7 +20,7 @@ final class FullDisk {
                 || translatedText().filter(text::contains).isPresent();
     }
 
-    /** Each write to the device fails as one to a full disk does. */
+    /** Learns the local text for a full disk, by a write to a device that always fails with it. */
     private static Optional<String> translatedText() {
         if (!DEVICE.exists()) {
             return Optional.empty();

@@ -71,7 +71,7 @@ public record Git(String sha, String branch, Boolean dirty) {
         }
     }
 
-    /** A linked work tree has a file {@code .git} that says where its directory is. */
+    /** The git directory of a work tree, following the file {@code .git} of a linked one. */
     private static Path gitDir(final Path top) throws IOException {
         final Path git = top.resolve(".git");
         if (Files.isDirectory(git)) {

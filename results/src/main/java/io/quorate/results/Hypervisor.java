@@ -27,7 +27,9 @@ final class Hypervisor {
         return VIRTUAL_PRODUCT.matcher(product).find() && !RENTED_METAL.matcher(product).find();
     }
 
-    /** QEMU, Firecracker and crosvm call their board {@code linux,dummy-virt}. */
+    /**
+     * Whether the device tree names a virtual board, as those of QEMU, Firecracker and crosvm do.
+     */
     private static boolean isInDeviceTree(final HostFiles files) {
         return files.exists("sys/firmware/devicetree/base/hypervisor")
                 || files.line("sys/firmware/devicetree/base/compatible").orElse("")

@@ -142,7 +142,7 @@ public final class JmhJson {
         return new Counts(forks);
     }
 
-    /** An array of pairs, {@code [value, count]}. */
+    /** Reads a histogram from an array of {@code [value, count]} pairs. */
     private SortedMap<Double, Long> histogram(
             final JsonNode pairs, final double factor, final String benchmark) {
         final SortedMap<Double, Long> histogram = new TreeMap<>();

@@ -160,7 +160,7 @@ final class MergedJmhJson {
         }
     }
 
-    /** Between two neighbours it is interpolated, as JMH does. */
+    /** A percentile, interpolated between neighbours as JMH does. */
     private static double percentile(final SortedMap<Double, Long> values, final long n,
             final double percentile) {
         final double rank = Math.min((double) n, Math.max(1, percentile / 100 * (n + 1)));

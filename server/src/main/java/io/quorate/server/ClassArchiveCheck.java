@@ -17,7 +17,7 @@ final class ClassArchiveCheck {
         run(System.getProperty(MARK), System.getProperty("java.vm.info", ""), err);
     }
 
-    /** The JVM's description of itself says "sharing" if it uses an archive. */
+    /** Warns once if the JVM uses no class archive, that is, if its description lacks "sharing". */
     static void run(final String mark, final String jvmInfo, final PrintWriter err) {
         if (mark == null || jvmInfo.contains("sharing")) {
             return;

@@ -63,7 +63,7 @@ final class NodeLog extends Handler {
         }
     }
 
-    /** Further lines of one message are indented, which is how collectors of logs join them. */
+    /** Writes a message. Its further lines are indented, so that log collectors join them. */
     private void write(final PrintWriter to, final Instant time, final String level,
             final String text) {
         final String line = TIME.format(time.atZone(zone)) + " " + level + " "

@@ -73,7 +73,10 @@ final class ReportCommand extends ClientVerb {
                 out.note("member " + id + " did not answer; add its log and its file by hand"));
     }
 
-    /** An earlier report is replaced, and nothing else: a slip must not cost a member's file. */
+    /**
+     * Requires that the target is absent or an earlier report, so that a typo cannot overwrite a
+     * member's file.
+     */
     private void requireReplaceable() {
         if (Files.exists(target)) {
             try (ZipFile earlier = new ZipFile(target.toFile())) {

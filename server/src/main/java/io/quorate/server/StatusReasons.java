@@ -20,12 +20,12 @@ final class StatusReasons {
                         + best(answers, shard).toString().stripTrailing()));
     }
 
-    /** A member of an older build has no findings. */
+    /** Whether a member's answer has findings; that of an older build has none. */
     private static boolean explains(final MemberShardStatuses answer, final int shard) {
         return answer.why().containsKey(shard) && !answer.why().get(shard).findings().isEmpty();
     }
 
-    /** A leader knows most; else the member with the longest log, which may be the next one. */
+    /** The answer of the leader; without one, that of the member with the longest log. */
     private static Explanation best(final List<MemberShardStatuses> answers, final int shard) {
         return answers.stream().filter(answer -> explains(answer, shard))
                 .max(Comparator.comparingLong(answer -> answer.of(shard).role() == Role.LEADER

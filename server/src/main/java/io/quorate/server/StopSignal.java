@@ -51,7 +51,7 @@ final class StopSignal {
         return isRaised;
     }
 
-    /** The member has stopped. After a signal the process ends now, with that code. */
+    /** Reports that the member has stopped. After a signal, ends the process with that code. */
     void finish(final int code) {
         exitCode = code;
         finished.countDown();

@@ -26,7 +26,9 @@ public final class TrainingRun {
     private TrainingRun() {
     }
 
-    /** The only argument is an empty directory, which the caller removes. */
+    /**
+     * Runs the training in the empty directory that the only argument names; the caller removes it.
+     */
     public static void main(final String[] arguments) throws IOException, InterruptedException {
         final List<String> files = writeFiles(Path.of(arguments[0]));
         final List<Thread> members =

@@ -16,7 +16,7 @@ public final class AnswerOrder {
     public AnswerOrder() {
     }
 
-    /** A command goes out; number 0 begins a run of numbers anew. */
+    /** Records that a command is sent; number 0 starts the numbering again. */
     public void onSend(final long number) {
         if (number == 0) {
             next = 0;

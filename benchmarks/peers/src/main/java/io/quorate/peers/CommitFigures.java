@@ -28,7 +28,7 @@ final class CommitFigures {
         this.results = results;
     }
 
-    /** The peer in each layout. */
+    /** The cells of a system, one for each layout. */
     List<Cell> cells(final PeerKind kind, final int payload, final int window) {
         return kind.layouts().stream().map(layout -> new Cell(kind, layout, payload, window))
                 .toList();
@@ -42,7 +42,7 @@ final class CommitFigures {
                 .filter(cell -> !of(cell).isEmpty());
     }
 
-    /** The peer in the layout with the highest median of commits a second. */
+    /** The cell of a system's layout with the highest median throughput. */
     Cell fastest(final PeerKind kind, final int payload, final int window) {
         return cells(kind, payload, window).stream()
                 .max(Comparator.comparingDouble(cell -> of(cell).isEmpty() ? 0

@@ -21,7 +21,7 @@ public abstract class EmbeddedPeer<N extends PeerNode> implements Peer {
         Deadline.await("a leader of " + system, () -> leader() >= 0);
     }
 
-    /** The bytes of a command, for a system that takes arrays. */
+    /** Copies a command into an array, for a system that takes arrays. */
     protected static byte[] bytes(final DirectBuffer command, final int offset, final int length) {
         final byte[] bytes = new byte[length];
         command.getBytes(offset, bytes);

@@ -32,7 +32,7 @@ final class ExternalPeers {
     }
 
     /**
-     * The peers in these jars, and these programs.
+     * Loads the systems in these jars, and those that these programs run.
      *
      * @param programs each as {@code NAME=COMMAND WORDS...}
      * @throws IllegalArgumentException if one cannot be used; the message says why

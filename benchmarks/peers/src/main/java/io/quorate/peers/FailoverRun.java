@@ -65,7 +65,7 @@ final class FailoverRun {
         awaitAnswer(sent, "a command while nothing was amiss");
     }
 
-    /** When it answered the first of the commands from that number on. */
+    /** Waits until a new leader answers a command from that number on; returns the time. */
     private long awaitSuccessor(final int victim, final long from) {
         long number = from;
         long answeredNs;

@@ -21,7 +21,7 @@ final class FailoverTable {
         this.results = results;
     }
 
-    /** A row for each setting and peer. */
+    /** The table, with a row for each setting and system. */
     TextTable table() {
         final TextTable table = new TextTable().left("failover").left("setting")
                 .right("heartbeat ms").right("timeout ms").right("n").right("min ms")
@@ -53,8 +53,8 @@ final class FailoverTable {
     }
 
     /**
-     * The median of a peer's failovers in nanoseconds, if there are enough to speak of it, and the
-     * mean of each fork.
+     * The median of a system's failover times in nanoseconds, if there are enough, and the mean of
+     * each fork.
      */
     Optional<ForkFigure> figure(final PeerKind kind, final TimingChoice setting) {
         final double[] ns = failoversNs(kind, setting);

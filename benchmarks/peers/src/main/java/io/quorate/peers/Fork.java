@@ -34,7 +34,10 @@ final class Fork {
         this.out = out;
     }
 
-    /** Measures {@code arguments[0]} as the rest says; exits with 0, or 1 after an error. */
+    /**
+     * Measures the system {@code arguments[0]} by the plan in the other arguments. Exits with 1
+     * after an error.
+     */
     public static void main(final String[] arguments) {
         final List<String> words = List.of(arguments);
         final Fork fork = new Fork(kind(words.get(0)),

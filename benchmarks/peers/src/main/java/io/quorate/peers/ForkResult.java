@@ -42,7 +42,7 @@ final class ForkResult {
         return idleShares.getOrDefault(layout, List.of());
     }
 
-    /** Takes a line of its output; returns whether it tells that a step is done. */
+    /** Reads a line of the fork's output; returns whether it reports a finished step. */
     boolean onLine(final String line) {
         if (!line.startsWith(Fork.MARK)) {
             talk.add(line);

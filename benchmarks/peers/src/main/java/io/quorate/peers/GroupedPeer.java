@@ -53,7 +53,7 @@ public abstract class GroupedPeer implements Peer {
         return group % NODES;
     }
 
-    /** None: each group has its own. */
+    /** Names no node, as each group has its own leader. */
     @Override
     public final int leader() {
         return -1;

@@ -47,8 +47,8 @@ public interface Peer extends AutoCloseable {
     }
 
     /**
-     * How many commands, of all that were ever sent, the state machine of the leader has applied;
-     * it may be behind the answers for a moment.
+     * How many commands the leader's state machine has applied in all; it may lag behind the
+     * answers briefly.
      */
     long applied();
 
@@ -57,7 +57,7 @@ public interface Peer extends AutoCloseable {
         return true;
     }
 
-    /** Processor time of processes besides this one that the system runs in, in nanoseconds. */
+    /** The processor time of the system's other processes, in nanoseconds. */
     default long outsideCpuNs() {
         return 0;
     }

@@ -171,12 +171,16 @@ public final class PeerKind implements Comparable<PeerKind> {
         return way;
     }
 
-    /** The lowest timing at which its cluster still does its work; docs/BENCHMARKS.md tells why. */
+    /**
+     * The shortest timing at which the system still works; docs/BENCHMARKS.md gives the reasons.
+     */
     Timing lowest() {
         return lowest;
     }
 
-    /** Quorate, used in the same way: what this one is compared with. */
+    /**
+     * The mode of Quorate that is used in the same way as this system, and so is compared with it.
+     */
     public PeerKind measure() {
         return switch (way) {
             case NETWORK -> QUORATE;
@@ -219,7 +223,7 @@ public final class PeerKind implements Comparable<PeerKind> {
         return starter.apply(config, layout);
     }
 
-    /** The durability that costs least and still is a log on a disk, if it has one. */
+    /** The cheapest durability that still keeps a log on a disk, if the system has one. */
     Durability easiest() {
         return Stream.of(Durability.PAGE_CACHE, Durability.FSYNC, Durability.MEMORY)
                 .filter(durability -> equals(ETCD) ? durability != Durability.MEMORY
@@ -227,7 +231,7 @@ public final class PeerKind implements Comparable<PeerKind> {
                 .findFirst().orElseThrow();
     }
 
-    /** Why it cannot be measured so on this machine; empty if it can. */
+    /** Why the system cannot be measured with that durability on this machine; empty if it can. */
     public String hindrance(final Durability durability) {
         return hindrance.apply(durability);
     }

@@ -5,10 +5,10 @@ public interface PeerNode {
     /** Whether it was started, and not killed since. */
     boolean isAlive();
 
-    /** Whether it leads, as far as it knows; false while it does not live. */
+    /** Whether the node considers itself the leader; false while it is down. */
     boolean isLeader();
 
-    /** The term in which it leads, where two may think so for a while: the newer one does. */
+    /** The term in which the node leads. If two nodes claim to lead, the newer term decides. */
     default long term() {
         return 0;
     }

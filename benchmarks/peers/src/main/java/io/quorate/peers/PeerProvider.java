@@ -10,7 +10,7 @@ public interface PeerProvider {
     /** Its name on the command line and in tables: lower-case letters, digits and dashes. */
     String name();
 
-    /** How commands reach it; that decides which way of using Quorate it is compared with. */
+    /** How commands reach the system, which selects the mode of Quorate to compare it with. */
     default PeerKind.Way way() {
         return PeerKind.Way.NETWORK;
     }

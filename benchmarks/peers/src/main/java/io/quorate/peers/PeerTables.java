@@ -91,7 +91,7 @@ final class PeerTables {
         return cells;
     }
 
-    /** The median of commits a second, and half their spread in percent of it. */
+    /** Formats the median throughput, and half of its spread as a percentage. */
     private static List<String> rate(final List<Commits> forks) {
         final double[] rates = forks.stream().mapToDouble(Commits::perSecond).sorted().toArray();
         final double rate = CommitFigures.median(forks, Commits::perSecond);
@@ -111,7 +111,7 @@ final class PeerTables {
                 .map(Figures::ratio).orElse(NONE);
     }
 
-    /** Every layout of the peers that have several, at every window. */
+    /** The table of all layouts at all windows, for systems that have several layouts. */
     TextTable layouts() {
         final TextTable table = new TextTable().right("payload").right("window")
                 .left("peer").left("layout").right("commits/s").right("+-").right("p50 us")
@@ -141,7 +141,7 @@ final class PeerTables {
         return text.toString();
     }
 
-    /** How much of the machine others used; a busy one slows all down, but not alike. */
+    /** Reports how much of the machine other processes used, which slows the systems unequally. */
     private String noise() {
         final double[] shares = results.values().stream().flatMap(List::stream)
                 .flatMap(fork -> fork.othersShares().stream()).mapToDouble(Double::doubleValue)
@@ -164,7 +164,7 @@ final class PeerTables {
         }
     }
 
-    /** Throughput as JMH writes it, so that whatever reads JMH's files reads this one. */
+    /** The throughput in JMH's format, for tools that read JMH's files. */
     String jmh() {
         return "[\n" + figures.cells().map(this::jmh).collect(Collectors.joining(",\n"))
                 + "\n]\n";

@@ -218,7 +218,7 @@ public final class PeersCommand extends Verb {
                 : isFull ? ALL_PAYLOADS : List.of(32);
     }
 
-    /** Each is a run of its own, since runs of unequal durability are never compared. */
+    /** The durabilities to measure. Each gets its own run, as unequal ones are never compared. */
     private List<Durability> levels() {
         if (durability == null) {
             return isFull && !isResumed ? List.of(Durability.PAGE_CACHE, Durability.FSYNC)

@@ -149,7 +149,9 @@ final class PeersRun implements AutoCloseable {
         }
     }
 
-    /** Writes the table, seals the folder; one with an error stays marked as incomplete. */
+    /**
+     * Writes the tables and finishes the folder; a run with an error stays marked as incomplete.
+     */
     void finish(final PeerTables tables) {
         try {
             Files.writeString(folder.path().resolve("peers.txt"), tables.text());

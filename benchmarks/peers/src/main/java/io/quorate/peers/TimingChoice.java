@@ -24,7 +24,7 @@ enum TimingChoice {
         return this == COMMON ? OF_ALL : kind.lowest();
     }
 
-    /** The one of that label. */
+    /** The choice with that label. */
     static TimingChoice ofLabel(final String label) {
         return label.equals(COMMON.label) ? COMMON : LOWEST;
     }

@@ -50,7 +50,7 @@ final class WarmUp {
         rested = Math.min(rested, REST_SECONDS - 1);
     }
 
-    /** Whether it has lasted long enough; to be asked again and again. */
+    /** Whether the warm-up has lasted long enough. Call it repeatedly. */
     boolean isOver() {
         final long nowNs = clockNs.getAsLong();
         if (nowNs - secondNs >= SECOND_NS) {

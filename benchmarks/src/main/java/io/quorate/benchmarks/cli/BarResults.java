@@ -81,7 +81,7 @@ final class BarResults {
         };
     }
 
-    /** Where forks have too few observations for this quantile, the figure has no interval. */
+    /** The figure of a quantile; it has no interval if the forks have too few observations. */
     private static Optional<Value> value(final Optional<Series> of, final double q) {
         return of.map(one -> {
             final double all = one.observations().quantile(q);

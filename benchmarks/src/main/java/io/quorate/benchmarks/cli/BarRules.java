@@ -116,7 +116,7 @@ final class BarRules {
                 List.of(sync, commit(storage, CACHED, 1, Statistic.P50)), false, 1.5);
     }
 
-    /** Chronicle's log beside the mapped one. */
+    /** The bars that compare Chronicle's log with the mapped one. */
     private static List<Rule> storage() {
         return List.of(
                 ofChronicle("append, a batch of 128", APPEND, Map.of("batch", "128"), 1.25),

@@ -43,7 +43,7 @@ final class ChartPictures {
         }
     }
 
-    /** What chromium prints. */
+    /** Runs chromium, and returns its output. */
     private static String browse(final String address, final Path profile, final String task)
             throws IOException {
         final Path printed = profile.resolveSibling(profile.getFileName() + ".html");

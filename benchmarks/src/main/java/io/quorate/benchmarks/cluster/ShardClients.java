@@ -50,12 +50,12 @@ public final class ShardClients implements AutoCloseable {
                 : ShardMap.shardOf(key.getBytes(StandardCharsets.UTF_8), clients.size());
     }
 
-    /** Has a shard execute a command once. */
+    /** Submits a command to a shard, to be executed once. */
     public void submit(final int shard, final byte[] command, final Consumer<Reply> onReply) {
         clients.get(shard).submit(command, handler(onReply));
     }
 
-    /** Has a shard answer a linearizable query. */
+    /** Submits a linearizable query to a shard. */
     public void read(final int shard, final byte[] query, final Consumer<Reply> onReply) {
         clients.get(shard).read(ReadLevel.LINEARIZABLE, query, handler(onReply));
     }

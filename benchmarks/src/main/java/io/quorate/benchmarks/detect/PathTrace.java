@@ -23,7 +23,7 @@ public final class PathTrace {
         this.seed = seed;
     }
 
-    /** When a leader that is to do something then can do it: at once, or when its pause ends. */
+    /** The first time from {@code atNs} on at which the leader is not paused. */
     long awakeNs(final long atNs) {
         look(atNs);
         return atNs >= pauseFromNs && atNs < pauseToNs ? pauseToNs : atNs;

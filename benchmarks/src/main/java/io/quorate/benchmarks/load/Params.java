@@ -46,7 +46,10 @@ public final class Params {
         return List.of(name(prefix, params), name(prefix, earlier));
     }
 
-    /** A directory, and any value that is long or has other characters, goes by its hash. */
+    /**
+     * A value as part of a file name: a hash if it is a directory, is long, or has special
+     * characters.
+     */
     private static String inName(final String key, final String value) {
         return !key.equals(DIR) && value.matches("[A-Za-z0-9._=/-]{0,100}")
                 ? value.replace('/', '-') : HexFormat.of().toHexDigits(value.hashCode(), 6);

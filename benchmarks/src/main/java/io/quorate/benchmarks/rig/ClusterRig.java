@@ -241,7 +241,10 @@ public final class ClusterRig extends RigMembers implements ClusterUnderTest {
         }
     }
 
-    /** Beside a connected client a member restarts on another thread, not to hold that up. */
+    /**
+     * Ends a fault. While a client is connected, a member restarts on another thread so as not to
+     * block it.
+     */
     @Override
     public void mend(final int id, final Fault fault) {
         if (!fault.endsProcess()) {

@@ -68,7 +68,7 @@ abstract class EventLog {
     /** Ends the part of the log that counts for the scenario. */
     abstract void end();
 
-    /** A member is about to be struck. */
+    /** Called just before a fault is injected into a member. */
     void onStrike(final int member) {
     }
 

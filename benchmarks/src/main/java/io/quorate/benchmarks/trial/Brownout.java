@@ -40,7 +40,7 @@ final class Brownout {
         usualNs = 0;
     }
 
-    /** The leader has changed. Requests that are due before the next commit are no samples. */
+    /** Records a change of leader. Requests that are due before the next commit are not sampled. */
     void upset() {
         isCalm = false;
     }

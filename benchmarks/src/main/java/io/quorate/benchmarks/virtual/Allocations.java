@@ -73,10 +73,8 @@ final class Allocations implements AutoCloseable {
     }
 
     /**
-     * Bytes that a thousand commands allocate on the three nodes together: of the least round of
-     * 10,000. What comes with a segment of the log, as its index does, comes when the thread that
-     * makes segments is ready, and is in some rounds only; what a command or a turn allocates is in
-     * all of them.
+     * The bytes that a thousand commands allocate on three nodes, in the round of 10,000 that
+     * allocated least. That leaves out the rare allocations for new segments.
      *
      * @param storage {@code memory} or {@code mapped}
      */
@@ -155,7 +153,7 @@ final class Allocations implements AutoCloseable {
         }
     }
 
-    /** A little at a time: the memory of old entries serves for new ones. */
+    /** Purges a few old entries, so that their memory is reused. */
     private void purge() {
         for (int i = 0; i < nodes.size(); i++) {
             final LogStorage log = logs.get(i);

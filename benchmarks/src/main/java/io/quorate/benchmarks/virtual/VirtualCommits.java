@@ -62,7 +62,10 @@ public final class VirtualCommits {
         counts.put(name + ".wire_bytes", cluster.sentBytes() - bytes);
     }
 
-    /** On disks that take a millisecond to sync, while a command comes every so often. */
+    /**
+     * Counts the syncs on disks that take a millisecond for each, while commands arrive at a fixed
+     * interval.
+     */
     private static void addSyncs(final SortedMap<String, Long> counts, final int nodes,
             final int inOneSync) {
         final VirtualCluster cluster = new VirtualCluster(VirtualSettings.of(nodes, 100_000,

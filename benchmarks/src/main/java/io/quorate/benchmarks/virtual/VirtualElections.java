@@ -46,7 +46,7 @@ public final class VirtualElections {
         return trials;
     }
 
-    /** The next election. */
+    /** Runs and measures the next election. */
     public VirtualTrial next() {
         final SimulatedNode victim = prepare();
         final long oldTerm = victim.raft().term();
@@ -118,7 +118,10 @@ public final class VirtualElections {
                 cluster.nowNs() - announcedNs, rounds, messages);
     }
 
-    /** A stable leader, all caught up, and a moment within its heartbeat's interval. */
+    /**
+     * Runs until the leader is stable and all members are up to date, then to a random point
+     * between heartbeats.
+     */
     private SimulatedNode prepare() {
         dead.clear();
         cluster.until(cluster::isSettled);
@@ -139,7 +142,7 @@ public final class VirtualElections {
         return leader;
     }
 
-    /** Each follower has one entry less than the one before; a majority has none less. */
+    /** Gives each follower one entry less than the previous one, while a majority keeps all. */
     private void makeUnequal(final SimulatedNode leader) {
         final List<SimulatedNode> followers = cluster.nodes().stream()
                 .filter(node -> node != leader && node.isUp()).toList();

@@ -10,7 +10,7 @@ package io.quorate.studies;
  * @param high      the most that agrees
  */
 public record Claim(String what, double published, double ours, double low, double high) {
-    /** Agreement within a factor: 0.2 is from 20 % below to 20 % above. */
+    /** A claim that holds if our figure is within a relative tolerance: 0.2 is 20 % either way. */
     public static Claim near(final String what, final double published, final double ours,
             final double tolerance) {
         return new Claim(what, published, ours, published * (1 - tolerance),

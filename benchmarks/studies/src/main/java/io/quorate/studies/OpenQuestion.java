@@ -58,7 +58,7 @@ public enum OpenQuestion {
         return label;
     }
 
-    /** Where the thesis asks it. */
+    /** The section of the thesis that asks the question. */
     public String section() {
         return section;
     }

@@ -48,7 +48,7 @@ public final class OpenQuestions {
         papers = new Papers(elections, rows::add);
     }
 
-    /** The answer to one of them. */
+    /** Answers one question. */
     public Reply reply(final OpenQuestion question) {
         rows.clear();
         final String reading = switch (question) {
@@ -132,7 +132,9 @@ public final class OpenQuestions {
                 leader.median(), all.median());
     }
 
-    /** Two rows: the change, and the widest gap between commits, which is what is returned. */
+    /**
+     * Adds rows for the time of a change and for its widest gap between commits; returns the gap.
+     */
     private Sample change(final VirtualChanges.Replaced replaced, final String name) {
         final VirtualChanges changes = new VirtualChanges(calm);
         final int n = Math.min(elections, CHANGES_MAX);

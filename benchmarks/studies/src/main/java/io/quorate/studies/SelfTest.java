@@ -101,7 +101,7 @@ public final class SelfTest {
                         && Math.abs(foundMs - PLANTED_MS) < 0.1 * PLANTED_MS);
     }
 
-    /** A stall shows in the open loop's p99; the closed loop's must miss it, or it is not one. */
+    /** Plants a stall, which the open loop's p99 must show and the closed loop's must miss. */
     public Outcome plantedStall() {
         final long stallNs = STALL_MS * 1_000_000L;
         final LatencyLoop open = new LatencyLoop(

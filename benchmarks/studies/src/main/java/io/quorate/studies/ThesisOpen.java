@@ -67,7 +67,7 @@ final class ThesisOpen {
         return table;
     }
 
-    /** On this machine: those that a benchmark in real time tells more of, in one recorded run. */
+    /** Runs the real-time benchmarks of those questions that have one, as one recorded run. */
     Path run(final List<String> commandLine, final PrintWriter out) {
         final List<JmhStage> stages = stages();
         final List<String> virtual = questions.stream()

@@ -49,7 +49,7 @@ public final class TradeOffTables {
         return table;
     }
 
-    /** The page of the repository, with the command that made it. */
+    /** The page for the repository, naming the command that generated it. */
     public String page(final String command) {
         return String.format(Locale.ROOT, """
                 # Detectors: how soon right, how often wrong

@@ -45,7 +45,9 @@ final class VirtualChanges {
                 () -> (index, bytes, offset, length, reply) -> 0, VirtualCluster.INGRESS);
     }
 
-    /** The next change; returns when a leader among the new members has committed something. */
+    /**
+     * Runs the next change of members, until a leader among the new members has committed an entry.
+     */
     void next(final Replaced replaced) {
         cluster.until(this::isReady);
         cluster.pass(cluster.random().nextLong(cluster.settings().heartbeatNs()));
@@ -96,7 +98,7 @@ final class VirtualChanges {
         return changeNs;
     }
 
-    /** The longest time without a commit meanwhile, and until the new members' first one. */
+    /** The longest time without a commit, from the request until the new members' first commit. */
     long gapNs() {
         return gapNs;
     }

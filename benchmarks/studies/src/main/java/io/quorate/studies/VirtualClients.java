@@ -61,7 +61,7 @@ final class VirtualClients {
         }
     }
 
-    /** The leader of a client crashes: from the next one's election until that client's answer. */
+    /** Crashes a client's leader; measures from the next election until the client's answer. */
     long afterCrash() {
         cluster.until(cluster::isSettled);
         ask();

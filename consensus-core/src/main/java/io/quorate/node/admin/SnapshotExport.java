@@ -60,7 +60,7 @@ final class SnapshotExport {
         return readIndex != UNKNOWN;
     }
 
-    /** A snapshot that is begun again and again, as on a full disk, is no progress. */
+    /** Records progress. Restarting a snapshot, as happens on a full disk, does not count. */
     private void noteProgress(final long index, final long bytes) {
         if (index != seenIndex || bytes > seenBytes) {
             seenIndex = index;

@@ -69,7 +69,7 @@ public final class ExplanationCodec {
         }
     }
 
-    /** A subject of a newer build counts as one about health. */
+    /** Parses a subject. An unknown one, from a newer build, counts as health. */
     private static Subject subject(final String name) {
         return Stream.of(Subject.values()).filter(subject -> subject.name().equals(name))
                 .findFirst().orElse(Subject.HEALTH);

@@ -61,7 +61,7 @@ public final class LongReplies {
         return true;
     }
 
-    /** A spare chunk that is too short is given up. */
+    /** A chunk for that many bytes; a spare one that is too short is discarded. */
     private Chunk chunkFor(final int length) {
         final Chunk spare = spares.poll();
         return spare != null && spare.holds(0, length) ? spare

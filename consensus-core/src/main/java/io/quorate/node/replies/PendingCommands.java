@@ -80,7 +80,7 @@ public final class PendingCommands {
         addedBytes += bytes;
     }
 
-    /** Two copies of a ring are a ring of twice the size, with each range in its place. */
+    /** Doubles the ring by copying it twice, which keeps each range at its position. */
     private void grow() {
         final int length = ranges.length;
         ranges = Arrays.copyOf(ranges, 2 * length);

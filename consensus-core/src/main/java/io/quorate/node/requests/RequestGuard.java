@@ -76,7 +76,10 @@ public final class RequestGuard implements AutoCloseable {
                 access.checkForwarded(memberId, name, request.kind(), request.session()));
     }
 
-    /** A refusal has the code of the missing right as its index, which is 0 in other refusals. */
+    /**
+     * Whether a request has the right that it needs. If not, refuses it with that right's code as
+     * the index.
+     */
     private boolean admits(final Request request, final AccessControl.Denial denial) {
         if (denial != null) {
             refuse(request, Outcome.REFUSED, denial.missing().code(), denial.reason());

@@ -111,7 +111,9 @@ public final class RequestPipeline {
         return work + (isLocalFirst ? 0 : pollSubmitters());
     }
 
-    /** Their requests stay in the ring while a new leader finds out the date. */
+    /**
+     * Reads the requests of local submitters, unless a new leader is still finding out the date.
+     */
     private int pollSubmitters() {
         return date.isAboutToKnow() ? 0 : ingress.poll(CLIENT_LIMIT);
     }

@@ -95,7 +95,7 @@ public final class CommittedHistory {
                 || sim.churn.isOn() && node.role() != Role.LEADER;
     }
 
-    /** A leader counts for entries of its own term; what is before comes along (§5.4.2). */
+    /** Requires that a leader commits by counting only entries of its own term (§5.4.2). */
     private void requireOwnTerm(final SimulatedNode node) {
         final SimulatedEntry newest = get(lastIndex());
         if (node.role() == Role.LEADER && newest.term() != node.raft().term()) {

@@ -26,7 +26,7 @@ public final class HandoverChecker {
         newestNs = new long[counted.length];
     }
 
-    /** What bounds the members of a run have: none in some, tight ones in others. */
+    /** Draws the health limits of a run: none in some runs, tight ones in others. */
     public static HealthLimits draw(final SeededRandom random,
             final RunParameters.Cluster cluster) {
         if (random.chance(0.4)) {

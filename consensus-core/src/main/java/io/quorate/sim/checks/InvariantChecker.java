@@ -50,7 +50,7 @@ public final class InvariantChecker {
         this.answers = answers;
     }
 
-    /** Ends the simulation: a rule was seen broken. Each {} of the sentence is a detail. */
+    /** Ends the simulation with a broken rule. Each {} in the sentence is replaced by a detail. */
     public void fail(final String sentence, final Object... details) {
         String told = sentence;
         for (final Object detail : details) {

@@ -118,7 +118,7 @@ public final class LivenessChecker {
         }
     }
 
-    /** The others learn it at once over their liveness connections. */
+    /** Crashes a leader outside the majority, which notices that at once by its liveness links. */
     private void endLeaderOutside(final List<SimulatedNode> core) {
         for (final SimulatedNode node : sim.nodes) {
             if (node.role() == Role.LEADER && !core.contains(node)
@@ -220,7 +220,7 @@ public final class LivenessChecker {
         }
     }
 
-    /** How long it takes to send a log depends on the settings: while one grows, nothing hangs. */
+    /** Waits for a condition, and restarts the timeout whenever a log grows. */
     private void awaitCatchUp(final String what, final int timeouts,
             final BooleanSupplier isThere) {
         for (int i = 0; i < GROWTHS_MAX; i++) {

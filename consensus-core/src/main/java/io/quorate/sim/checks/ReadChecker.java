@@ -41,7 +41,9 @@ public final class ReadChecker {
         all.add(new Seen(number, node.id(), key, level, index, value));
     }
 
-    /** {@code states} has what each key was after each index that changed it. */
+    /**
+     * Checks all reads against {@code states}, each key's value after each index that changed it.
+     */
     public void check(final InvariantChecker checks, final Map<String, NavigableMap<Long,
             Long>> states, final long absent) {
         for (final Seen seen : all) {

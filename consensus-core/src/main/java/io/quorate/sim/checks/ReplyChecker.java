@@ -97,7 +97,7 @@ public final class ReplyChecker {
         committed++;
     }
 
-    /** The one answer to a command. */
+    /** Checks the answer to a command, which must be its only one. */
     public void close(final SimulatedNode node, final int id, final Outcome outcome,
             final DirectBuffer reply) {
         if (fates[id] != Fate.OPEN) {
@@ -134,7 +134,7 @@ public final class ReplyChecker {
         return reads;
     }
 
-    /** The one answer to a read. */
+    /** Checks the answer to a read, which must be its only one. */
     public void closeRead(final SimulatedNode node, final int number, final Outcome outcome,
             final long index, final DirectBuffer reply) {
         if (!openReads.get(number)) {
@@ -197,7 +197,7 @@ public final class ReplyChecker {
         return fates[id] != Fate.OPEN;
     }
 
-    /** Where a command lies in the log that was agreed; 0 if it does not. */
+    /** The index of a command in the committed log; 0 if it is not there. */
     public long appliedAt(final int id) {
         return appliedAt[id];
     }

@@ -31,7 +31,7 @@ final class RestoreChecker {
         timeoutNs = sim.conditions.cluster().electionNsMax();
     }
 
-    /** Does nothing in runs whose members change all the time: they would add it by themselves. */
+    /** Checks a slow restore, except in runs whose members change all the time. */
     void run() {
         if (!sim.faults.has(Fault.SLOW_RESTORE) || sim.nodes.size() == 1 || sim.churn.isOn()) {
             return;

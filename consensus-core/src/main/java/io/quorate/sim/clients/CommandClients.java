@@ -62,7 +62,7 @@ public final class CommandClients {
                 : sim.nodes.get(random.below(sim.nodes.size()));
     }
 
-    /** Reads at any of those nodes as they are; returns the read's number, or 0 for none. */
+    /** Submits a read to one of those nodes at random; returns the read's number, or 0 for none. */
     public int readAtOneOf(final List<SimulatedNode> members) {
         final Workload.Read read =
                 workload.read(answers.reads() + 1, ReadLevel.LINEARIZABLE);

@@ -248,7 +248,7 @@ public final class KeyValueWorkload implements Workload {
         }
     }
 
-    /** What each key was after each index that touched it. */
+    /** Each key's value after each index that touched it. */
     private static Map<String, NavigableMap<Long, Long>> states(final List<Placed> placed) {
         placed.sort(Placed.BY_PLACE);
         final Map<String, NavigableMap<Long, Long>> states = new HashMap<>();

@@ -25,7 +25,7 @@ public final class OversizedReplies {
         isOn = sim.faults.has(Fault.LONG_ANSWER);
     }
 
-    /** Whether the command of that number has one: the same everywhere, and each time. */
+    /** Whether the command of that number has an oversized reply; the same on every member. */
     public boolean isOf(final long number) {
         return isOn && number % ONE_IN == 0;
     }
@@ -46,7 +46,7 @@ public final class OversizedReplies {
         return length == QUERY.capacity();
     }
 
-    /** A command was answered: without an answer exactly if it was too long. */
+    /** Checks that a command's reply is missing exactly if it was too long. */
     public void check(final SimulatedNode node, final long number, final Outcome outcome) {
         if (outcome == Outcome.ANSWER_TOO_LONG) {
             sim.struck(Fault.LONG_ANSWER, node);

@@ -156,7 +156,7 @@ public final class SessionClients implements SessionReplyListener {
         }
     }
 
-    /** Something that was sent at any time before, be it answered or given up. */
+    /** Resends any earlier command, even one that was answered or given up. */
     private void sendAnother(final int client, final SimulatedNode node) {
         final int number = commands.size() - random.below(Math.min(20, commands.size() + 1));
         if (number > 0 && commands.get(number - 1).client == client) {

@@ -111,7 +111,10 @@ public final class SimulatedClient extends SimulatedClientChannel {
         client.submit(bytes.byteArray(), reply -> onReply(number, reply));
     }
 
-    /** The client survives what a callback throws, so a violation is kept until it has returned. */
+    /**
+     * Checks a reply. A violation is stored for later, as the client ignores what a callback
+     * throws.
+     */
     private void onReply(final int number, final Reply reply) {
         open--;
         try {

@@ -27,7 +27,7 @@ public interface Workload {
         return true;
     }
 
-    /** The bytes of the next command, of at most 2,000. */
+    /** The bytes of the next command, 2,000 at most. */
     byte[] command(int number);
 
     /** A command that changes nothing this workload checks, so that its answer can be ignored. */
@@ -41,7 +41,7 @@ public interface Workload {
     default void onAnswer(final int number, final Outcome outcome, final DirectBuffer reply) {
     }
 
-    /** What a client reads next in the place of a command; null for a command. */
+    /** The read that a client makes next; null if it submits a command instead. */
     default Read read(final int number) {
         return null;
     }

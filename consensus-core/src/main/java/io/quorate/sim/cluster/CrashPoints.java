@@ -31,7 +31,7 @@ public final class CrashPoints {
         steps = 0;
     }
 
-    /** A duty cycle begins or ends: only within one does a process stumble. */
+    /** Marks the start or end of a duty cycle. A process crashes or pauses here only within one. */
     void isInCycle(final boolean isIn) {
         isInCycle = isIn;
     }
@@ -45,7 +45,7 @@ public final class CrashPoints {
         fuse = calls;
     }
 
-    /** A moment at which a crash would hurt more than at others. */
+    /** Marks a moment at which a crash does most harm. */
     public void onPerilousMoment() {
         if (!sim.isHealed && fuse < 0 && random.chance(0.05)
                 && sim.conditions.troubles().contains(Fault.CRASH_WITHIN_CYCLE)) {

@@ -22,7 +22,7 @@ public final class EventQueue {
         return nowNs;
     }
 
-    /** Plans an event; one that lies in the past happens at once. */
+    /** Schedules an event; one in the past runs at once. */
     public void at(final long timeNs, final Runnable event) {
         if (++size == times.length) {
             times = Arrays.copyOf(times, 2 * size);

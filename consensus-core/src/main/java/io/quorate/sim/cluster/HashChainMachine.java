@@ -77,7 +77,7 @@ public final class HashChainMachine implements StateMachine {
         return within == null ? null : within.ability(type);
     }
 
-    /** What the state machine within has replied. */
+    /** The part of a reply that the wrapped state machine wrote. */
     public static byte[] reply(final DirectBuffer reply) {
         final byte[] within = new byte[reply.capacity() - Long.BYTES];
         reply.getBytes(0, within);

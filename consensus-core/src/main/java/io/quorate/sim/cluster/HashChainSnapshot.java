@@ -27,7 +27,7 @@ final class HashChainSnapshot implements SnapshotView {
         return 1 + (int) (hash >>> 32 & RECORDS_MAX - 1);
     }
 
-    /** Each long of a chain's record of that number. */
+    /** The value of every long in the snapshot's record of that number. */
     public static long content(final long hash, final int number) {
         return hash * (number + 1);
     }

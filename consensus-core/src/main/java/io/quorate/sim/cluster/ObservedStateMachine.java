@@ -81,7 +81,7 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
         };
     }
 
-    /** An empty query asks only how far the answer's entry lies, of any state machine. */
+    /** Answers a query. An empty one asks only for the index, and works with any state machine. */
     @Override
     public int query(final DirectBuffer query, final int offset, final int length,
             final MutableDirectBuffer reply) {

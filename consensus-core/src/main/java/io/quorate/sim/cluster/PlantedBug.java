@@ -30,12 +30,12 @@ public interface PlantedBug {
         return clocks;
     }
 
-    /** The level at which the node serves a read that asks for another. */
+    /** Replaces the level at which a read is served. */
     default ReadLevel level(final ReadLevel asked) {
         return asked;
     }
 
-    /** The session in whose name a command is taken that comes in the name of another. */
+    /** Replaces the session in which a command is executed. */
     default long session(final long asked) {
         return asked;
     }

@@ -49,7 +49,7 @@ public final class SimulatedClock implements NanoClock {
         suspendedNs -= leftNs;
     }
 
-    /** Both clocks of the machine jump ahead, as after a migration. */
+    /** Makes both clocks of the machine jump ahead, as after a migration. */
     public void step(final long byNs) {
         suspendedNs -= byNs;
         steppedMs += byNs / RunParameters.MILLIS;

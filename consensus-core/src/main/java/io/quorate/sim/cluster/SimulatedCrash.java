@@ -11,7 +11,7 @@ final class SimulatedCrash extends Error {
         super("the process ends here", null, false, false);
     }
 
-    /** Why a node stopped: what a state machine threw is the cause of an exception of its own. */
+    /** Why a node stopped: the cause, if the state machine threw it, else the exception itself. */
     static Throwable reasonOf(final AgentTerminationException stop) {
         final Throwable reason = stop.getCause();
         return reason instanceof ApplyException ? reason.getCause() : reason;

@@ -121,7 +121,7 @@ public final class SimulatedNode {
         return counters;
     }
 
-    /** The process ends at once; a loss of power takes more with it than a kill does. */
+    /** Ends the process at once. A power loss loses more data than a kill. */
     public void crash(final boolean isPowerLost) {
         disk.crash(isPowerLost);
         agent.stop();
@@ -162,7 +162,7 @@ public final class SimulatedNode {
         sim.note(Event.PAUSE, this, isClockStopped ? "too" : "goes on", durationNs / 1000);
     }
 
-    /** The running cycle spends that long in one call, which nothing can cut short. */
+    /** Blocks the running cycle for that long in one call. */
     public void block(final long durationNs) {
         clock.spend(durationNs);
         blockedUntilNs = sim.time.nowNs() + durationNs;
@@ -203,7 +203,7 @@ public final class SimulatedNode {
         }
     }
 
-    /** Something has arrived: as a busy loop would find it, a moment from now. */
+    /** Schedules a duty cycle a moment from now, because something has arrived. */
     public void wakeSoon() {
         if (agent != null) {
             alarm.after(sim.exact != null ? 0 : random.between(1, 20 * RunParameters.MICROS));
@@ -241,8 +241,8 @@ public final class SimulatedNode {
     }
 
     /**
-     * A cycle, and more of them while there is surely more to do. What else a busy loop would do
-     * at once often waits until something arrives or falls due, as on a busy machine.
+     * Runs a duty cycle, and more while work is certain. Other work often waits for the next event,
+     * as on a busy machine.
      */
     private int work() {
         int work = 1;

@@ -113,7 +113,7 @@ public final class SimulationContext {
         return nodes.get(id - 1);
     }
 
-    /** A condition that lasts for the whole run is there, or not. */
+    /** Records whether the run has a fault that lasts throughout. */
     public void has(final Fault fault, final boolean isThere) {
         if (isThere) {
             coverage.count(fault);
@@ -180,7 +180,7 @@ public final class SimulationContext {
         note(event, node, null, a, b, 0, 0);
     }
 
-    /** Every node's positions. */
+    /** Describes the state and log positions of every node. */
     public String describe() {
         final StringBuilder all = new StringBuilder();
         for (final SimulatedNode node : nodes) {

@@ -37,12 +37,12 @@ final class DatabaseFile implements SimulatedDatabase {
         node.crashPoints().onPortCall();
     }
 
-    /** What a copy of the disk contains. */
+    /** The content, for a copy of the disk. */
     UnsafeBuffer image() {
         return content;
     }
 
-    /** The disk is another one, with this content. */
+    /** Replaces the content, as the disk is replaced. */
     void hold(final UnsafeBuffer other) {
         content = other;
     }

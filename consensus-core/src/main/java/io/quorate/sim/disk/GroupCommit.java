@@ -17,7 +17,10 @@ final class GroupCommit {
         this.onSynced = onSynced;
     }
 
-    /** Something was written: true if a sync over it begins now, false if it has to wait. */
+    /**
+     * Requests a sync after a write; returns whether it begins now, rather than after the current
+     * one.
+     */
     public boolean begin() {
         if (isSyncing) {
             isWaiting = true;

@@ -60,7 +60,7 @@ public final class SimulatedDisk {
         return new Storage(log, votes, snapshots);
     }
 
-    /** What the disk would have after a crash, to be put back later. */
+    /** Copies what would survive a crash, to be restored later. */
     public Consumer<SimulatedDisk> copy() {
         final EntryList entries = new EntryList();
         entries.copyFrom(image);
@@ -99,7 +99,7 @@ public final class SimulatedDisk {
         openings = newOpenings;
     }
 
-    /** An operator's tool opens the storage of the stopped member, and closes it. */
+    /** Opens the storage of the stopped member for an operator's tool, and closes it afterwards. */
     public void whileStopped(final Consumer<Storage> work) {
         try (Storage storage = open()) {
             work.accept(storage);
@@ -108,7 +108,7 @@ public final class SimulatedDisk {
         snapshot = snapshots.image();
     }
 
-    /** The process ends; a loss of power also takes what lies in the machine's own memory. */
+    /** Ends the process. A power loss also discards the page cache. */
     public void crash(final boolean isPowerLost) {
         final int lost = log.unsynced();
         final long lastIndex = log.lastIndex();
@@ -152,7 +152,7 @@ public final class SimulatedDisk {
         return random.chance(0.5) ? 0 : random.below(written + 1);
     }
 
-    /** A call to the disk: it may be the one during which the process ends, or that fails. */
+    /** Counts a call to the disk, at which the process may crash or the disk may fail. */
     void touch() {
         node.crashPoints().onPortCall();
         if (isPoisoned) {
@@ -283,12 +283,12 @@ public final class SimulatedDisk {
                 || snapshots != null && snapshots.durableIndex() >= entry.index();
     }
 
-    /** What a crash would leave at the least, of the log. */
+    /** The part of the log that would surely survive a crash. */
     public EntryList image() {
         return image;
     }
 
-    /** What a crash would leave at the least, of term and vote. */
+    /** The term and vote that would surely survive a crash. */
     public SimulatedVoteStore.HardState hardState() {
         return votes.image();
     }

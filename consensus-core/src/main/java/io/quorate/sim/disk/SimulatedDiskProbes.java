@@ -23,7 +23,7 @@ public final class SimulatedDiskProbes {
         this.intervalNs = intervalNs;
     }
 
-    /** None in most runs, and busy or lazy ones in others. */
+    /** Draws the disk probes of a run: none in most, frequent or rare ones in others. */
     public static SimulatedDiskProbes draw(final SimulationContext sim, final SeededRandom random) {
         final RunParameters.Cluster cluster = sim.conditions.cluster();
         return new SimulatedDiskProbes(sim, random, random.chance(0.75) ? 0

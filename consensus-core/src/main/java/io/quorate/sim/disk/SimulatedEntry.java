@@ -34,7 +34,7 @@ public record SimulatedEntry(long index, long term, int crc, int nth, DirectBuff
                 : new SimulatedEntry(index + 1, term, crc, nth + 1, chunk, offset, length);
     }
 
-    /** The index of the frame's last. */
+    /** The index of the last entry in this entry's frame. */
     public long lastOfFrame() {
         return index - nth + EntryFrame.count(chunk, offset) - 1;
     }
@@ -48,7 +48,7 @@ public record SimulatedEntry(long index, long term, int crc, int nth, DirectBuff
         return index == other.index && term == other.term && crc == other.crc;
     }
 
-    /** Whether both are the same bytes in memory: appended at once, not once more. */
+    /** Whether both are the same bytes in memory, rather than equal entries appended twice. */
     boolean isVery(final SimulatedEntry other) {
         return chunk == other.chunk && offset == other.offset;
     }

@@ -230,7 +230,7 @@ public final class SimulatedLog implements LogStorage {
         return disk.hasRoom();
     }
 
-    /** The process ends: {@code survivors} of what was published is found again on the disk. */
+    /** Ends the process; {@code survivors} of the published writes stay on the disk. */
     public void crash(final int survivors) {
         line.close();
         keep(survivors);
@@ -245,7 +245,10 @@ public final class SimulatedLog implements LogStorage {
         return live;
     }
 
-    /** What {@link #durableIndex} truly is, for checkers: nothing fails, nothing is counted. */
+    /**
+     * The durable index for checkers: unlike {@link #durableIndex}, it never fails and counts no
+     * call.
+     */
     public long trueDurableIndex() {
         return durableIndex;
     }

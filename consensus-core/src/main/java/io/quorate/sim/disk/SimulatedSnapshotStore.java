@@ -46,7 +46,7 @@ public final class SimulatedSnapshotStore implements SnapshotStore {
         return writer;
     }
 
-    /** The process ends; a finished snapshot may have been given its name or not. */
+    /** Ends the process. A finished snapshot survives only if it was already renamed. */
     public void crash(final boolean isNamed) {
         isClosed = true;
         if (isNamed && unsynced() > 0) {
@@ -59,7 +59,7 @@ public final class SimulatedSnapshotStore implements SnapshotStore {
         return writer != null && writer.isSyncing ? 1 : 0;
     }
 
-    /** What a crash would leave at the least. */
+    /** The snapshot that would surely survive a crash. */
     public MemorySnapshot image() {
         return image;
     }

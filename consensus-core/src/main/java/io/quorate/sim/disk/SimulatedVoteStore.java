@@ -132,7 +132,7 @@ public final class SimulatedVoteStore implements VoteStore {
         return written.size();
     }
 
-    /** What a crash would leave at the least. */
+    /** The term and vote that would surely survive a crash. */
     public HardState image() {
         return image;
     }

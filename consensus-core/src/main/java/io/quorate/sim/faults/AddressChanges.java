@@ -107,7 +107,10 @@ public final class AddressChanges {
         up.forEach(SimulatedNode::start);
     }
 
-    /** The others read their files when they restart; some files keep the old address. */
+    /**
+     * Moves one node. The others read their files when they restart, and some files keep the old
+     * address.
+     */
     private void moveOne(final SimulatedNode node) {
         final int host = addresses.newHost();
         sim.struck(Fault.MOVED_MEMBER, node);

@@ -60,7 +60,7 @@ public final class DiskReplacements {
         }
     }
 
-    /** Fewer than half of the founders are late, so that the others can begin. */
+    /** Draws the founders that start late: fewer than half, so that the others can begin. */
     private void drawLate(final SeededRandom ofLate) {
         final int founders = sim.founders.members().size();
         for (int late = 1 + ofLate.below((founders + 1) / 2), id = founders;
@@ -206,7 +206,9 @@ public final class DiskReplacements {
         return false;
     }
 
-    /** What was held up in the network arrives just as the new disk is to be known. */
+    /**
+     * Delivers a delayed message of the lost disk just when the new disk is about to be recorded.
+     */
     private void speakLate(final Absence absence, final SimulatedNode leader) {
         if (absence.heldUp != null && random.chance(0.5)) {
             for (int i = 1; i <= LATE_MESSAGES; i++) {
@@ -216,7 +218,7 @@ public final class DiskReplacements {
         }
     }
 
-    /** Messages of a lost disk may still arrive; none may make it the member's disk again. */
+    /** Requires that late messages of a lost disk never make it the member's disk again. */
     private void requireNotBoundAgain(final Absence absence, final Raft raft) {
         final Configuration.Member member = raft.configuration().member(absence.node.id());
         if (member != null && absence.lostIdentity != 0

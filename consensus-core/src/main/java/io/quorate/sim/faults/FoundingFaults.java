@@ -47,7 +47,7 @@ public final class FoundingFaults {
         sim.time.after(operator.between(timeoutNs, 2 * timeoutNs), this::order);
     }
 
-    /** The silent have never held data: nothing is committed yet. */
+    /** Orders the founding, which is safe as long as nothing is committed. */
     private void order() {
         if (isFounded()) {
             return;

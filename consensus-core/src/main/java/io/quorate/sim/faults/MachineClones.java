@@ -46,7 +46,10 @@ final class MachineClones {
         begin();
     }
 
-    /** The copy of an only voter is a cluster of its own, and nothing can prevent that. */
+    /**
+     * Whether the node needs other voters. A clone of an only voter is unavoidably a cluster of its
+     * own.
+     */
     private static boolean needsOthers(final SimulatedNode node) {
         final Raft raft = node.raft();
         final long index = raft.configurationIndex();

@@ -70,7 +70,7 @@ public final class Nemesis {
         planStrike();
     }
 
-    /** The leader more often than others, as most depends on it. */
+    /** Picks the node for a fault, the leader more often than others. */
     private SimulatedNode victim() {
         if (random.chance(0.4)) {
             for (final SimulatedNode node : sim.nodes) {

@@ -48,7 +48,7 @@ final class Partitions {
         }
     }
 
-    /** A random set of members as bits by id, never all of the others and never none. */
+    /** A random set of the other members as bits by id, neither empty nor complete. */
     private int halfOf(final int but) {
         int half = 0;
         for (int id = 1; id <= nodes; id++) {

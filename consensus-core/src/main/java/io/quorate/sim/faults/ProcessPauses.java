@@ -62,7 +62,7 @@ public final class ProcessPauses {
         begin();
     }
 
-    /** Often just long enough for others to lead. */
+    /** Draws a pause, often just long enough for another member to be elected. */
     private long duration() {
         final long electionNs = sim.conditions.cluster().electionNsMax();
         return random.chance(0.5) ? random.between(electionNs, 3 * electionNs)
@@ -75,7 +75,7 @@ public final class ProcessPauses {
                 .findFirst().orElse(any) : any;
     }
 
-    /** Once the answers to its last words have come, and until some time after it wakes. */
+    /** Cuts a node off once its last messages are answered, until some time after its pause. */
     private void cutOffWithAnswers(final SimulatedNode sleeper, final long sleepsNs) {
         sim.struck(Fault.UNREAD_ANSWERS, sleeper);
         cutOff(sleeper, sleepsNs);

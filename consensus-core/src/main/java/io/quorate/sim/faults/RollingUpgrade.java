@@ -35,7 +35,7 @@ public final class RollingUpgrade {
         }
     }
 
-    /** Leaves no old build: one that an upgraded cluster refuses would never catch up. */
+    /** Replaces all old builds, as an upgraded cluster would never let one catch up. */
     public void end() {
         isOver = true;
         sim.nodes.forEach(node -> restart(node, false));

@@ -55,7 +55,7 @@ public final class SimulatedLiveness {
         return gone.contains(id);
     }
 
-    /** A process has ended, alone or with its host. */
+    /** Reports that a process has ended, alone or with its host. */
     public void ended(final SimulatedNode ended, final boolean isHostDown) {
         if (isThere && !isHostDown) {
             gone.add(ended.id());

@@ -113,7 +113,7 @@ public final class SimulatedNetwork {
         }
     }
 
-    /** A clone listens at that host, so no frame may be sent there. */
+    /** Forbids frames to that host, at which a clone listens. */
     void forbid(final int host) {
         hostsOfClones.add(host);
     }
@@ -173,7 +173,7 @@ public final class SimulatedNetwork {
         return newestReplies[from];
     }
 
-    /** A frame that was held up arrives now, whatever became of its sender. */
+    /** Delivers a delayed frame now, even if its sender has ended. */
     public void arriveLate(final int from, final int to, final byte[] frame) {
         arrive(from, to, frame, false);
     }

@@ -21,7 +21,7 @@ public final class FaultSwitches {
         this.seed = seed;
     }
 
-    /** None of them. */
+    /** Switches with all faults off. */
     public static FaultSwitches none() {
         final FaultSwitches none = new FaultSwitches(0);
         none.remove(switchable());
@@ -67,7 +67,7 @@ public final class FaultSwitches {
         return seed * 0x9E37_79B9_7F4A_7C15L ^ fault.name().hashCode();
     }
 
-    /** The calls that set this, for a replay. */
+    /** The Java calls that set these switches, for a replay. */
     public String calls() {
         return call("with", wanted) + call("without", unwanted);
     }

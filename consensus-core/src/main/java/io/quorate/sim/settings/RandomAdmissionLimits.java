@@ -10,7 +10,7 @@ public final class RandomAdmissionLimits {
     private RandomAdmissionLimits() {
     }
 
-    /** Nothing is refused in most runs; in others a few commands at once are too much. */
+    /** Draws the limits of a run: none in most, and room for only a few commands in others. */
     public static AdmissionLimits draw(final SeededRandom random, final int longestCommand) {
         final long min = longestCommand + HEADS;
         return random.chance(0.6) ? AdmissionLimits.off()

@@ -87,8 +87,8 @@ public record RunParameters(Cluster cluster, Network network, Disk disk, Load lo
     }
 
     /**
-     * Where a lease is put to the test: leaders change and are cut off often, clients come often,
-     * and the rates of clocks may be that wrong.
+     * Parameters that test leases: frequent leader changes, partitions and requests, and clocks
+     * that drift that much.
      */
     public RunParameters withLeases(final long ppm) {
         final Cluster c = cluster;
@@ -100,7 +100,7 @@ public record RunParameters(Cluster cluster, Network network, Disk disk, Load lo
                 ppm);
     }
 
-    /** A message and its answer take as long as a heartbeat interval, and elections longer. */
+    /** Parameters in which a round trip takes a heartbeat interval, and elections take longer. */
     public RunParameters withLongRoundTrips(final SeededRandom random) {
         final Cluster c = cluster;
         final long minNs = Math.max(c.electionNsMin, (long) (c.heartbeatNs * random.factor(5, 9)));

@@ -13,7 +13,7 @@ public final class SeededRandom {
         random = new SplittableRandom(seed);
     }
 
-    /** Chance for another part, so that one part's draws do not disturb another's. */
+    /** A separate generator for another part, so that its draws do not affect this one's. */
     public SeededRandom fork() {
         return new SeededRandom(random.nextLong());
     }
@@ -23,7 +23,7 @@ public final class SeededRandom {
         return random.nextLong();
     }
 
-    /** A number from 0 up to, but not, 1. */
+    /** A number from 0, inclusive, to 1, exclusive. */
     double unit() {
         return (random.nextLong() >>> 11) * 0x1.0p-53;
     }
@@ -32,7 +32,7 @@ public final class SeededRandom {
         return probability > 0 && unit() < probability;
     }
 
-    /** A number below {@code bound}, from 0 on. */
+    /** A number from 0, inclusive, to {@code bound}, exclusive. */
     public int below(final int bound) {
         return (int) (unit() * bound);
     }
@@ -42,12 +42,12 @@ public final class SeededRandom {
         return min + (long) (unit() * (max - min + 1));
     }
 
-    /** A whole number of that range whose order of magnitude is what is drawn. */
+    /** A whole number in that range, uniform on a logarithmic scale. */
     public long logUniform(final long min, final long max) {
         return (long) factor((double) min, (double) max + 1);
     }
 
-    /** A number of that range whose order of magnitude is what is drawn. */
+    /** A number in that range, uniform on a logarithmic scale. */
     public double factor(final double min, final double max) {
         return min * StrictMath.exp(unit() * StrictMath.log(max / min));
     }

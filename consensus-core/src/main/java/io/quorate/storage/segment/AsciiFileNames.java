@@ -34,7 +34,10 @@ final class AsciiFileNames {
             return new Name(file, ascii.toString(), !name.contentEquals(ascii));
         }
 
-        /** A URI keeps the bytes of a name that the process's character set cannot decode. */
+        /**
+         * A file's name, read from its URI, which keeps bytes that the process's character set
+         * cannot decode.
+         */
         private static String nameOf(final Path file) {
             final String[] names = file.toUri().getPath().split("/", -1);
             final String last = names[names.length - 1];

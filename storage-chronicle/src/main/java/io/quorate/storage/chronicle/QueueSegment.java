@@ -132,7 +132,10 @@ final class QueueSegment implements OpenSegment {
         return position;
     }
 
-    /** Chronicle stores through its mapping, and crashes the JVM if the disk has no block. */
+    /**
+     * Checks that the disk has room, as Chronicle writes through a mapping and would crash the JVM
+     * otherwise.
+     */
     private int checkedRoom(final int bytes) {
         final int room = Math.min(room(), Math.max(bytes, SHORT_BATCH));
         try {

@@ -182,7 +182,7 @@ final class DriverSelector implements AutoCloseable {
         }
     }
 
-    /** The port of a closed socket is free only after every selector has deregistered it. */
+    /** Deregisters a closed socket; its port is free only after every selector has done so. */
     private void closed(final DatagramChannel channel) {
         if (channel != null && open.remove(channel) != null
                 && selector != null && selector.isOpen()) {

@@ -88,7 +88,9 @@ final class MessagePieces {
             }
         }
 
-        /** A message that lacks a piece is dropped when the next one begins. */
+        /**
+         * Adds a piece to its message. An incomplete message is dropped when the next one begins.
+         */
         private void onPiece(final DirectBuffer buffer, final int offset, final int length,
                 final Header header, final int at, final int messageLength) {
             if (at == 0 && messageLength > 0 && messageLength <= LENGTH_MAX) {

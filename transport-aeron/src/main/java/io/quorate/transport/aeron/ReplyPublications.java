@@ -113,7 +113,7 @@ final class ReplyPublications {
             return isMade() && SealedPublication.offerWhole(publication, frame, length) > 0;
         }
 
-        /** Has it closed by the next poll, as Aeron allows no close in its callbacks. */
+        /** Marks it to be closed by the next poll, as Aeron allows no close in its callbacks. */
         void close() {
             toClose.add(this);
         }

@@ -38,7 +38,7 @@ final class SendSockets {
         }
     }
 
-    /** Random, as other processes may use the same driver. */
+    /** A random tag, as other processes may use the same driver. */
     private static Long newTag() {
         return ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
     }

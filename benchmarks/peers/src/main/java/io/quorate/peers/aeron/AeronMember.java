@@ -82,7 +82,7 @@ final class AeronMember implements PeerNode {
         return "localhost:" + ports.get(member * PORTS + which);
     }
 
-    /** Where a member takes commands. */
+    /** The address at which a member accepts commands. */
     static String ingress(final List<Integer> ports, final int member) {
         return endpoint(ports, member, 0);
     }
@@ -131,7 +131,7 @@ final class AeronMember implements PeerNode {
         cycle.add(module.conductorAgentInvoker());
     }
 
-    /** A client whose user runs the driver while it waits for its answer. */
+    /** Connects an Aeron client whose caller runs the driver while it waits for a response. */
     private Aeron aeron() {
         return Aeron.connect(new Aeron.Context().aeronDirectoryName(driverDirectory)
                 .errorHandler(LEFT_TO_THE_CLIENT)

@@ -27,7 +27,10 @@ final class ClusterMediaDriver {
                 layout.isOneThread() ? ThreadingMode.INVOKER : ThreadingMode.SHARED);
     }
 
-    /** A driver on a thread. For failovers it looks at its timers more often than once a second. */
+    /**
+     * The settings of a driver with a thread. For failovers it checks its timers more often than
+     * once a second.
+     */
     static MediaDriver.Context context(final PeerConfig config) {
         return new MediaDriver.Context()
                 .aeronDirectoryName(CommonContext.generateRandomDirName())

@@ -43,7 +43,7 @@ final class DutyCycle implements IdleStrategy, Runnable {
         thread.start();
     }
 
-    /** Has the thread run another agent, which was started. For one thread at a time. */
+    /** Adds a started agent to the thread. One thread at a time may call this. */
     void add(final AgentInvoker agent) {
         final Entry[] more = Arrays.copyOf(entries, entries.length + 1);
         more[more.length - 1] = new Entry(agent);
@@ -85,7 +85,7 @@ final class DutyCycle implements IdleStrategy, Runnable {
         }
     }
 
-    /** On other threads, which wait while they start an agent, this does nothing. */
+    /** Runs the agents once. Does nothing on any thread but the cycle's own. */
     private int runAgents() {
         if (Thread.currentThread() != thread) {
             return 0;

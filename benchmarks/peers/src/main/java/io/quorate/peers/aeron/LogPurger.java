@@ -41,7 +41,10 @@ final class LogPurger implements AutoCloseable {
         }
     }
 
-    /** A member that has fallen behind replays the leader's archive, so the slowest one decides. */
+    /**
+     * Deletes the segments that the slowest member has passed, as it may replay the leader's
+     * archive.
+     */
     private void purge() throws IOException {
         final List<Path> all = new ArrayList<>();
         long slowest = Long.MAX_VALUE;

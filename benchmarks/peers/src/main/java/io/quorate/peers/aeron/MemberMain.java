@@ -24,7 +24,7 @@ final class MemberMain {
                 driverDirectory, layout.label()).map(String::valueOf).toList();
     }
 
-    /** Where the member's process tells of its service. */
+    /** The file in which a member's process publishes the state of its service. */
     static MemberState state(final PeerConfig config, final int node) {
         return MemberState.in(config.directory().resolve("node-" + node + ".state"));
     }

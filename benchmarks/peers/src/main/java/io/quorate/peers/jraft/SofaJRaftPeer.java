@@ -39,7 +39,7 @@ public final class SofaJRaftPeer extends EmbeddedPeer<JRaftMember> {
         return true;
     }
 
-    /** A command that is answered in that inbox. */
+    /** Creates a task whose answer goes to that inbox. */
     static Task task(final DirectBuffer command, final int offset, final int length,
             final Inbox inbox) {
         return new Task(ByteBuffer.wrap(bytes(command, offset, length)),

@@ -57,7 +57,7 @@ final class MicroRaftMember implements PeerNode, Transport, StateMachine, AutoCl
         }
     }
 
-    /** Has the nodes agree on a command; only arrays of bytes are counted. */
+    /** Submits a command for replication; only byte arrays are counted as commands. */
     CompletableFuture<Ordered<Object>> replicate(final Object command) {
         return node.replicate(command);
     }

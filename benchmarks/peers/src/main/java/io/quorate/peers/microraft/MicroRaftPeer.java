@@ -38,7 +38,7 @@ public final class MicroRaftPeer extends EmbeddedPeer<MicroRaftMember> {
         Deadline.await("a leader of MicroRaft that takes commands", this::isReady);
     }
 
-    /** A new leader refuses commands until its first entry is committed. */
+    /** Whether the leader accepts commands, which it does once its first entry is committed. */
     private boolean isReady() {
         final CompletableFuture<?> asked = nodes.get(leader()).replicate("are you ready?");
         return asked.handle((done, failure) -> failure == null).join();

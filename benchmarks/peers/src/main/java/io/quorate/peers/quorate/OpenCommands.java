@@ -35,7 +35,7 @@ final class OpenCommands {
         onCommitted = listener;
     }
 
-    /** The client's listener. */
+    /** Receives the client's answers. */
     void onAnswer(final long number, final Outcome outcome, final long index,
             final DirectBuffer reply, final int offset, final int length) {
         count--;

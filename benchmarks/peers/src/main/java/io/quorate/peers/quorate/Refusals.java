@@ -15,13 +15,15 @@ final class Refusals {
     private final TreeSet<Long> unanswered = new TreeSet<>();
     private final TreeSet<Long> held = new TreeSet<>();
 
-    /** The leader had no room for that command. */
+    /** Queues a command that the leader refused for lack of room. */
     void refused(final long number) {
         toOffer.add(number);
         unanswered.add(number);
     }
 
-    /** The command was committed: tells of it, and of what waited for it, unless it has to wait. */
+    /**
+     * Reports a committed command and those held behind it, unless an earlier one is still missing.
+     */
     void committed(final long number, final LongConsumer listener) {
         if (unanswered.isEmpty()) {
             listener.accept(number);
@@ -46,7 +48,7 @@ final class Refusals {
         return toOffer.isEmpty();
     }
 
-    /** Nothing that was refused is wanted any more. */
+    /** Drops all refused commands. */
     void forget() {
         toOffer.clear();
         unanswered.clear();

@@ -76,7 +76,7 @@ final class RatisMember implements PeerNode {
         return properties;
     }
 
-    /** The heartbeat is half the shortest timeout, and cannot be set. */
+    /** Sets the election timeouts. Ratis takes half of the shortest one as its heartbeat. */
     private void timeouts(final RaftProperties properties) {
         final int minMs = config.keepsLog() ? 2 * config.heartbeatMs()
                 : config.electionTimeoutMs() / 2;

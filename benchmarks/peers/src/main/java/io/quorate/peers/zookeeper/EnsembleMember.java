@@ -70,7 +70,10 @@ final class EnsembleMember implements PeerNode {
         return parsed;
     }
 
-    /** A leader pings every half tick, and is given up after {@code syncLimit} ticks. */
+    /**
+     * The server's configuration. A leader pings every half tick, and is given up after
+     * {@code syncLimit} ticks.
+     */
     private String text(final Path data) {
         final int tickMs = config.keepsLog() ? 2 * config.heartbeatMs() : PATIENT_TICK_MS;
         final StringBuilder text = new StringBuilder()
@@ -95,7 +98,7 @@ final class EnsembleMember implements PeerNode {
         return ports.get(server * PORTS + which);
     }
 
-    /** Where it takes clients. */
+    /** The port at which the server accepts clients. */
     int clientPort() {
         return port(node, 0);
     }
