@@ -39,7 +39,7 @@ import org.openjdk.jmh.infra.IterationParams;
  * no other time and is not compiled yet. The warm-up covers them, since the floor is measured with
  * compiled code too.
  */
-@Answers("How fast does a follower that was away catch up, and what do commits notice?")
+@AnswersQuestion("How fast does a follower that was away catch up, and what do commits notice?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)

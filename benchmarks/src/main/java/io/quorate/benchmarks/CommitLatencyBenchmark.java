@@ -32,7 +32,7 @@ import org.openjdk.jmh.infra.IterationParams;
  * ramp: {@code -p rate=10000,50000,100000}. Expect microseconds below the knee, and milliseconds
  * above.
  */
-@Answers("How long does a commit take while commands come at a fixed rate?")
+@AnswersQuestion("How long does a commit take while commands come at a fixed rate?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SampleTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)

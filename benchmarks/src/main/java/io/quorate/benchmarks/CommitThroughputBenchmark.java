@@ -40,7 +40,7 @@ import org.openjdk.jmh.infra.IterationParams;
  * <p>After each iteration all members must have applied the same commands, each exactly once;
  * otherwise there is an error and no score.
  */
-@Answers("How many commands a second does a cluster commit, and how long does each take?")
+@AnswersQuestion("How many commands a second does a cluster commit, and how long does each take?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)

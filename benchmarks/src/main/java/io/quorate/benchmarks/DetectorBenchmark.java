@@ -1,8 +1,8 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.detect.DetectorEntry;
+import io.quorate.benchmarks.detect.ComparedDetector;
+import io.quorate.benchmarks.detect.DisturbanceKind;
 import io.quorate.benchmarks.detect.LiveLeaderWatch;
-import io.quorate.benchmarks.detect.PathCondition;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -28,7 +28,7 @@ import org.openjdk.jmh.infra.Blackhole;
  * a heartbeat interval.
  * Compare with {@code election-timeout}, which does the least.
  */
-@Answers("What does a failure detector cost its duty cycle?")
+@AnswersQuestion("What does a failure detector cost its duty cycle?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -49,8 +49,8 @@ public class DetectorBenchmark {
 
     @Setup(Level.Trial)
     public void begin() {
-        hour = new LiveLeaderWatch(DetectorEntry.ofLabel(contender), PathCondition.ofLabel(weather),
-                seed);
+        hour = new LiveLeaderWatch(ComparedDetector.ofLabel(contender),
+                DisturbanceKind.ofLabel(weather), seed);
     }
 
     @Benchmark

@@ -6,7 +6,7 @@ import io.quorate.benchmarks.trial.ElectionTrial.Cause;
 import io.quorate.benchmarks.trial.ElectionTrial;
 import io.quorate.benchmarks.trial.FailoverTrial;
 import io.quorate.benchmarks.trial.TrialRunner;
-import io.quorate.benchmarks.trial.Warm;
+import io.quorate.benchmarks.trial.WarmupMode;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -39,7 +39,7 @@ import org.openjdk.jmh.runner.IterationType;
  * A cold start waits for a timeout too, after the logs are opened. Each member has a thread of its
  * own, for the reason that {@link FailoverTimeBenchmark} gives.
  */
-@Answers("How long does a cluster need to have a leader again?")
+@AnswersQuestion("How long does a cluster need to have a leader again?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
@@ -72,7 +72,7 @@ public class ElectionLatencyBenchmark extends DetectionParams {
     public void start(final BenchmarkParams params) {
         FailoverTrial.requireMajorityWithoutOne(nodes);
         final Cause why = Cause.ofLabel(cause);
-        final Warm path = Warm.ofLabel(warm);
+        final WarmupMode path = WarmupMode.ofLabel(warm);
         rig = launch(params);
         final ElectionTrial election = new ElectionTrial(rig, why, seed);
         path.warm(rig, election);

@@ -7,7 +7,7 @@ import io.quorate.benchmarks.rig.InjectedFaults;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.benchmarks.trial.FailoverTrial;
 import io.quorate.benchmarks.trial.TrialRunner;
-import io.quorate.benchmarks.trial.Warm;
+import io.quorate.benchmarks.trial.WarmupMode;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -45,7 +45,7 @@ import org.openjdk.jmh.runner.IterationType;
  * <p>Each member has a thread of its own. On one thread, a pause of the machine would let the
  * timeouts of all survivors expire at the same moment.
  */
-@Answers("How long are writes impossible when the leader fails?")
+@AnswersQuestion("How long are writes impossible when the leader fails?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
@@ -80,7 +80,7 @@ public class FailoverTimeBenchmark extends DetectionParams {
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
         FailoverTrial.requireMajorityWithoutOne(nodes);
-        final Warm path = Warm.ofLabel(warm);
+        final WarmupMode path = WarmupMode.ofLabel(warm);
         final Fault struck = FailoverTrial.faultOf(fault);
         final RigConfig config = RigConfig.of(Params.of(params));
         rig = ClusterRig.launch(config, InjectedFaults.of(config, struck));

@@ -3,7 +3,7 @@ package io.quorate.benchmarks;
 import io.quorate.benchmarks.floor.FloorRig;
 import io.quorate.benchmarks.load.RecordedLoop;
 import io.quorate.benchmarks.process.DataDirectory;
-import io.quorate.benchmarks.rig.DriverThread;
+import io.quorate.benchmarks.rig.DriverThreading;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -33,7 +33,7 @@ import org.openjdk.jmh.infra.IterationParams;
  * network too, as {@link CommitThroughputBenchmark} has it by {@code client=network}, and as there
  * {@code driver=own-thread} takes the media driver out of the loop.
  */
-@Answers("How fast could any three-node majority log over Aeron be?")
+@AnswersQuestion("How fast could any three-node majority log over Aeron be?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -66,7 +66,7 @@ public class FloorBenchmark {
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        rig = new FloorRig(transport, payload, legs, DriverThread.ofLabel(driver),
+        rig = new FloorRig(transport, payload, legs, DriverThreading.ofLabel(driver),
                 DataDirectory.parent(dir));
         client = new RecordedLoop("floor", params, rig, window, payload);
     }

@@ -37,7 +37,8 @@ import org.openjdk.jmh.runner.IterationType;
  * shorter still. The timeouts are long, so that no pause of the machine causes an election in the
  * middle of a change.
  */
-@Answers("How long does it take to replace all members, and how wide is the gap in commits?")
+@AnswersQuestion(
+        "How long does it take to replace all members, and how wide is the gap in commits?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)

@@ -39,7 +39,8 @@ import org.openjdk.jmh.infra.IterationParams;
  * lease, and local ones, near {@link ReadHandOffBenchmark}, which hands the same bytes through the
  * same rings and does nothing else. {@link CommitThroughputBenchmark} has what writes cost.
  */
-@Answers("How many reads a second does a member answer at each level, and how long does each take?")
+@AnswersQuestion(
+        "How many reads a second does a member answer at each level, and how long does each take?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)

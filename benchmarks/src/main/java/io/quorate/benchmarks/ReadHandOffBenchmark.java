@@ -25,7 +25,7 @@ import org.openjdk.jmh.infra.IterationParams;
  * {@link ReadBenchmark}: the same client and the same kinds of rings, in one thread, with nothing
  * between them. No read can be faster; batched ones should come near.
  */
-@Answers("How many reads a second could there be if no member had to answer them?")
+@AnswersQuestion("How many reads a second could there be if no member had to answer them?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)

@@ -44,7 +44,7 @@ import org.openjdk.jmh.annotations.Warmup;
  * the killed one led. One shard is the failover of a single group. At the end it prints what a
  * member without load costs.
  */
-@Answers("How long do the shards of a killed member not answer?")
+@AnswersQuestion("How long do the shards of a killed member not answer?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)

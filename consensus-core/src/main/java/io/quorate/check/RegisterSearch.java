@@ -38,7 +38,7 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
     private final List<RegisterEffect> open = new ArrayList<>(); // by place; null: a free place
     private final int[] places;                                  // by operation
     private final BitSet seen = new BitSet();                    // values
-    private PossibleStates states = new PossibleStates();
+    private RegisterSearchStates states = new RegisterSearchStates();
     private int returns;
     private long asked;
     private long maxSteps;
@@ -54,7 +54,7 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
     RegisterSearch(final long initial, final List<Operation<KeyValueCall>> operations) {
         history = new RegisterHistory(initial, operations);
         places = new int[history.events()];
-        states.add(new PossibleState(named(history.numberOf(initial))));
+        states.add(new RegisterSearchState(named(history.numberOf(initial))));
     }
 
     /** The value's number as long as a return depends on it. */
@@ -102,8 +102,8 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
         open.set(place, effect);
         places[operation] = place;
         if (effect.isRead()) {
-            final PossibleStates after = new PossibleStates();
-            for (final PossibleState state : states.all()) {
+            final RegisterSearchStates after = new RegisterSearchStates();
+            for (final RegisterSearchState state : states.all()) {
                 after.add(withReads(state));
             }
             states = after;
@@ -111,12 +111,12 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
     }
 
     /** Keeps only the states in which the operation that has just returned has taken effect. */
-    private PossibleStates onReturn(final int place) {
-        final PossibleStates after = new PossibleStates();
-        final PossibleStates visited = new PossibleStates();
-        final Deque<PossibleState> left = new ArrayDeque<>(states.all());
+    private RegisterSearchStates onReturn(final int place) {
+        final RegisterSearchStates after = new RegisterSearchStates();
+        final RegisterSearchStates visited = new RegisterSearchStates();
+        final Deque<RegisterSearchState> left = new ArrayDeque<>(states.all());
         while (!left.isEmpty() && !isGivenUp) {
-            final PossibleState state = left.pop();
+            final RegisterSearchState state = left.pop();
             if (state.isEffective(place)) {
                 after.add(state.with(place, false));
             } else if (visited.add(state)) {
@@ -130,10 +130,10 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
     }
 
     /** Values that no later return depends on become one. */
-    private PossibleStates forget(final PossibleStates all) {
+    private RegisterSearchStates forget(final RegisterSearchStates all) {
         final int[] kinds = writes.rename(value -> history.valueAfter(returns, value));
-        final PossibleStates after = new PossibleStates();
-        for (final PossibleState state : all.all()) {
+        final RegisterSearchStates after = new RegisterSearchStates();
+        for (final RegisterSearchState state : all.all()) {
             final int value = named(state.value());
             after.add(kinds == null ? state.at(value) : state.rename(kinds).at(value));
         }
@@ -150,7 +150,7 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
     // ---- what can happen next -------------------------------------------------------------------
 
     /** Adds what each open operation makes of a state, with the unanswered writes that it needs. */
-    private void addNext(final PossibleState state, final Deque<PossibleState> to) {
+    private void addNext(final RegisterSearchState state, final Deque<RegisterSearchState> to) {
         for (int place = 0; place < open.size(); place++) {
             final RegisterEffect effect = open.get(place);
             if (effect != null && !state.isEffective(place) && ask()) {
@@ -165,14 +165,14 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
         }
     }
 
-    private PossibleState take(final PossibleState state, final int place) {
+    private RegisterSearchState take(final RegisterSearchState state, final int place) {
         final RegisterEffect effect = open.get(place);
-        final PossibleState after = state.with(place, true);
+        final RegisterSearchState after = state.with(place, true);
         return withReads(effect.isRead() ? after : after.at(named(effect.writes())));
     }
 
-    private PossibleState withReads(final PossibleState state) {
-        PossibleState after = state;
+    private RegisterSearchState withReads(final RegisterSearchState state) {
+        RegisterSearchState after = state;
         for (int place = 0; place < open.size(); place++) {
             final RegisterEffect effect = open.get(place);
             if (effect != null && effect.isRead() && !after.isEffective(place)
@@ -190,13 +190,13 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
      *
      * @param used the state with the writes that come after these
      */
-    private void addWritten(final PossibleState from, final Need need, final PossibleState used,
-            final int place, final Deque<PossibleState> to) {
+    private void addWritten(final RegisterSearchState from, final Need need,
+            final RegisterSearchState used, final int place, final Deque<RegisterSearchState> to) {
         for (int number = 0; number < writes.size(); number++) {
             final UnansweredWrites.Kind kind = writes.kind(number);
             if (kind.writes() == need.value() && writes.isLeft(number, used) && ask()) {
                 seen.set(kind.writes());
-                final PossibleState more = used.use(number);
+                final RegisterSearchState more = used.use(number);
                 if (kind.expects() == RegisterEffect.NONE || kind.expects() == from.value()) {
                     to.push(take(more.at(open.get(place).needs()), place));
                 } else if (!need.includes(kind.expects())) {
@@ -210,8 +210,8 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
      * Adds the states in which an unanswered write has changed the value that an operation did not
      * find.
      */
-    private void addOverwritten(final PossibleState state, final int place,
-            final Deque<PossibleState> to) {
+    private void addOverwritten(final RegisterSearchState state, final int place,
+            final Deque<RegisterSearchState> to) {
         for (int number = 0; number < writes.size(); number++) {
             final UnansweredWrites.Kind kind = writes.kind(number);
             if (kind.writes() != state.value() && writes.isLeft(number, state)

@@ -5,7 +5,8 @@ import java.util.Objects;
 
 /**
  * How far a search has come: which operations are in order already, and what that order led to.
- * Two ways to one node go on alike (Lowe 2017), so that only the first is followed.
+ * Histories that reach the same node have the same continuations (Lowe 2017), so only the first is
+ * searched.
  */
 final class SearchNode {
     private final long[] ordered;

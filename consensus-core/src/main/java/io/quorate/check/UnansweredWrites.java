@@ -49,7 +49,7 @@ final class UnansweredWrites {
     }
 
     /** Whether one of that kind is left that has not taken effect. */
-    boolean isLeft(final int number, final PossibleState state) {
+    boolean isLeft(final int number, final RegisterSearchState state) {
         return state.used(number) < called.get(number);
     }
 

@@ -10,7 +10,7 @@ import io.quorate.security.Right;
  * @param asked  the members that the client asks, and what they last said
  * @param target the member that was asked last
  */
-record CallExceptions(CallKind kind, Reply reply, AskedMembers asked, int target) {
+record CallExceptions(CallKind kind, Reply reply, MemberAnswerLog asked, int target) {
     /** The exception; {@code isClosed} tells whether the client was closed before the answer. */
     ClientException exception(final boolean isClosed) {
         return switch (outcome(isClosed)) {

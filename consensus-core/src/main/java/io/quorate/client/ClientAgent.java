@@ -26,7 +26,7 @@ final class ClientAgent implements Agent {
     private final ManyToOneConcurrentArrayQueue<Call> submitted;
     private final ArrayDeque<Call> offered = new ArrayDeque<>();
     private final CallPool pool;                 // null unless there is a listener
-    private final AskedMembers asked;
+    private final MemberAnswerLog asked;
     private final ClusterConnection connection;
     private final Consumer<Call> take;
     private final String name;
@@ -48,7 +48,7 @@ final class ClientAgent implements Agent {
         name = "quorate-client-" + settings.clusterId();
         workedNs = clock.nanoTime();
         pool = listener == null ? null : new CallPool(2 * settings.window(), listener);
-        asked = new AskedMembers(settings, channel, clock);
+        asked = new MemberAnswerLog(settings, channel, clock);
         connection = new ClusterConnection(channel, settings, asked, workedNs);
         take = connection::add;
         submitted = new ManyToOneConcurrentArrayQueue<>(queue);

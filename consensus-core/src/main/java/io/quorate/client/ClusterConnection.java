@@ -24,7 +24,7 @@ final class ClusterConnection {
 
     private final Channel channel;
     private final ClientSettings settings;
-    private final AskedMembers asked;
+    private final MemberAnswerLog asked;
     private final ClientRequest request;
     private final SessionlessCalls sessionless;
     private final ClientEffort effort = new ClientEffort();
@@ -40,7 +40,7 @@ final class ClusterConnection {
     private long targetRound = 1;        // the round in which the target was chosen
 
     ClusterConnection(final Channel channel, final ClientSettings settings,
-            final AskedMembers asked, final long nowNs) {
+            final MemberAnswerLog asked, final long nowNs) {
         this.channel = channel;
         this.asked = asked;
         this.settings = settings;

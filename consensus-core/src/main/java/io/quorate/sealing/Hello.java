@@ -9,7 +9,7 @@ import org.agrona.DirectBuffer;
 
 /** The first message of a handshake for one of the responder's keys, at the initiator. */
 final class Hello {
-    private final Route route;
+    private final HandshakeParties route;
     private final TrustedKey responder;
     private final NoiseHandshake handshake;
     private final int keyId;
@@ -20,7 +20,8 @@ final class Hello {
     }
 
     /** Computes it, which takes up to a millisecond. */
-    Hello(final Route route, final OwnKey own, final TrustedKey responder, final byte[] payload) {
+    Hello(final HandshakeParties route, final OwnKey own, final TrustedKey responder,
+            final byte[] payload) {
         this.route = route;
         this.responder = responder;
         final OwnKey ephemeral = OwnKey.generate();

@@ -28,7 +28,7 @@ public final class Initiator {
     private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
 
     private final Sealing sealing;
-    private final Route route;
+    private final HandshakeParties route;
     private final byte[] payload;
     private final List<Hello> unrefused = new ArrayList<>();
     private List<Hello> hellos = List.of();
@@ -49,7 +49,7 @@ public final class Initiator {
     private long keyedNs;
 
     /** For a new stream. The payload is sealed into each HELLO, and may be played again. */
-    public Initiator(final Sealing sealing, final Route route, final byte[] payload,
+    public Initiator(final Sealing sealing, final HandshakeParties route, final byte[] payload,
             final long nowNs) {
         this.sealing = sealing;
         this.route = route;

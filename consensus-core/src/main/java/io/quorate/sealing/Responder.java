@@ -17,11 +17,11 @@ public final class Responder {
     private static final int NOTICES_MAX = 4;
 
     private final Sealing sealing;
-    private final Route route;
+    private final HandshakeParties route;
     private final String address;
     private final ArrayDeque<DirectBuffer> notices = new ArrayDeque<>(NOTICES_MAX);
-    private CompletableFuture<Answer> computing;
-    private Answer pending;                      // answered; no frame under its keys has come yet
+    private CompletableFuture<HandshakeAnswer> computing;
+    private HandshakeAnswer pending;               // answered; no frame under its keys has come yet
     private boolean isAnswerDue;
     private boolean isAnswerRepeated;
     private SessionKeys keys;
@@ -32,7 +32,7 @@ public final class Responder {
     private long noticeAtNs;
 
     /** For the stream of that route, which comes from that address. */
-    public Responder(final Sealing sealing, final Route route, final String address,
+    public Responder(final Sealing sealing, final HandshakeParties route, final String address,
             final long nowNs) {
         this.sealing = sealing;
         this.route = route;
@@ -99,7 +99,8 @@ public final class Responder {
             isAnswerRepeated = true;
         } else {
             final byte[] hello = Envelope.bodyOf(frame, offset, length);
-            computing = sealing.compute(route, () -> new Answer(sealing, route, keyId, hello));
+            computing = sealing.compute(route, () -> new HandshakeAnswer(sealing, route, keyId,
+                    hello));
         }
     }
 
@@ -117,7 +118,7 @@ public final class Responder {
     /** Takes a computed answer, drops keys that are no longer listed, and sends notices. */
     public void tend(final long nowNs, final FrameSink toInitiator) {
         if (computing != null && computing.isDone()) {
-            final Answer answer = computing.join();
+            final HandshakeAnswer answer = computing.join();
             computing = null;
             onComputed(answer, nowNs);
         }
@@ -140,7 +141,7 @@ public final class Responder {
         }
     }
 
-    private void onComputed(final Answer answer, final long nowNs) {
+    private void onComputed(final HandshakeAnswer answer, final long nowNs) {
         if (answer.keys != null && (keys == null || isOfSamePeer(answer.keys))) {
             pending = answer;
             isAnswerDue = true;

@@ -141,7 +141,7 @@ public final class Sealing {
     }
 
     /** Computes a step of a handshake on another thread. */
-    <T> CompletableFuture<T> compute(final Route route, final Supplier<T> step) {
+    <T> CompletableFuture<T> compute(final HandshakeParties route, final Supplier<T> step) {
         final CompletableFuture<T> result = CompletableFuture.supplyAsync(step,
                 route.isOfClient() ? environment.ofClients() : environment.ofMembers());
         final CompletableFuture<T> unused =

@@ -11,7 +11,9 @@ final class SessionKeys {
     private final int peerId;
     private TrustedKey peer;
 
-    /** For a peer that speaks as the member {@code peerId}, or as a {@link Route#CLIENT}. */
+    /**
+     * For a peer that speaks as the member {@code peerId}, or as a {@link HandshakeParties#CLIENT}.
+     */
     SessionKeys(final int keyId, final byte[] sendingKey, final byte[] receivingKey,
             final TrustedKey peer, final int peerId) throws GeneralSecurityException {
         sending = new FrameCipher(keyId, sendingKey);
@@ -28,7 +30,8 @@ final class SessionKeys {
     /** The keys with their peer's line of that list; null if the list does not allow them. */
     static SessionKeys ifListed(final SessionKeys keys, final KeyList list) {
         final TrustedKey listed = keys == null ? null : list.find(keys.peer.key());
-        if (listed == null || keys.peerId != Route.CLIENT && listed.memberId() != keys.peerId) {
+        if (listed == null || keys.peerId != HandshakeParties.CLIENT
+                && listed.memberId() != keys.peerId) {
             return null;
         }
         keys.peer = listed;

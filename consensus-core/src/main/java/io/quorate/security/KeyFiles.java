@@ -41,7 +41,7 @@ final class KeyFiles {
 
     private static String read(final Path file, final Set<PosixFilePermission> forbidden,
             final String otherwise) {
-        if (file.toString().contains(KeyText.PRIVATE)) {
+        if (file.toString().contains(KeyTextFormat.PRIVATE)) {
             throw new KeyException("a private key stands in place of a file's name; name its file");
         }
         try {

@@ -21,11 +21,11 @@ public final class Keyring {
     private final SecurityMode members;
     private final SecurityMode clients;
     private final OwnKey own;                            // null if off
-    private final CurrentList current;                   // null if off
+    private final CurrentKeyList current;                   // null if off
     private final LinkNumbers linkNumbers = new LinkNumbers();
 
     private Keyring(final SecurityMode members, final SecurityMode clients, final OwnKey own,
-            final CurrentList current) {
+            final CurrentKeyList current) {
         this.members = members;
         this.clients = clients;
         this.own = own;
@@ -39,7 +39,7 @@ public final class Keyring {
      */
     public static Keyring of(final SecurityMode mode, final OwnKey own, final KeyList list) {
         return mode == SecurityMode.OFF ? OFF
-                : new Keyring(mode, mode, Objects.requireNonNull(own), new CurrentList(list));
+                : new Keyring(mode, mode, Objects.requireNonNull(own), new CurrentKeyList(list));
     }
 
     /**
@@ -50,7 +50,7 @@ public final class Keyring {
      */
     public static Keyring load(final SecurityMode mode, final Path ownKey, final Path list) {
         return mode == SecurityMode.OFF ? OFF
-                : new Keyring(mode, mode, OwnKey.load(ownKey), new CurrentList(list));
+                : new Keyring(mode, mode, OwnKey.load(ownKey), new CurrentKeyList(list));
     }
 
     /**

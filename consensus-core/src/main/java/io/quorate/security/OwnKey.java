@@ -25,21 +25,21 @@ public final class OwnKey {
 
     private OwnKey(final byte[] secret) {
         this.secret = secret;
-        final byte[] basePoint = new byte[KeyText.KEY_BYTES];
+        final byte[] basePoint = new byte[KeyTextFormat.KEY_BYTES];
         basePoint[0] = BASE_POINT;
         publicKey = PeerKey.of(agree(basePoint));
     }
 
     /** Draws a new key. */
     public static OwnKey generate() {
-        final byte[] secret = new byte[KeyText.KEY_BYTES];
+        final byte[] secret = new byte[KeyTextFormat.KEY_BYTES];
         new SecureRandom().nextBytes(secret);
         return new OwnKey(secret);
     }
 
     /** The key with those 32 secret bytes, in the order of RFC 7748. */
     public static OwnKey of(final byte[] secret) {
-        return new OwnKey(KeyText.copyOf(secret));
+        return new OwnKey(KeyTextFormat.copyOf(secret));
     }
 
     /**
@@ -51,7 +51,7 @@ public final class OwnKey {
         final List<String> lines = text.lines().map(String::strip)
                 .filter(line -> !line.isEmpty() && !line.startsWith("#")).toList();
         final byte[] secret =
-                lines.size() == 1 ? KeyText.parse(KeyText.PRIVATE, lines.get(0)) : null;
+                lines.size() == 1 ? KeyTextFormat.parse(KeyTextFormat.PRIVATE, lines.get(0)) : null;
         if (secret == null) {
             throw new KeyException("this is no private key; make one by `quorate keygen FILE`");
         }
@@ -79,7 +79,8 @@ public final class OwnKey {
      */
     public void store(final Path file) {
         KeyFiles.writeSecret(file, "# A private key of Quorate: keep it secret. Its public key is\n"
-                + "# " + publicKey + "\n" + KeyText.format(KeyText.PRIVATE, secret) + "\n");
+                + "# " + publicKey + "\n" + KeyTextFormat.format(KeyTextFormat.PRIVATE, secret)
+                + "\n");
     }
 
     /** The key that others put on their lists. */
@@ -93,7 +94,7 @@ public final class OwnKey {
      * @throws IllegalArgumentException if the public key is a point of small order
      */
     public byte[] agree(final byte[] theirs) {
-        final byte[] littleEndian = KeyText.copyOf(theirs);
+        final byte[] littleEndian = KeyTextFormat.copyOf(theirs);
         final byte[] bigEndian = new byte[littleEndian.length];
         for (int i = 0; i < bigEndian.length; i++) {
             bigEndian[i] = littleEndian[littleEndian.length - 1 - i];

@@ -12,7 +12,7 @@ public final class PeerKey {
 
     /** The key with those 32 bytes, in the order of RFC 7748. */
     public static PeerKey of(final byte[] bytes) {
-        return new PeerKey(KeyText.copyOf(bytes));
+        return new PeerKey(KeyTextFormat.copyOf(bytes));
     }
 
     /**
@@ -21,11 +21,12 @@ public final class PeerKey {
      * @throws KeyException if it is no public key
      */
     public static PeerKey parse(final String text) {
-        final byte[] bytes = KeyText.parse(KeyText.PUBLIC, text);
+        final byte[] bytes = KeyTextFormat.parse(KeyTextFormat.PUBLIC, text);
         if (bytes == null) {
-            throw new KeyException(text.startsWith(KeyText.PRIVATE)
+            throw new KeyException(text.startsWith(KeyTextFormat.PRIVATE)
                     ? "this is a private key; remove it, and use the line that keygen printed"
-                    : "this is no public key; one is " + KeyText.PUBLIC + " and 43 characters, as"
+                    : "this is no public key; one is " + KeyTextFormat.PUBLIC
+                            + " and 43 characters, as"
                             + " keygen prints it");
         }
         return new PeerKey(bytes);
@@ -49,6 +50,6 @@ public final class PeerKey {
     /** Its kind and its bytes, as in a list of keys. */
     @Override
     public String toString() {
-        return KeyText.format(KeyText.PUBLIC, bytes);
+        return KeyTextFormat.format(KeyTextFormat.PUBLIC, bytes);
     }
 }

@@ -129,7 +129,7 @@ public final class ShardedNode implements AutoCloseable {
         return new ShardLoop.Group(node, transport.inputOf(groupId), upkeep);
     }
 
-    /** The groups, by their shards. They run already; call neither {@code doWork} nor close. */
+    /** One running node per shard, in their order. Call neither {@code doWork} nor close on it. */
     public List<RaftNode> shards() {
         return nodes;
     }

@@ -122,6 +122,6 @@ class ForeignClusterTest {
                 Map.of(1, "a:1", 2, "b:2", 3, "c:3"), "", Map.of(), 1, 1, 1, 1, 1, 1, true);
         return new CallExceptions(CallKind.COMMAND,
                 Reply.of(Outcome.INDETERMINATE, 0, 0, new byte[0]),
-                new AskedMembers(settings, channel, () -> 0), 1).exception(false).getMessage();
+                new MemberAnswerLog(settings, channel, () -> 0), 1).exception(false).getMessage();
     }
 }

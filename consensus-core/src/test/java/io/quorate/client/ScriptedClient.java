@@ -26,7 +26,7 @@ abstract class ScriptedClient {
     ClusterConnection connect(final boolean retriesOverload) {
         final ClientSettings settings = settings(retriesOverload);
         return new ClusterConnection(script, settings,
-                new AskedMembers(settings, script, () -> nowNs), nowNs);
+                new MemberAnswerLog(settings, script, () -> nowNs), nowNs);
     }
 
     static ClientSettings settings(final boolean retriesOverload) {

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
-import io.quorate.node.cycle.IdleWait;
+import io.quorate.node.cycle.IdleWaitPolicy;
 import io.quorate.port.Durability;
 import io.quorate.port.ForwardingLog;
 import io.quorate.port.LogStorage;
@@ -138,7 +138,8 @@ class BetweenCyclesTest {
         @Override
         public long durableIndex() {
             if (isFailing && StackWalker.getInstance().walk(frames -> frames
-                    .anyMatch(frame -> frame.getClassName().equals(IdleWait.class.getName())))) {
+                    .anyMatch(frame -> frame.getClassName()
+                            .equals(IdleWaitPolicy.class.getName())))) {
                 throw error;
             }
             return super.durableIndex();

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Properties of the parsers of sealed streams: whatever is done to a frame, nothing changes. */
 class BadFramesTest {
     private static final ClusterKeys KEYS = new ClusterKeys();
-    private static final Route ROUTE = new Route(7, 1, 2, 0, 99);
+    private static final HandshakeParties ROUTE = new HandshakeParties(7, 1, 2, 0, 99);
 
     private final StreamEnds ends =
             new StreamEnds(KEYS.ofMember(1, REQUIRED), KEYS.ofMember(2, REQUIRED), ROUTE);

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Member 1 calls member 2. */
 class SealedStreamTest {
     private static final ClusterKeys KEYS = new ClusterKeys();
-    private static final Route ROUTE = new Route(7, 1, 2, 0, 99);
+    private static final HandshakeParties ROUTE = new HandshakeParties(7, 1, 2, 0, 99);
 
     private final Keyring one = KEYS.ofMember(1, REQUIRED);
     private final Keyring two = KEYS.ofMember(2, REQUIRED);
@@ -92,15 +92,16 @@ class SealedStreamTest {
         assertEquals(List.of("still"), ends.received);
     }
 
-    static Stream<Route> otherRoutes() {
-        return Stream.of(new Route(8, 1, 2, 0, 99), new Route(7, 3, 2, 0, 99),
-                new Route(7, Route.CLIENT, 2, 0, 99), new Route(7, 1, 3, 0, 99),
-                new Route(7, 1, 2, 1, 99), new Route(7, 1, 2, 0, 100));
+    static Stream<HandshakeParties> otherRoutes() {
+        return Stream.of(new HandshakeParties(8, 1, 2, 0, 99), new HandshakeParties(7, 3, 2, 0, 99),
+                new HandshakeParties(7, HandshakeParties.CLIENT, 2, 0, 99),
+                new HandshakeParties(7, 1, 3, 0, 99),
+                new HandshakeParties(7, 1, 2, 1, 99), new HandshakeParties(7, 1, 2, 0, 100));
     }
 
     @ParameterizedTest
     @MethodSource("otherRoutes")
-    void aHandshakeHoldsOnlyForItsClusterItsEndsAndItsStream(final Route other) {
+    void aHandshakeHoldsOnlyForItsClusterItsEndsAndItsStream(final HandshakeParties other) {
         ends.respondAs(other);
         ends.run(100);
 

@@ -30,7 +30,7 @@ final class StreamEnds {
     long calledSleptMs;
     int computed;
 
-    StreamEnds(final Keyring ofInitiator, final Keyring ofResponder, final Route route) {
+    StreamEnds(final Keyring ofInitiator, final Keyring ofResponder, final HandshakeParties route) {
         calling = new Sealing(ofInitiator, new TransportCounters(), new Sealing.Environment(
                 computations::add, computations::add, () -> nowNs / 1_000_000 + callerSleptMs,
                 () -> {}, warnings::add));
@@ -42,7 +42,7 @@ final class StreamEnds {
     }
 
     /** Replaces the responder, as a new image of the stream does. */
-    void respondAs(final Route route) {
+    void respondAs(final HandshakeParties route) {
         responder = new Responder(called, route, "127.0.0.1:7", nowNs);
     }
 

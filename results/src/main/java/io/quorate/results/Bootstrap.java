@@ -30,12 +30,12 @@ public final class Bootstrap {
     }
 
     /** Repeats the experiment many times, each time with forks and trials drawn from the sample. */
-    public Replicates draw(final Resampler sample) {
+    public BootstrapReplicates draw(final Resampler sample) {
         final SplittableRandom own = random.split();
         final double[] drawn = new double[count];
         for (int i = 0; i < count; i++) {
             drawn[i] = sample.resample(own);
         }
-        return new Replicates(sample.estimate(), sample.forks(), drawn);
+        return new BootstrapReplicates(sample.estimate(), sample.forks(), drawn);
     }
 }

@@ -33,7 +33,7 @@ final class Checksums {
                 }
             }
         }
-        WholeFile.replace(run.resolve(FILE), String.join("\n", lines) + "\n");
+        AtomicFileWriter.replace(run.resolve(FILE), String.join("\n", lines) + "\n");
     }
 
     /** Refuses a run of which a file is missing or no longer as the run wrote it. */

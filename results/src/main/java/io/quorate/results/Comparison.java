@@ -31,7 +31,7 @@ public record Comparison(
         SortedMap<String, String> onlyOfA,
         SortedMap<String, String> onlyOfB,
         List<ComparisonRow> rows,
-        List<ShareRow> shares,
+        List<SplitVoteShareRow> shares,
         List<String> notes,
         Options options) {
 
@@ -74,7 +74,7 @@ public record Comparison(
 
         private boolean isAbout(final ComparisonRow row, final List<ComparisonRow> all) {
             return headlines.isEmpty()
-                    ? row.isMainMedian() && !FloorControl.isOfMachine(row, all)
+                    ? row.isMainMedian() && !FloorRelativeComparison.isOfMachine(row, all)
                     : headlines.stream().anyMatch(row::isCalled);
         }
 
@@ -107,7 +107,8 @@ public record Comparison(
         final boolean isInTurns = isInTurns(a, b);
         matcher.pairs().forEach(pair -> compare(pair, options, isInTurns, rows, notes));
         if (!isInTurns && !a.path().equals(b.path())) {
-            final List<ComparisonRow.Unjudged> byFloor = new FloorControl(matcher.pairs()).rows();
+            final List<ComparisonRow.Unjudged> byFloor =
+                    new FloorRelativeComparison(matcher.pairs()).rows();
             rows.addAll(byFloor);
             notes.add(obstacles.size(), notInTurns(a, b) + (byFloor.isEmpty()
                     ? "; a floor in both runs (quorate run 'Floor|CommitThroughput') would tell"
@@ -118,8 +119,8 @@ public record Comparison(
         return new Comparison(
                 a, b, matcher.common(), settings(a, b, matcher.differing(true)),
                 settings(b, a, matcher.differing(false)),
-                judge(rows, options), ShareRow.of(a, b, matcher.pairs()), List.copyOf(notes),
-                options);
+                judge(rows, options), SplitVoteShareRow.of(a, b, matcher.pairs()),
+                List.copyOf(notes), options);
     }
 
     /** Whether a fork of one ran after a fork of the other, as {@code quorate compare} does. */
@@ -218,9 +219,9 @@ public record Comparison(
     }
 
     private static String few(final String side, final Series series, final Quantile quantile) {
-        final Scale scale = Scale.of(series.metric().unit(), quantile.max());
+        final DisplayUnit scale = DisplayUnit.of(series.metric().unit(), quantile.max());
         return quantile.isSupported() ? "" : side + " " + quantile.reason() + ", max "
-                + Figures.of(scale.from(quantile.max())) + " " + scale.symbol();
+                + FigureFormat.of(scale.from(quantile.max())) + " " + scale.symbol();
     }
 
     private static String describe(final Series series) {

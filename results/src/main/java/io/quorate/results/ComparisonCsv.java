@@ -19,7 +19,7 @@ public final class ComparisonCsv {
         for (final ComparisonRow row : comparison.rows()) {
             out.append(Csv.join(List.of(
                     row.benchmark(), Series.text(row.key()), row.metric().name(), row.statistic(),
-                    Scale.of(row.metric().unit(), 1).symbol(),
+                    DisplayUnit.of(row.metric().unit(), 1).symbol(),
                     figure(row.a().figure().estimate()), figure(row.a().figure().low()),
                     figure(row.a().figure().high()), Integer.toString(row.a().forks()),
                     Long.toString(row.a().n()),

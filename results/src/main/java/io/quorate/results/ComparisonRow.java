@@ -52,7 +52,7 @@ public record ComparisonRow(
     static final int ENOUGH_FORKS = 5;
     /** By forks and divisor: each takes a search for a root, and a row asks for up to a hundred. */
     private static final Map<List<Integer>, Double> REACHES = new ConcurrentHashMap<>();
-    private static final double TAIL = (1 - Replicates.CONFIDENCE) / 2;
+    private static final double TAIL = (1 - BootstrapReplicates.CONFIDENCE) / 2;
 
     /**
      * A row whose verdict is still to come.
@@ -99,8 +99,8 @@ public record ComparisonRow(
     private static Unjudged bootstrapped(final SortedMap<String, String> key, final Series a,
             final Series b, final double q, final Comparison.Options options) {
         final Bootstrap bootstrap = new Bootstrap(options.seed());
-        final Replicates ofA = bootstrap.draw(a.observations().resampler(q));
-        final Replicates ofB = bootstrap.draw(b.observations().resampler(q));
+        final BootstrapReplicates ofA = bootstrap.draw(a.observations().resampler(q));
+        final BootstrapReplicates ofB = bootstrap.draw(b.observations().resampler(q));
         final Interval ratio = ofB.ratioTo(ofA);
         return new Unjudged(new ComparisonRow(a.title(), key, a.metric(), q,
                 Side.of(a, ofA.interval()), Side.of(b, ofB.interval()), ratio,

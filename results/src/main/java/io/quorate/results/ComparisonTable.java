@@ -109,7 +109,7 @@ public final class ComparisonTable {
 
     private static List<String> cells(final ComparisonRow row, final boolean keyed,
             final boolean isHeadline) {
-        final Scale scale = Scale.of(row.metric().unit(), row.a().figure().estimate());
+        final DisplayUnit scale = DisplayUnit.of(row.metric().unit(), row.a().figure().estimate());
         final List<String> cells = new ArrayList<>();
         cells.add(isHeadline ? "*" : "");
         cells.add(row.benchmark());
@@ -120,21 +120,22 @@ public final class ComparisonTable {
         cells.add(scale.symbol());
         cells.add(figure(row.a(), scale));
         cells.add(figure(row.b(), scale));
-        cells.add(Figures.ratio(row.ratio().estimate()));
-        cells.add(Figures.ratio(row.ratio().low()) + " .. " + Figures.ratio(row.ratio().high()));
+        cells.add(FigureFormat.ratio(row.ratio().estimate()));
+        cells.add(FigureFormat.ratio(row.ratio().low()) + " .. "
+                + FigureFormat.ratio(row.ratio().high()));
         cells.add(sizes(row));
         cells.add(verdict(row));
         return cells;
     }
 
     /** The figure of a single fork has no margin. */
-    private static String figure(final ComparisonRow.Side side, final Scale scale) {
+    private static String figure(final ComparisonRow.Side side, final DisplayUnit scale) {
         final Interval figure = side.figure();
-        final String shown = Figures.of(scale.from(figure.estimate()));
+        final String shown = FigureFormat.of(scale.from(figure.estimate()));
         final double margin = Math.max(
                 figure.high() - figure.estimate(), figure.estimate() - figure.low());
         return side.forks() < 2 || !(figure.estimate() > 0)
-                ? shown : shown + " +-" + Figures.percent(margin / figure.estimate());
+                ? shown : shown + " +-" + FigureFormat.percent(margin / figure.estimate());
     }
 
     private static String sizes(final ComparisonRow row) {
@@ -167,7 +168,7 @@ public final class ComparisonTable {
     private static String legend(final Comparison comparison) {
         return "*: a headline. Different: of tables without any difference, one in 20 calls a"
                 + " headline different\n(Holm), and one in 20 a detail. Equivalent: the whole"
-                + " interval lies within " + Figures.percent(comparison.options().effect())
+                + " interval lies within " + FigureFormat.percent(comparison.options().effect())
                 + ".\nIntervals: Student's t on the logarithms of the forks' figures; where a fork"
                 + " has too few\nobservations for one, a bootstrap over forks, then trials.\n";
     }

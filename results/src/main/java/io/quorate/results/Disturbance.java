@@ -10,8 +10,8 @@ import java.util.TreeSet;
  * disturbed sample is flagged, and kept.
  *
  * @param durationNs  how long the sample took.
- * @param host        {@code steal_percent} and the pressures, as {@link Noise} counts them; what
- *                    the host does not count, or was not asked for, is absent.
+ * @param host        {@code steal_percent} and the pressures, as {@link HostNoiseSnapshot} counts
+ *                    them; what the host does not count, or was not asked for, is absent.
  * @param switches    how often a thread of the JVM had to give way; -1 if it was not asked for.
  * @param gcNs        time in garbage collections, to the millisecond.
  * @param jitNs       time in the compiler's threads, to the millisecond.

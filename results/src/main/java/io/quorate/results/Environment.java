@@ -82,7 +82,7 @@ public record Environment(Map<String, Map<String, String>> sections) {
     /** Writes {@code env.json} and {@code env.txt}. */
     void write(final Path directory) {
         Json.write(directory.resolve("env.json"), sections);
-        WholeFile.replace(directory.resolve("env.txt"), text());
+        AtomicFileWriter.replace(directory.resolve("env.txt"), text());
     }
 
     static Environment read(final Path directory) {

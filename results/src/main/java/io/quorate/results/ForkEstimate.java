@@ -15,7 +15,7 @@ import org.apache.commons.statistics.distribution.TDistribution;
  */
 public record ForkEstimate(double log, double variance, double freedom) {
     private static final int PAIRS_MIN = 4;
-    private static final double TAIL = (1 - Replicates.CONFIDENCE) / 2;
+    private static final double TAIL = (1 - BootstrapReplicates.CONFIDENCE) / 2;
 
     /** Estimates a figure from the measurements of one or more forks. */
     public static ForkEstimate of(final double... forks) {

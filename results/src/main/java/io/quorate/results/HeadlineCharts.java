@@ -16,12 +16,12 @@ final class HeadlineCharts {
 
     List<ReportChart> all() {
         final Map<String, List<Map<String, Object>>> bars = new LinkedHashMap<>();
-        final Map<String, Scale> scales = new LinkedHashMap<>();
+        final Map<String, DisplayUnit> scales = new LinkedHashMap<>();
         for (final RecordedRun run : runs) {
             for (final Series series : run.series()) {
                 if (series.metric().isAverage() || series.metric().quantiles().size() > 1) {
                     final String title = series.title() + " " + series.metric().name();
-                    final Scale scale = scales.computeIfAbsent(title, first -> Scale.of(
+                    final DisplayUnit scale = scales.computeIfAbsent(title, first -> DisplayUnit.of(
                             series.metric().unit(), series.observations().quantile(0.5)));
                     bars.computeIfAbsent(title, first -> new ArrayList<>())
                             .add(bar(run, series, scale));
@@ -39,7 +39,7 @@ final class HeadlineCharts {
     }
 
     private Map<String, Object> bar(final RecordedRun run, final Series series,
-            final Scale scale) {
+            final DisplayUnit scale) {
         final Map<String, Object> bar = new LinkedHashMap<>();
         final String name = (ReportText.name(runs, run)
                 + ReportText.varying(run, series.benchmark(), series.params())).strip();

@@ -59,7 +59,7 @@ public final class Histograms {
                 interval,
                 NANOS_PER_MILLI);
         log.close();
-        WholeFile.append(hlog, text.toString(StandardCharsets.UTF_8));
+        AtomicFileWriter.append(hlog, text.toString(StandardCharsets.UTF_8));
     }
 
     private static boolean isWithoutHeader(final Path hlog) {
@@ -82,7 +82,7 @@ public final class Histograms {
         final PrintStream out = new PrintStream(text, false, StandardCharsets.UTF_8);
         histogram.outputPercentileDistribution(out, TICKS_PER_HALF_DISTANCE, NANOS_PER_MICRO);
         out.flush();
-        WholeFile.replace(hgrm, text.toString(StandardCharsets.UTF_8));
+        AtomicFileWriter.replace(hgrm, text.toString(StandardCharsets.UTF_8));
     }
 
     /**
@@ -94,7 +94,7 @@ public final class Histograms {
         Files.deleteIfExists(hlog);
         final Histogram all = new Histogram(3);
         forks.forEach((log, fork) -> {
-            WholeFile.append(hlog, FORK + fork + "]\n");
+            AtomicFileWriter.append(hlog, FORK + fork + "]\n");
             intervals(log).forEach(interval -> {
                 append(hlog, interval);
                 all.add((AbstractHistogram) interval);

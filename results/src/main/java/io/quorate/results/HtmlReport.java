@@ -80,7 +80,7 @@ public final class HtmlReport {
                 .replace("/*CHARTS*/", charts())
                 .replace("/*SCRIPT*/", resource("/io/quorate/results/report.js"))
                 .replace("/*DATA*/", Json.text(page).replace("<", "\\u003c"));
-        WholeFile.replace(file, html);
+        AtomicFileWriter.replace(file, html);
     }
 
     /** The chart library, as it came. */

@@ -59,7 +59,7 @@ public record IterationNoise(String benchmark, SortedMap<String, String> params,
 
     static void append(final Path file, final IterationNoise row) {
         final String head = Files.exists(file) ? "" : HEADER + "\n";
-        WholeFile.append(file, head + row.line() + "\n");
+        AtomicFileWriter.append(file, head + row.line() + "\n");
     }
 
     private String line() {

@@ -106,7 +106,8 @@ public final class JmhJson {
         };
     }
 
-    private Values values(final JsonNode rawData, final double factor, final String benchmark) {
+    private SingleValueObservations values(final JsonNode rawData, final double factor,
+            final String benchmark) {
         final List<double[]> forks = new ArrayList<>();
         for (final JsonNode fork : rawData) {
             final double[] values = new double[fork.size()];
@@ -120,10 +121,11 @@ public final class JmhJson {
         if (forks.isEmpty()) {
             throw foreign(benchmark + " has no rawData");
         }
-        return new Values(forks);
+        return new SingleValueObservations(forks);
     }
 
-    private Counts counts(final JsonNode rawData, final double factor, final String benchmark) {
+    private HistogramObservations counts(final JsonNode rawData, final double factor,
+            final String benchmark) {
         final List<List<SortedMap<Double, Long>>> forks = new ArrayList<>();
         for (final JsonNode fork : rawData) {
             final List<SortedMap<Double, Long>> iterations = new ArrayList<>();
@@ -139,7 +141,7 @@ public final class JmhJson {
         if (forks.isEmpty()) {
             throw foreign(benchmark + " has no rawDataHistogram");
         }
-        return new Counts(forks);
+        return new HistogramObservations(forks);
     }
 
     /** Reads a histogram from an array of {@code [value, count]} pairs. */

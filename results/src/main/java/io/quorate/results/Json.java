@@ -58,7 +58,7 @@ final class Json {
 
     static void write(final Path file, final Object value) {
         try {
-            WholeFile.replace(file, MAPPER.writeValueAsString(value) + "\n");
+            AtomicFileWriter.replace(file, MAPPER.writeValueAsString(value) + "\n");
         } catch (final JsonProcessingException e) {
             throw new IllegalStateException("records, maps and numbers are always JSON", e);
         }

@@ -68,7 +68,7 @@ final class LatencyLogReader {
         final SortedMap<String, String> params = params(words);
         params.replaceAll(typed.getOrDefault(name, Map.of())::getOrDefault);
         return forks.isEmpty() ? null : new Series(words[0], params, Metric.latency(),
-                new Counts(List.copyOf(forks.values())));
+                new HistogramObservations(List.copyOf(forks.values())));
     }
 
     /** Parses the parameters from a name such as {@code commit_nodes=3_window=64}. */

@@ -24,12 +24,12 @@ public final class NoiseMeter {
 
     /** All that has been counted up to a moment. */
     public static final class Moment {
-        private final Noise host;
+        private final HostNoiseSnapshot host;
         private final long switches;
         private final long gcMs;
         private final long jitMs;
 
-        private Moment(final Noise host, final long switches) {
+        private Moment(final HostNoiseSnapshot host, final long switches) {
             this.host = host;
             this.switches = switches;
             gcMs = gcMs();
@@ -48,12 +48,12 @@ public final class NoiseMeter {
 
     /** Takes a full reading, which costs about a millisecond. */
     public Moment now() {
-        return new Moment(Noise.now(), switches());
+        return new Moment(HostNoiseSnapshot.now(), switches());
     }
 
     /** Takes a reading without pressure and context switches, which costs about 0.1 ms. */
     public Moment briefly() {
-        final Noise noise = Noise.stealAlone();
+        final HostNoiseSnapshot noise = HostNoiseSnapshot.stealAlone();
         return new Moment(noise, -1);
     }
 

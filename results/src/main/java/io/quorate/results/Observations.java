@@ -1,7 +1,7 @@
 package io.quorate.results;
 
 /** Everything that a run observed of one metric: forks, and in each fork its observations. */
-public sealed interface Observations permits Values, Counts {
+public sealed interface Observations permits SingleValueObservations, HistogramObservations {
     /** How many JVMs observed, at least 1. */
     int forks();
 

@@ -107,16 +107,16 @@ public record Plot(String id, String title, String note, String xAxis, List<Pane
     private static String cell(final Panel panel, final String name, final double x) {
         return panel.curves.getOrDefault(name, List.of()).stream().filter(point -> point.x == x)
                 .findFirst().map(point -> point.isFailed ? "FAILED"
-                        : Figures.of(point.y.estimate()) + (point.hasInterval()
-                                ? " (" + Figures.of(point.y.low()) + " to "
-                                        + Figures.of(point.y.high()) + ")" : ""))
+                        : FigureFormat.of(point.y.estimate()) + (point.hasInterval()
+                                ? " (" + FigureFormat.of(point.y.low()) + " to "
+                                        + FigureFormat.of(point.y.high()) + ")" : ""))
                 .orElse("-");
     }
 
     /** Writes it as {@code ID.svg} into a directory, and returns the file. */
     public Path writeSvg(final Path directory) {
         final Path file = directory.resolve(id + ".svg");
-        WholeFile.replace(file, new PlotSvg(this).draw(true));
+        AtomicFileWriter.replace(file, new PlotSvg(this).draw(true));
         return file;
     }
 }

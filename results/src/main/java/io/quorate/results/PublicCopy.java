@@ -75,7 +75,7 @@ public final class PublicCopy {
             return;                          // made again from the copy
         }
         if (TEXTS.contains(name.substring(name.lastIndexOf('.') + 1))) {
-            WholeFile.replace(to, shown(Files.readString(file), homes));
+            AtomicFileWriter.replace(to, shown(Files.readString(file), homes));
         } else {
             Files.copy(file, to);
         }

@@ -72,7 +72,8 @@ final class RateCharts {
         for (final RecordedRun run : runs) {
             for (final Series series : run.series()) {
                 if (series.metric().isAverage() && series.metric().unit() == unit
-                        && series.observations() instanceof Values values && values.fewest() > 1) {
+                        && series.observations() instanceof SingleValueObservations values
+                        && values.fewest() > 1) {
                     lines.add(Map.of("name", ReportText.label(runs, run, series, ""), "forks",
                             IntStream.range(0, values.forks())
                                     .mapToObj(fork -> points(values, fork)).toList()));
@@ -85,7 +86,7 @@ final class RateCharts {
                         unit == Metric.Unit.NANOS ? "ns" : "ops/s")).split("lines");
     }
 
-    private static List<double[]> points(final Values values, final int fork) {
+    private static List<double[]> points(final SingleValueObservations values, final int fork) {
         final List<double[]> points = new ArrayList<>();
         final double[] observed = values.ofFork(fork);
         for (int i = 0; i < observed.length; i++) {

@@ -38,14 +38,14 @@ final class ReportCards {
 
     private static Map<String, Object> card(final RecordedRun run, final Series series) {
         final Quantile median = series.quantile(0.5);
-        final Scale scale = Scale.of(series.metric().unit(),
+        final DisplayUnit scale = DisplayUnit.of(series.metric().unit(),
                 median.value().orElse(series.observations().max()));
         final Map<String, Object> card = new LinkedHashMap<>();
         card.put("run", run.info().name());
         card.put("name", series.title() + " " + series.metric().name());
         card.put("params", ReportText.varying(run, series.benchmark(), series.params()));
         card.put("figure", median.isSupported()
-                ? Figures.of(scale.from(median.value().getAsDouble())) : "too few");
+                ? FigureFormat.of(scale.from(median.value().getAsDouble())) : "too few");
         card.put("unit", scale.symbol());
         card.put("tail", tail(series, scale));
         card.put("size", SummaryTable.size(series.observations().forks(),
@@ -54,14 +54,14 @@ final class ReportCards {
         return card;
     }
 
-    private static String tail(final Series series, final Scale scale) {
+    private static String tail(final Series series, final DisplayUnit scale) {
         if (series.metric().isAverage()) {
             return "median of iterations";
         }
         final Quantile p99 = series.quantile(0.99);
         return "median; " + (p99.isSupported()
-                ? "p99 " + Figures.of(scale.from(p99.value().getAsDouble())) : p99.reason())
-                + "; max " + Figures.of(scale.from(series.observations().max()));
+                ? "p99 " + FigureFormat.of(scale.from(p99.value().getAsDouble())) : p99.reason())
+                + "; max " + FigureFormat.of(scale.from(series.observations().max()));
     }
 
     /** What disturbed each run, and each further one compared with the first, as in a terminal. */

@@ -38,10 +38,10 @@ public final class RunFolder {
 
     private final Path path;
     private final RunInfo info;
-    private final Noise noiseAtStart;
+    private final HostNoiseSnapshot noiseAtStart;
     private boolean isSealed;
 
-    private RunFolder(final Path path, final RunInfo info, final Noise noiseAtStart) {
+    private RunFolder(final Path path, final RunInfo info, final HostNoiseSnapshot noiseAtStart) {
         this.path = path;
         this.info = info;
         this.noiseAtStart = noiseAtStart;
@@ -81,7 +81,7 @@ public final class RunFolder {
             final RunInfo info = RunInfo.started(plan, utc(now), host, git);
             info.write(path);
             environment.write(path);
-            return new RunFolder(path, info, Noise.now());
+            return new RunFolder(path, info, HostNoiseSnapshot.now());
         } catch (final IOException e) {
             throw new ResultsException(
                     "cannot make the run folder " + name + " in " + results + ": " + Json.reason(e),
@@ -91,7 +91,7 @@ public final class RunFolder {
 
     /** Reopens the folder of an earlier run; its noise is measured from now on. */
     static RunFolder reopened(final Path path, final RunInfo info) {
-        return new RunFolder(path, info, Noise.now());
+        return new RunFolder(path, info, HostNoiseSnapshot.now());
     }
 
     private static String utc(final Instant instant) {
@@ -169,7 +169,8 @@ public final class RunFolder {
         try {
             new PartMerger(path).merge();
             MergedJmhJson.write(path);
-            info.finished(utc(Instant.now()), Noise.now().since(noiseAtStart)).write(path);
+            info.finished(utc(Instant.now()), HostNoiseSnapshot.now().since(noiseAtStart))
+                    .write(path);
             Checksums.write(path);
             isSealed = true;
         } catch (final IOException e) {
@@ -191,7 +192,7 @@ public final class RunFolder {
             seal();
         }
         try {
-            WholeFile.replace(path.resolveSibling(LATEST), path.getFileName() + "\n");
+            AtomicFileWriter.replace(path.resolveSibling(LATEST), path.getFileName() + "\n");
             Files.delete(path.resolve(INCOMPLETE));
         } catch (final IOException e) {
             throw unfinished(Json.reason(e), e);

@@ -63,8 +63,9 @@ final class SeriesReader {
                 forksRead.merge(series.benchmark() + series.params(), forks, Integer::sum) - forks;
         final BiPredicate<Integer, Integer> isLeftOut = (fork, place) -> quiet != null
                 && quiet.isDisturbed(series.benchmark(), series.params(), first + fork, place);
-        final Observations kept = series.observations() instanceof Values values
-                ? values.without(isLeftOut) : ((Counts) series.observations()).without(isLeftOut);
+        final Observations kept = series.observations() instanceof SingleValueObservations values
+                ? values.without(isLeftOut) : ((HistogramObservations) series.observations())
+                        .without(isLeftOut);
         if (kept != null) {
             add(new Series(series.benchmark(), series.params(), series.metric(), kept));
         }
@@ -79,9 +80,9 @@ final class SeriesReader {
     }
 
     private static Observations joined(final Observations first, final Observations second) {
-        return first instanceof Values values     // one metric, so both are of one kind
-                ? values.and((Values) second)
-                : ((Counts) first).and((Counts) second);
+        return first instanceof SingleValueObservations values     // both are of one kind
+                ? values.and((SingleValueObservations) second)
+                : ((HistogramObservations) first).and((HistogramObservations) second);
     }
 
     private void addTrials(final List<Trial> trials) {
@@ -107,7 +108,8 @@ final class SeriesReader {
         };
         final List<double[]> forks = metric == null ? List.of() : byFork(group, measure);
         if (!forks.isEmpty()) {
-            add(new Series(key.benchmark(), key.params(), metric, new Values(forks)));
+            add(new Series(key.benchmark(), key.params(), metric,
+                    new SingleValueObservations(forks)));
         }
     }
 

@@ -47,7 +47,8 @@ public final class SummaryTable {
     private static List<String> figures(final Series series) {
         final Observations observations = series.observations();
         final boolean hasTail = !series.metric().isAverage();
-        final Scale scale = Scale.of(series.metric().unit(), observations.quantile(0.5));
+        final DisplayUnit scale = DisplayUnit.of(series.metric().unit(),
+                observations.quantile(0.5));
         final List<String> cells = new ArrayList<>();
         cells.add(series.metric().name());
         cells.add(scale.symbol());
@@ -55,14 +56,14 @@ public final class SummaryTable {
         for (final double q : TAIL) {
             cells.add(hasTail ? figure(series.quantile(q), scale) : "-");
         }
-        cells.add(hasTail ? Figures.of(scale.from(observations.max())) : "-");
+        cells.add(hasTail ? FigureFormat.of(scale.from(observations.max())) : "-");
         cells.add(size(observations.forks(), observations.n()));
         return cells;
     }
 
-    private static String figure(final Quantile quantile, final Scale scale) {
+    private static String figure(final Quantile quantile, final DisplayUnit scale) {
         return quantile.isSupported()
-                ? Figures.of(scale.from(quantile.value().getAsDouble())) : "-";
+                ? FigureFormat.of(scale.from(quantile.value().getAsDouble())) : "-";
     }
 
     /** {@code 8 x 25}: forks, and observations in each. */

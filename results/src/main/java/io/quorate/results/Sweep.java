@@ -34,7 +34,7 @@ public final class Sweep {
         try {
             Files.createDirectories(folder);
             if (!Files.exists(file)) {
-                WholeFile.replace(file, SweepCell.HEADER + "\n");
+                AtomicFileWriter.replace(file, SweepCell.HEADER + "\n");
             }
             sweep.read(file);
             return sweep;
@@ -66,7 +66,7 @@ public final class Sweep {
             }
         }
         if (!whole.equals(text)) {
-            WholeFile.replace(file, whole);
+            AtomicFileWriter.replace(file, whole);
         }
     }
 
@@ -88,7 +88,7 @@ public final class Sweep {
 
     /** Keeps a cell; if the disk does not take it, those before it stay. */
     public void add(final SweepCell cell) {
-        WholeFile.append(folder.resolve(FILE), cell.line() + "\n");
+        AtomicFileWriter.append(folder.resolve(FILE), cell.line() + "\n");
         cells.put(cell.key(), cell);
     }
 

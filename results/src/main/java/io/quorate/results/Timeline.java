@@ -69,7 +69,7 @@ public record Timeline(String benchmark, SortedMap<String, String> params, int f
                     "" + trial, "" + moment.atNs, "" + moment.member, moment.event,
                     "" + moment.term, "" + moment.leader, "" + moment.latencyNs))).append('\n');
         }
-        WholeFile.append(file, text.toString());
+        AtomicFileWriter.append(file, text.toString());
     }
 
     /** Reads all complete lines of a file; none if the file is missing. */

@@ -98,8 +98,9 @@ final class TrialCharts {
             curve.put("points", points);
             final Map<String, String> params = cell.trials().get(0).params();
             curve.put("model", model(params));
-            curve.put("published", Published.of(params.get("electionTimeoutMinMs"),
-                    params.get("electionTimeoutMaxMs")).map(Published::points).orElse(List.of()));
+            curve.put("published", PublishedElectionTimes.of(params.get("electionTimeoutMinMs"),
+                    params.get("electionTimeoutMaxMs")).map(PublishedElectionTimes::points)
+                    .orElse(List.of()));
             curves.add(curve);
         }
         return new ReportChart("distribution", "distribution",

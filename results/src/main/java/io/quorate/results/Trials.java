@@ -21,7 +21,7 @@ public final class Trials {
         try {
             return new Writer(file);
         } catch (final IOException e) {
-            throw WholeFile.unwritable(file, e);
+            throw AtomicFileWriter.unwritable(file, e);
         }
     }
 
@@ -96,12 +96,12 @@ public final class Trials {
             try {
                 write(TrialFormat.line(trial));
             } catch (final IOException e) {
-                throw WholeFile.unwritable(file, e);
+                throw AtomicFileWriter.unwritable(file, e);
             }
         }
 
         private void write(final String line) throws IOException {
-            WholeFile.append(channel, line + "\n");
+            AtomicFileWriter.append(channel, line + "\n");
         }
 
         @Override

@@ -46,7 +46,7 @@ class BootstrapTest {
             final int forks, final int trials, final double between) {
         int covered = 0;
         for (int i = 0; i < EXPERIMENTS; i++) {
-            final Replicates medians = bootstrap.draw(median(forks, trials, between));
+            final BootstrapReplicates medians = bootstrap.draw(median(forks, trials, between));
             covered += medians.interval().contains(100) ? 1 : 0;
         }
         assertTrue(covered >= 0.93 * EXPERIMENTS, covered + " of " + EXPERIMENTS);

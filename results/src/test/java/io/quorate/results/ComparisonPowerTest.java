@@ -48,7 +48,7 @@ class ComparisonPowerTest {
 
     private static Series series(final List<double[]> forks) {
         return new Series("a.Benchmark.method", new TreeMap<>(Map.of()), Metric.throughput(),
-                new Values(forks));
+                new SingleValueObservations(forks));
     }
 
     private static boolean isAnyDifferent(final List<ComparisonRow.Unjudged> rows) {

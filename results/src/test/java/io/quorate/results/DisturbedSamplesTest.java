@@ -59,9 +59,11 @@ class DisturbedSamplesTest {
     @Test
     void anIterationThatWasDisturbedIsKeptAndTheRestIsShownBesides() {
         final RecordedRun run = throughput();
-        final Values all = (Values) run.series().get(0).observations();
+        final SingleValueObservations all = (SingleValueObservations) run.series().get(0)
+                .observations();
         final RecordedRun quiet = run.withoutDisturbed().orElseThrow();
-        final Values left = (Values) quiet.series().get(0).observations();
+        final SingleValueObservations left = (SingleValueObservations) quiet.series().get(0)
+                .observations();
 
         assertEquals(15, all.n());
         assertEquals(14, left.n());

@@ -11,7 +11,7 @@ class SeriesMatcherTest {
     private static Series series(final String benchmark, final Map<String, String> params) {
         return new Series(
                 benchmark, new TreeMap<>(params), Metric.throughput(),
-                new Values(List.of(new double[] {1})));
+                new SingleValueObservations(List.of(new double[] {1})));
     }
 
     private static Series commit(final int window, final int heartbeatMs) {

@@ -15,7 +15,8 @@ class SummaryTableTest {
             final Metric metric,
             final double... values) {
         return new Series(
-                benchmark, new TreeMap<>(params), metric, new Values(List.of(values, values)));
+                benchmark, new TreeMap<>(params), metric,
+                new SingleValueObservations(List.of(values, values)));
     }
 
     @Test

@@ -25,7 +25,7 @@ record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
         out.set("shards", IntStream.range(0, shards).mapToObj(this::shardJson).toList());
         out.set("members", answers.stream().map(StatusJson::of).toList());
         out.set("requiredCutsOffNobody", SecurityNotes.couldRequire(answers));
-        StatusReasons.print(answers, shards, out);
+        StatusExplanation.print(answers, shards, out);
         answers.forEach(answer -> noteLoading(answer, out));
         SecurityNotes.of(answers).forEach(out::note);
         UpgradeCommand.advice(shards, answers).ifPresent(out::note);
@@ -71,7 +71,7 @@ record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
                     + "; a majority of the voters must run and reach each other");
         }
         if (!silent().isEmpty()) {
-            throw MemberQuestion.silenceOf(silent());
+            throw ParallelMemberQuery.silenceOf(silent());
         }
     }
 }

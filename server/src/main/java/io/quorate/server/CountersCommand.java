@@ -1,7 +1,7 @@
 package io.quorate.server;
 
 import io.quorate.client.QuorateClient;
-import io.quorate.server.MemberQuestion.Said;
+import io.quorate.server.ParallelMemberQuery.Said;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,7 +20,8 @@ import picocli.CommandLine.Command;
 final class CountersCommand extends InspectingVerb {
     @Override
     void run(final ClusterAccess cluster, final Output out) {
-        final MemberQuestion<Map<String, Long>> question = ask(cluster, QuorateClient::counters);
+        final ParallelMemberQuery<Map<String,
+                Long>> question = ask(cluster, QuorateClient::counters);
         out.set("counters", question.answers().stream()
                 .map(said -> said.source().with("values", said.answer())).toList());
         tables(question.answers(), cluster.shards()).forEach(out::print);

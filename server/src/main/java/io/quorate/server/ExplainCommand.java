@@ -2,7 +2,7 @@ package io.quorate.server;
 
 import io.quorate.client.QuorateClient;
 import io.quorate.node.Explanation;
-import io.quorate.server.MemberQuestion.Said;
+import io.quorate.server.ParallelMemberQuery.Said;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Command;
 final class ExplainCommand extends InspectingVerb {
     @Override
     void run(final ClusterAccess cluster, final Output out) {
-        final MemberQuestion<Explanation> question = ask(cluster, QuorateClient::explain);
+        final ParallelMemberQuery<Explanation> question = ask(cluster, QuorateClient::explain);
         out.set("explanations", question.answers().stream()
                 .map(said -> said.source().withAll(json(said.answer()))).toList());
         if (!question.answers().isEmpty()) {

@@ -27,12 +27,13 @@ abstract class InspectingVerb extends ClientVerb {
     }
 
     /** Asks the members and shards that were named. */
-    final <T> MemberQuestion<T> ask(final ClusterAccess cluster,
+    final <T> ParallelMemberQuery<T> ask(final ClusterAccess cluster,
             final Function<QuorateClient, CompletableFuture<T>> question) {
         if (shard != null) {
             cluster.requireShard(shard);
         }
-        return new MemberQuestion<>(cluster, cluster.members(id), shard != null ? List.of(shard)
+        return new ParallelMemberQuery<>(cluster, cluster.members(id), shard != null
+                ? List.of(shard)
                 : IntStream.range(0, cluster.shards()).boxed().toList(), question);
     }
 }

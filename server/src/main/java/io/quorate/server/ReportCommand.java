@@ -6,7 +6,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.node.ProcessReport;
 import io.quorate.node.health.ProcessNotes;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.server.MemberQuestion.Said;
+import io.quorate.server.ParallelMemberQuery.Said;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -57,12 +57,14 @@ final class ReportCommand extends ClientVerb {
                 + ProcessNotes.report().platform() + "\n\n" + PublicSettings.of(client().file()));
         files.put("status.txt", printed(status::print));
         files.put("explain.txt", ExplainCommand.text(
-                new MemberQuestion<>(cluster, members, shards, QuorateClient::explain).answers(),
+                new ParallelMemberQuery<>(cluster, members, shards, QuorateClient::explain)
+                        .answers(),
                 shards.size()) + "\n");
         files.put("counters.txt", printed(text -> CountersCommand.tables(
-                new MemberQuestion<>(cluster, members, shards, QuorateClient::counters).answers(),
+                new ParallelMemberQuery<>(cluster, members, shards, QuorateClient::counters)
+                        .answers(),
                 shards.size()).forEach(text::print)));
-        new MemberQuestion<>(cluster, members, List.of(0), QuorateClient::report).answers()
+        new ParallelMemberQuery<>(cluster, members, List.of(0), QuorateClient::report).answers()
                 .forEach(this::add);
         write();
         out.print("wrote " + target + ": " + members.size() + " of " + cluster.members(0).size()

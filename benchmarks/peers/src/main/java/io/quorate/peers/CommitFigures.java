@@ -46,12 +46,12 @@ final class CommitFigures {
     Cell fastest(final PeerKind kind, final int payload, final int window) {
         return cells(kind, payload, window).stream()
                 .max(Comparator.comparingDouble(cell -> of(cell).isEmpty() ? 0
-                        : median(of(cell), Commits::perSecond)))
+                        : median(of(cell), CommitMeasurement::perSecond)))
                 .orElseThrow();
     }
 
     /** The figures of each fork for a cell; none if the layout failed in any fork. */
-    List<Commits> of(final Cell cell) {
+    List<CommitMeasurement> of(final Cell cell) {
         final List<ForkResult> forks = results.getOrDefault(cell.kind(), List.of());
         return forks.stream().anyMatch(fork -> !fork.commitError(cell.layout()).isEmpty())
                 ? List.of()
@@ -64,15 +64,16 @@ final class CommitFigures {
 
     /** A figure of the peer in its fastest layout, if there is one. */
     Optional<ForkFigure> figure(final PeerKind kind, final int payload, final int window,
-            final ToDoubleFunction<Commits> figure) {
-        final List<Commits> forks = of(fastest(kind, payload, window));
+            final ToDoubleFunction<CommitMeasurement> figure) {
+        final List<CommitMeasurement> forks = of(fastest(kind, payload, window));
         return forks.isEmpty() ? Optional.empty()
                 : Optional.of(new ForkFigure(median(forks, figure),
                         forks.stream().map(figure::applyAsDouble).toList()));
     }
 
     /** The median over some forks, of which there must be one. */
-    static double median(final List<Commits> forks, final ToDoubleFunction<Commits> figure) {
+    static double median(final List<CommitMeasurement> forks,
+            final ToDoubleFunction<CommitMeasurement> figure) {
         return Quantiles.of(forks.stream().mapToDouble(figure).toArray()).exact(0.5);
     }
 

@@ -46,7 +46,7 @@ final class CommitRun {
     }
 
     /** Warms up and measures; nothing is outstanding afterwards. */
-    Commits measure(final int payload, final int window) {
+    CommitMeasurement measure(final int payload, final int window) {
         final ClosedLoop loop = new ClosedLoop(new PeerTarget(peer), window, payload);
         if (answered > 0) {
             warmUp.resume(plan.warmUpNs());
@@ -55,11 +55,11 @@ final class CommitRun {
             loop.complete(CHUNK);
         }
         loop.beginInterval();
-        final Effort before = Effort.of(peer);
+        final ResourceUsage before = ResourceUsage.of(peer);
         final long startNs = System.nanoTime();
         final long commands = run(loop, plan.measureNs());
         final long tookNs = System.nanoTime() - startNs;
-        final Effort effort = Effort.of(peer).since(before);
+        final ResourceUsage effort = ResourceUsage.of(peer).since(before);
         othersShare = effort.othersShare(tookNs);
         loop.endInterval();
         final Histogram latency = loop.latencyNs().copy();
@@ -69,7 +69,7 @@ final class CommitRun {
         if (peer.isOrdered()) {
             record("peer-commit", latency, payload, "window", window);
         }
-        return new Commits(layout, payload, window, commands * 1e9 / tookNs,
+        return new CommitMeasurement(layout, payload, window, commands * 1e9 / tookNs,
                 percentile(latency, 50), percentile(latency, 99),
                 peer.isOfThisJvm() ? (double) effort.allocatedBytes() / commands : Double.NaN,
                 (double) effort.cpuNs() / commands);
@@ -119,9 +119,9 @@ final class CommitRun {
             LockSupport.parkNanos(LOOK_NS);
         }
         final long startNs = System.nanoTime();
-        final Effort before = Effort.of(peer);
+        final ResourceUsage before = ResourceUsage.of(peer);
         LockSupport.parkNanos(REST_NS);
-        return (double) Effort.of(peer).since(before).cpuNs() / (System.nanoTime() - startNs)
+        return (double) ResourceUsage.of(peer).since(before).cpuNs() / (System.nanoTime() - startNs)
                 / Peer.NODES;
     }
 

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /**
  * Peers that are not part of Quorate: from jars of users, and programs that speak the protocol of
- * {@link LinePeer}. A fork gets them through its class path and system properties.
+ * {@link LineProtocolPeer}. A fork gets them through its class path and system properties.
  */
 final class ExternalPeers {
     private static final String PROGRAM = "quorate.peer.";
@@ -78,14 +78,14 @@ final class ExternalPeers {
 
     private static PeerKind kind(final PeerProvider provider) {
         return PeerKind.external(checked(provider.name()), provider.way(), provider::hindrance,
-                new Timing(provider.lowestHeartbeatMs(), provider.lowestElectionTimeoutMs()),
-                provider::start);
+                new ElectionTiming(provider.lowestHeartbeatMs(),
+                        provider.lowestElectionTimeoutMs()), provider::start);
     }
 
     private static PeerKind program(final String name, final String command) {
         return PeerKind.external(checked(name), PeerKind.Way.DEPLOYED, durability -> "",
-                new Timing(10, 100),
-                config -> new LinePeer(List.of(command.strip().split("\\s+")), config));
+                new ElectionTiming(10, 100),
+                config -> new LineProtocolPeer(List.of(command.strip().split("\\s+")), config));
     }
 
     private static String checked(final String name) {

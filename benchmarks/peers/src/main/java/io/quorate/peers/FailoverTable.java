@@ -1,6 +1,6 @@
 package io.quorate.peers;
 
-import io.quorate.results.Figures;
+import io.quorate.results.FigureFormat;
 import io.quorate.results.Quantiles;
 import io.quorate.results.TextTable;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ final class FailoverTable {
     }
 
     private List<Object> row(final PeerKind kind, final TimingChoice setting) {
-        final Timing timing = setting.timing(kind);
+        final ElectionTiming timing = setting.timing(kind);
         final List<Object> cells = new ArrayList<>(List.of(kind.label(), setting.label(),
                 timing.heartbeatMs(), timing.electionTimeoutMs()));
         final double[] ns = failoversNs(kind, setting);
@@ -44,11 +44,12 @@ final class FailoverTable {
         final Quantiles sample = Quantiles.of(ns);
         final OptionalDouble p50 = sample.at(0.5).value();
         final double[] measure = failoversNs(kind.measure(), setting);
-        cells.addAll(List.of(sample.n(), Figures.of(sample.min() / 1e6),
-                p50.isEmpty() ? NONE : Figures.of(p50.getAsDouble() / 1e6),
-                Figures.of(sample.max() / 1e6),
+        cells.addAll(List.of(sample.n(), FigureFormat.of(sample.min() / 1e6),
+                p50.isEmpty() ? NONE : FigureFormat.of(p50.getAsDouble() / 1e6),
+                FigureFormat.of(sample.max() / 1e6),
                 p50.isEmpty() || measure.length == 0 ? NONE
-                        : Figures.ratio(p50.getAsDouble() / Quantiles.of(measure).exact(0.5))));
+                        : FigureFormat.ratio(p50.getAsDouble() / Quantiles.of(measure)
+                                .exact(0.5))));
         return cells;
     }
 

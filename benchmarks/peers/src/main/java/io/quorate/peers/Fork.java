@@ -97,7 +97,7 @@ final class Fork {
                         new CommitRun(peer, kind, layout, config, plan, part);
                 for (final int payload : payloads) {
                     for (final int window : plan.windows()) {
-                        final Commits commits = run.measure(payload, window);
+                        final CommitMeasurement commits = run.measure(payload, window);
                         tell(OTHERS + run.othersShare());
                         tell(COMMITS + commits.words());
                     }

@@ -1,7 +1,7 @@
 package io.quorate.peers;
 
-import io.quorate.results.Bar;
 import io.quorate.results.ForkEstimate;
+import io.quorate.results.PerformanceBar;
 import java.util.List;
 
 /**
@@ -16,14 +16,14 @@ record ForkFigure(double median, List<Double> forks) {
     }
 
     /** Holds the figure itself against a bound. */
-    Bar bar(final String what, final boolean isAtLeast, final double bound) {
-        return Bar.of(what, isAtLeast, bound, median, ForkEstimate.of(byFork()));
+    PerformanceBar bar(final String what, final boolean isAtLeast, final double bound) {
+        return PerformanceBar.of(what, isAtLeast, bound, median, ForkEstimate.of(byFork()));
     }
 
     /** Holds its ratio to another peer's figure, whose forks ran in turns with these. */
-    Bar bar(final String what, final boolean isAtLeast, final double bound,
+    PerformanceBar bar(final String what, final boolean isAtLeast, final double bound,
             final ForkFigure other) {
-        return Bar.of(what, isAtLeast, bound, median / other.median,
+        return PerformanceBar.of(what, isAtLeast, bound, median / other.median,
                 ForkEstimate.ofTurns(byFork(), other.byFork()));
     }
 }

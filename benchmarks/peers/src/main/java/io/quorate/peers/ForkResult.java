@@ -10,7 +10,7 @@ import java.util.TreeMap;
 final class ForkResult {
     private static final int KEPT = 30;
 
-    private final List<Commits> commits = new ArrayList<>();
+    private final List<CommitMeasurement> commits = new ArrayList<>();
     private final Map<TimingChoice, List<Long>> failoversNs = new EnumMap<>(TimingChoice.class);
     private final Map<TimingChoice, String> failoverErrors = new EnumMap<>(TimingChoice.class);
     private final List<Double> othersShares = new ArrayList<>();
@@ -64,7 +64,7 @@ final class ForkResult {
             return false;
         }
         if (what.startsWith(Fork.COMMITS)) {
-            commits.add(Commits.of(what.substring(Fork.COMMITS.length())));
+            commits.add(CommitMeasurement.of(what.substring(Fork.COMMITS.length())));
         } else if (what.startsWith(Fork.FAILOVER)) {
             final String[] words = what.split(" ", 3);
             failoversNs.computeIfAbsent(TimingChoice.ofLabel(words[1]), setting ->
@@ -101,7 +101,7 @@ final class ForkResult {
         return !deathError.isEmpty() || !commitErrors.isEmpty() || !failoverErrors.isEmpty();
     }
 
-    List<Commits> commits() {
+    List<CommitMeasurement> commits() {
         return commits;
     }
 

@@ -1,6 +1,6 @@
 package io.quorate.peers;
 
-import io.quorate.results.Figures;
+import io.quorate.results.FigureFormat;
 import io.quorate.results.Quantiles;
 import io.quorate.results.TextTable;
 import java.util.ArrayList;
@@ -37,21 +37,21 @@ final class GroupTable {
     private List<Object> row(final PeerKind kind, final String groups) {
         final List<Object> cells = new ArrayList<>(List.of(groups, kind.label()));
         plan.windows().forEach(window ->
-                cells.add(median(kind, groups, window, Commits::perSecond)));
+                cells.add(median(kind, groups, window, CommitMeasurement::perSecond)));
         plan.windows().forEach(window ->
                 cells.add(median(kind, groups, window, commits -> commits.cpuNsPerOp() / 1e3)));
         final double[] idle = results.get(kind).stream()
                 .flatMap(fork -> fork.idleShares(groups).stream())
                 .mapToDouble(Double::doubleValue).toArray();
         cells.add(idle.length == 0 ? NONE
-                : Figures.of(100 * Quantiles.of(idle).exact(0.5)) + " %");
+                : FigureFormat.of(100 * Quantiles.of(idle).exact(0.5)) + " %");
         return cells;
     }
 
     private String median(final PeerKind kind, final String groups, final int window,
-            final ToDoubleFunction<Commits> figure) {
-        final List<Commits> forks = figures.of(
+            final ToDoubleFunction<CommitMeasurement> figure) {
+        final List<CommitMeasurement> forks = figures.of(
                 new CommitFigures.Cell(kind, groups, plan.payloads().get(0), window));
-        return forks.isEmpty() ? NONE : Figures.of(CommitFigures.median(forks, figure));
+        return forks.isEmpty() ? NONE : FigureFormat.of(CommitFigures.median(forks, figure));
     }
 }

@@ -31,7 +31,7 @@ public record PeerConfig(Durability durability, int payload, int window, int hea
     }
 
     /** The settings for a measurement of failovers. */
-    static PeerConfig ofFailover(final Durability durability, final Timing timing,
+    static PeerConfig ofFailover(final Durability durability, final ElectionTiming timing,
             final Path directory) {
         return new PeerConfig(durability, 32, 1024, timing.heartbeatMs(),
                 timing.electionTimeoutMs(), true, directory);

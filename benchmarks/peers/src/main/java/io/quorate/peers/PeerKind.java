@@ -25,56 +25,56 @@ public final class PeerKind implements Comparable<PeerKind> {
     /** Quorate and its client. */
     public static final PeerKind QUORATE =
             new PeerKind(0, "quorate", Way.NETWORK, PeerKind::noHindrance,
-                    new Timing(10, 50), QuorateOverNetwork::new);
+                    new ElectionTiming(10, 50), QuorateOverNetwork::new);
     /** Aeron Cluster and its client. */
     public static final PeerKind AERON_CLUSTER =
             new PeerKind(1, "aeron-cluster", Way.NETWORK,
-                    onDisk("its archive has no log in memory alone"), new Timing(10, 200),
+                    onDisk("its archive has no log in memory alone"), new ElectionTiming(10, 200),
                     AeronClusterPeer.LAYOUTS, AeronClusterPeer::new);
     /** Apache ZooKeeper and its client. */
     public static final PeerKind ZOOKEEPER =
             new PeerKind(2, "zookeeper", Way.NETWORK, onDisk("it always keeps a log on a disk"),
-                    new Timing(20, 200), ZooKeeperPeer::new);
+                    new ElectionTiming(20, 200), ZooKeeperPeer::new);
     /** etcd, as processes, and a client of ours. */
     public static final PeerKind ETCD =
-            new PeerKind(3, "etcd", Way.NETWORK, PeerKind::hindranceOfEtcd, new Timing(10, 50),
-                    EtcdPeer::new);
+            new PeerKind(3, "etcd", Way.NETWORK, PeerKind::hindranceOfEtcd,
+                    new ElectionTiming(10, 50), EtcdPeer::new);
     /** Apache Ratis and its client. */
     public static final PeerKind RATIS =
             new PeerKind(4, "ratis", Way.NETWORK, PeerKind::noHindrance,
-                    new Timing(25, 100), RatisPeer::new);
+                    new ElectionTiming(25, 100), RatisPeer::new);
     /** Quorate, submitted to at the leader. */
     public static final PeerKind QUORATE_IN_PROCESS =
             new PeerKind(5, "quorate-in-process", Way.IN_PROCESS, PeerKind::noHindrance,
-                    new Timing(10, 50), QuorateInProcess::new);
+                    new ElectionTiming(10, 50), QuorateInProcess::new);
     /** SOFAJRaft, submitted to at the leader. */
     public static final PeerKind SOFAJRAFT =
             new PeerKind(6, "sofajraft", Way.IN_PROCESS, onDisk("it always keeps a log on a disk"),
-                    new Timing(10, 100), SofaJRaftPeer::new);
+                    new ElectionTiming(10, 100), SofaJRaftPeer::new);
     /** MicroRaft, submitted to at the leader. */
     public static final PeerKind MICRORAFT =
             new PeerKind(7, "microraft", Way.IN_PROCESS,
                     durability -> durability == Durability.MEMORY ? "" : "it is measured in memory"
                             + " only: its store on a disk is an add-on",
-                    new Timing(1_000, 1_000), MicroRaftPeer::new);
+                    new ElectionTiming(1_000, 1_000), MicroRaftPeer::new);
     /** Quorate, a process for each node, and its client. */
     public static final PeerKind QUORATE_DEPLOYED =
             new PeerKind(8, "quorate-deployed", Way.DEPLOYED,
-                    onDisk("its nodes keep a log on a disk"), new Timing(10, 50),
+                    onDisk("its nodes keep a log on a disk"), new ElectionTiming(10, 50),
                     QuorateDeployed::new);
     /** Aeron Cluster, a process for each member, and its client. */
     public static final PeerKind AERON_CLUSTER_DEPLOYED =
             new PeerKind(9, "aeron-cluster-deployed", Way.DEPLOYED,
-                    onDisk("its archive has no log in memory alone"), new Timing(10, 200),
+                    onDisk("its archive has no log in memory alone"), new ElectionTiming(10, 200),
                     AeronClusterDeployed.LAYOUTS, AeronClusterDeployed::new);
 
     /** Quorate's shards, and SOFAJRaft with several groups; their layouts are numbers of groups. */
     static final List<PeerKind> GROUPED = List.of(
             new PeerKind(10, "quorate-shards", Way.IN_PROCESS, onDisk("its groups keep logs"),
-                    new Timing(10, 50), GroupedPeer.COUNTS,
+                    new ElectionTiming(10, 50), GroupedPeer.COUNTS,
                     (config, groups) -> new QuorateGroups(config, Integer.parseInt(groups))),
             new PeerKind(11, "sofajraft-groups", Way.IN_PROCESS,
-                    onDisk("it always keeps a log on a disk"), new Timing(10, 100),
+                    onDisk("it always keeps a log on a disk"), new ElectionTiming(10, 100),
                     GroupedPeer.COUNTS,
                     (config, groups) -> new SofaJRaftGroups(config, Integer.parseInt(groups))));
 
@@ -109,20 +109,20 @@ public final class PeerKind implements Comparable<PeerKind> {
     private final String label;
     private final Way way;
     private final Function<Durability, String> hindrance;
-    private final Timing lowest;
+    private final ElectionTiming lowest;
     private final List<String> layouts;
     private final BiFunction<PeerConfig, String, Peer> starter;
 
     /** A peer with one layout. */
     private PeerKind(final int place, final String label, final Way way,
-            final Function<Durability, String> hindrance, final Timing lowest,
+            final Function<Durability, String> hindrance, final ElectionTiming lowest,
             final Function<PeerConfig, Peer> starter) {
         this(place, label, way, hindrance, lowest, List.of(ONLY_LAYOUT),
                 (config, layout) -> starter.apply(config));
     }
 
     private PeerKind(final int place, final String label, final Way way,
-            final Function<Durability, String> hindrance, final Timing lowest,
+            final Function<Durability, String> hindrance, final ElectionTiming lowest,
             final List<String> layouts, final BiFunction<PeerConfig, String, Peer> starter) {
         this.place = place;
         this.label = label;
@@ -135,7 +135,7 @@ public final class PeerKind implements Comparable<PeerKind> {
 
     /** Describes a system that is not part of Quorate; tables list it after the others. */
     static PeerKind external(final String label, final Way way,
-            final Function<Durability, String> hindrance, final Timing lowest,
+            final Function<Durability, String> hindrance, final ElectionTiming lowest,
             final Function<PeerConfig, Peer> starter) {
         return new PeerKind(Integer.MAX_VALUE, label, way, hindrance, lowest, starter);
     }
@@ -174,7 +174,7 @@ public final class PeerKind implements Comparable<PeerKind> {
     /**
      * The shortest timing at which the system still works; docs/BENCHMARKS.md gives the reasons.
      */
-    Timing lowest() {
+    ElectionTiming lowest() {
         return lowest;
     }
 

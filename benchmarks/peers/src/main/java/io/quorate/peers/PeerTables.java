@@ -1,8 +1,8 @@
 package io.quorate.peers;
 
 import io.quorate.peers.CommitFigures.Cell;
-import io.quorate.results.Bar;
-import io.quorate.results.Figures;
+import io.quorate.results.FigureFormat;
+import io.quorate.results.PerformanceBar;
 import io.quorate.results.Quantiles;
 import io.quorate.results.TextTable;
 import java.util.ArrayList;
@@ -44,7 +44,8 @@ final class PeerTables {
 
     /** All tables, and the reasons for what is not in them. */
     String text() {
-        final TextTable bars = Bar.table(new PeerBars(plan, figures, failovers).held());
+        final TextTable bars = PerformanceBar.table(new BarsAgainstPeers(plan, figures, failovers)
+                .held());
         if (isOfGroups()) {
             return "\n" + new GroupTable(plan, results, figures).table() + notes();
         }
@@ -75,7 +76,7 @@ final class PeerTables {
         final List<Object> cells = new ArrayList<>(
                 List.of(payload, window, kind.label(), kind.way().label()));
         final Cell fastest = figures.fastest(kind, payload, window);
-        final List<Commits> forks = figures.of(fastest);
+        final List<CommitMeasurement> forks = figures.of(fastest);
         if (forks.isEmpty()) {
             cells.add(results.get(kind).isEmpty() ? NONE : ERROR);
             return cells;
@@ -83,8 +84,9 @@ final class PeerTables {
         cells.addAll(rate(forks));
         cells.add(share(kind, payload, window));
         cells.addAll(latency(forks));
-        cells.add(Figures.of(CommitFigures.median(forks, Commits::bytesPerOp)));
-        cells.add(Figures.of(CommitFigures.median(forks, Commits::cpuNsPerOp) / 1e3));
+        cells.add(FigureFormat.of(CommitFigures.median(forks, CommitMeasurement::bytesPerOp)));
+        cells.add(
+                FigureFormat.of(CommitFigures.median(forks, CommitMeasurement::cpuNsPerOp) / 1e3));
         if (kind.hasLayouts()) {
             cells.add(fastest.layout());
         }
@@ -92,23 +94,24 @@ final class PeerTables {
     }
 
     /** Formats the median throughput, and half of its spread as a percentage. */
-    private static List<String> rate(final List<Commits> forks) {
-        final double[] rates = forks.stream().mapToDouble(Commits::perSecond).sorted().toArray();
-        final double rate = CommitFigures.median(forks, Commits::perSecond);
-        return List.of(Figures.of(rate), rates.length == 1 ? NONE
-                : Figures.percent((rates[rates.length - 1] - rates[0]) / 2 / rate));
+    private static List<String> rate(final List<CommitMeasurement> forks) {
+        final double[] rates = forks.stream().mapToDouble(CommitMeasurement::perSecond).sorted()
+                .toArray();
+        final double rate = CommitFigures.median(forks, CommitMeasurement::perSecond);
+        return List.of(FigureFormat.of(rate), rates.length == 1 ? NONE
+                : FigureFormat.percent((rates[rates.length - 1] - rates[0]) / 2 / rate));
     }
 
-    private static List<String> latency(final List<Commits> forks) {
-        return List.of(Figures.of(CommitFigures.median(forks, Commits::p50Ns) / 1e3),
-                Figures.of(CommitFigures.median(forks, Commits::p99Ns) / 1e3));
+    private static List<String> latency(final List<CommitMeasurement> forks) {
+        return List.of(FigureFormat.of(CommitFigures.median(forks, CommitMeasurement::p50Ns) / 1e3),
+                FigureFormat.of(CommitFigures.median(forks, CommitMeasurement::p99Ns) / 1e3));
     }
 
     private String share(final PeerKind kind, final int payload, final int window) {
-        return figures.figure(kind.measure(), payload, window, Commits::perSecond)
-                .map(ours -> figures.figure(kind, payload, window, Commits::perSecond)
+        return figures.figure(kind.measure(), payload, window, CommitMeasurement::perSecond)
+                .map(ours -> figures.figure(kind, payload, window, CommitMeasurement::perSecond)
                         .orElseThrow().median() / ours.median())
-                .map(Figures::ratio).orElse(NONE);
+                .map(FigureFormat::ratio).orElse(NONE);
     }
 
     /** The table of all layouts at all windows, for systems that have several layouts. */
@@ -151,10 +154,10 @@ final class PeerTables {
         }
         final Quantiles sample = Quantiles.of(shares);
         return sample.max() < QUIET ? "noise: other work took less than "
-                + Figures.percent(QUIET) + " of the processors\n"
-                : "noise: other work took " + Figures.percent(sample.exact(0.5))
+                + FigureFormat.percent(QUIET) + " of the processors\n"
+                : "noise: other work took " + FigureFormat.percent(sample.exact(0.5))
                         + " of the processors at the median and up to "
-                        + Figures.percent(sample.max()) + ": a quiet machine gives better\n"
+                        + FigureFormat.percent(sample.max()) + ": a quiet machine gives better\n"
                         + "       figures, above all for systems with many threads\n";
     }
 
@@ -171,7 +174,7 @@ final class PeerTables {
     }
 
     private String jmh(final Cell cell) {
-        final List<Commits> forks = figures.of(cell);
+        final List<CommitMeasurement> forks = figures.of(cell);
         final String rates = forks.stream().map(fork -> "[" + fork.perSecond() + "]")
                 .collect(Collectors.joining(", "));
         return "  {\"benchmark\": \"io.quorate.peers.Commits\", \"mode\": \"thrpt\", \"forks\": "
@@ -181,7 +184,7 @@ final class PeerTables {
                 + (cell.kind().hasLayouts()
                         ? ", \"layout\": \"" + cell.layout() + "\"" : "")
                 + "},\n   \"primaryMetric\": {\"score\": "
-                + CommitFigures.median(forks, Commits::perSecond)
+                + CommitFigures.median(forks, CommitMeasurement::perSecond)
                 + ", \"scoreUnit\": \"ops/s\", \"rawData\": [" + rates + "]},\n"
                 + "   \"secondaryMetrics\": {}}";
     }

@@ -1,6 +1,6 @@
 package io.quorate.peers;
 
-import io.quorate.benchmarks.cli.Recording;
+import io.quorate.benchmarks.cli.RunRecorder;
 import io.quorate.port.Durability;
 import io.quorate.results.Plot;
 import io.quorate.results.Plots;
@@ -121,19 +121,20 @@ public final class PeersCommand extends Verb {
     @Override
     public Integer call() {
         final ExternalPeers external = external();
-        final List<Side> sides = levels().stream()
-                .map(level -> new Side(kinds(external.kinds()), plan(level), forks, external))
+        final List<ComparisonContender> sides = levels().stream()
+                .map(level -> new ComparisonContender(kinds(external.kinds()), plan(level), forks,
+                        external))
                 .toList();
         sides.forEach(side -> out().println(side.describe()));
         out().flush();
         int exitCode = ExitCode.OK;
-        for (final Side side : sides) {
+        for (final ComparisonContender side : sides) {
             exitCode = Math.max(exitCode, measure(side));
         }
         return exitCode;
     }
 
-    private int measure(final Side side) {
+    private int measure(final ComparisonContender side) {
         final List<String> words = commandLine(side.plan().durability());
         try (PeersRun run = isResumed ? PeersRun.resume(words, side)
                 : PeersRun.begin(words, side)) {
@@ -144,7 +145,7 @@ public final class PeersCommand extends Verb {
                 printLatencyByLoad(run.path());
             }
             out().println("recorded in " + run.path() + (tables.hasErrors()
-                    ? ", which stays INCOMPLETE" + Recording.resumeHint(words) : ""));
+                    ? ", which stays INCOMPLETE" + RunRecorder.resumeHint(words) : ""));
             out().flush();
             return tables.hasErrors() ? ExitCode.FAILED : ExitCode.OK;
         }

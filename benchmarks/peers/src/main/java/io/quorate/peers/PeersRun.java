@@ -3,7 +3,7 @@ package io.quorate.peers;
 import io.quorate.benchmarks.cli.AbbaOrder;
 import io.quorate.benchmarks.cli.Jmh;
 import io.quorate.benchmarks.cli.ProgressLine;
-import io.quorate.benchmarks.cli.Recording;
+import io.quorate.benchmarks.cli.RunRecorder;
 import io.quorate.results.InterruptedRun;
 import io.quorate.results.RunFolder;
 import io.quorate.results.RunPlan;
@@ -31,28 +31,28 @@ final class PeersRun implements AutoCloseable {
     private static final String FORKS = "forks";         // what each fork told that ended well
     private static final long SEED = 42;
 
-    private final Side side;
-    private final Recording recording;
+    private final ComparisonContender side;
+    private final RunRecorder recording;
     private final RunFolder folder;
 
-    private PeersRun(final Side side, final Recording recording) {
+    private PeersRun(final ComparisonContender side, final RunRecorder recording) {
         this.side = side;
         this.recording = recording;
         folder = recording.folder();
     }
 
     /** Begins a run, and its folder. */
-    static PeersRun begin(final List<String> commandLine, final Side side) {
-        return new PeersRun(side, Recording.begin(
+    static PeersRun begin(final List<String> commandLine, final ComparisonContender side) {
+        return new PeersRun(side, RunRecorder.begin(
                 new RunPlan(NAME, commandLine, settings(side), SEED, Jmh.flags()), "", VERSIONS));
     }
 
     /**
      * Resumes the newest unfinished run of that command line; successful forks are not run again.
      */
-    static PeersRun resume(final List<String> commandLine, final Side side) {
-        final InterruptedRun run = Recording.interrupted(NAME, commandLine);
-        return new PeersRun(side, new Recording(run.resume(newest(run.path().resolve(FORKS)))));
+    static PeersRun resume(final List<String> commandLine, final ComparisonContender side) {
+        final InterruptedRun run = RunRecorder.interrupted(NAME, commandLine);
+        return new PeersRun(side, new RunRecorder(run.resume(newest(run.path().resolve(FORKS)))));
     }
 
     /** When the newest file of a directory was written. */
@@ -72,7 +72,7 @@ final class PeersRun implements AutoCloseable {
         }
     }
 
-    private static Map<String, String> settings(final Side side) {
+    private static Map<String, String> settings(final ComparisonContender side) {
         return Map.of("durability", side.plan().durability().label(),
                 "nodes", Integer.toString(Peer.NODES),
                 "peers", side.able().stream().map(PeerKind::label)
@@ -88,7 +88,7 @@ final class PeersRun implements AutoCloseable {
     Map<PeerKind, List<ForkResult>> measure() {
         final Map<PeerKind, List<ForkResult>> results = new TreeMap<>();
         side.kinds().forEach(kind -> results.put(kind, new ArrayList<>()));
-        final Forks forks = new Forks(folder.jvmArgs(), side.external());
+        final ForkLauncher forks = new ForkLauncher(folder.jvmArgs(), side.external());
         final ProgressLine progress = ProgressLine.of(side.able().size() * side.forks() - ended());
         final SplittableRandom seeds = new SplittableRandom(SEED);
         final AbbaOrder order = new AbbaOrder(side.able().size(), SEED);

@@ -7,7 +7,7 @@ enum TimingChoice {
     /** For each the lowest at which it still does its work. */
     LOWEST("lowest");
 
-    private static final Timing OF_ALL = new Timing(50, 500);
+    private static final ElectionTiming OF_ALL = new ElectionTiming(50, 500);
 
     private final String label;
 
@@ -20,7 +20,7 @@ enum TimingChoice {
         return label;
     }
 
-    Timing timing(final PeerKind kind) {
+    ElectionTiming timing(final PeerKind kind) {
         return this == COMMON ? OF_ALL : kind.lowest();
     }
 

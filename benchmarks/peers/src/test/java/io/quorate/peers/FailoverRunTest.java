@@ -73,8 +73,8 @@ class FailoverRunTest {
     /** Found with Ratis on a fast machine: its leader was missed for no longer than 3 ms. */
     @Test
     void whatTheDyingLeaderStillAnswersEndsNoFailover() {
-        final PeerConfig config = PeerConfig.ofFailover(Durability.PAGE_CACHE, new Timing(10, 50),
-                Path.of("unused"));
+        final PeerConfig config = PeerConfig.ofFailover(Durability.PAGE_CACHE,
+                new ElectionTiming(10, 50), Path.of("unused"));
         final long tookNs = new FailoverRun(new Dying(), config, 7).trial();
         assertTrue(tookNs >= SUCCESSION_NS, "after " + tookNs + " ns");
     }

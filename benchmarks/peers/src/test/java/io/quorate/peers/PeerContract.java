@@ -19,7 +19,7 @@ abstract class PeerContract {
     private static final int COMMANDS = 1_000;
     private static final int WINDOW = 16;
     /** A busy host's threads may stand still for longer than the timeouts that are measured. */
-    private static final Timing CALM = new Timing(200, 2_000);
+    private static final ElectionTiming CALM = new ElectionTiming(200, 2_000);
 
     private final UnsafeBuffer command = new UnsafeBuffer(ByteBuffer.allocateDirect(32));
     private final LongArrayList answers = new LongArrayList();

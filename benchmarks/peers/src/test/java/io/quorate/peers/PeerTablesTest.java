@@ -182,7 +182,8 @@ class PeerTablesTest {
     private static ForkResult fork(final String layout, final double perSecond) {
         final ForkResult fork = new ForkResult();
         fork.onLine(Fork.MARK + Fork.COMMITS
-                + new Commits(layout, 32, 64, perSecond, 50_000, 90_000, 0.5, 1_000).words());
+                + new CommitMeasurement(layout, 32, 64, perSecond, 50_000, 90_000, 0.5, 1_000)
+                        .words());
         return fork;
     }
 

@@ -82,8 +82,8 @@ class PeersCommandTest {
         assertTrue(row("mine").endsWith("ERROR"), out.toString());
         assertTrue(out.toString().strip().endsWith("--resume"), out.toString());
 
-        Files.writeString(program, "#!/bin/sh\nexec " + LinePeerTest.java() + " "
-                + LinePeerTest.program() + "\n");
+        Files.writeString(program, "#!/bin/sh\nexec " + LineProtocolPeerTest.java() + " "
+                + LineProtocolPeerTest.program() + "\n");
         out.getBuffer().setLength(0);
         assertEquals(0, run(typed + " --resume"), out + "\n" + err);
         assertEquals(measured, row("quorate-in-process"));

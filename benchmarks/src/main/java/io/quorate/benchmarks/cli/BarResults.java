@@ -1,9 +1,9 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.benchmarks.cli.BarRules.Figure;
-import io.quorate.benchmarks.cli.BarRules.Rule;
-import io.quorate.results.Bar;
+import io.quorate.benchmarks.cli.PerformanceBars.Figure;
+import io.quorate.benchmarks.cli.PerformanceBars.Rule;
 import io.quorate.results.ForkEstimate;
+import io.quorate.results.PerformanceBar;
 import io.quorate.results.Series;
 import java.util.Arrays;
 import java.util.List;
@@ -42,11 +42,11 @@ final class BarResults {
     }
 
     /** The bars that this run has all figures for. */
-    List<Bar> held() {
-        return BarRules.ALL.stream().flatMap(this::hold).toList();
+    List<PerformanceBar> held() {
+        return PerformanceBars.ALL.stream().flatMap(this::hold).toList();
     }
 
-    private Stream<Bar> hold(final Rule rule) {
+    private Stream<PerformanceBar> hold(final Rule rule) {
         final List<Optional<Value>> divisors = rule.to().stream().map(this::value).toList();
         final Optional<Value> of = value(rule.of());
         if (of.isEmpty() || divisors.stream().anyMatch(Optional::isEmpty)) {
@@ -55,7 +55,7 @@ final class BarResults {
         final Value figure = of.get();
         final Value divisor = divisors.stream().map(Optional::get).reduce(Value::plus)
                 .orElseGet(() -> seconds(figure.forks().length));
-        return Stream.of(Bar.of(rule.what(), rule.isAtLeast(), rule.bound(),
+        return Stream.of(PerformanceBar.of(rule.what(), rule.isAtLeast(), rule.bound(),
                 figure.all() / divisor.all(),
                 ForkEstimate.ofTurns(figure.forks(), divisor.forks())));
     }

@@ -26,7 +26,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 public final class BenchmarkRun implements AutoCloseable {
     private static final String VERSIONS = "/io/quorate/benchmarks/versions.properties";
 
-    private final Recording recording;
+    private final RunRecorder recording;
     private final RunFolder folder;
     private final int ended;                     // forks of an earlier process
     private int failed;
@@ -55,10 +55,10 @@ public final class BenchmarkRun implements AutoCloseable {
 
     /** Continues a run in its folder. */
     public BenchmarkRun(final RunFolder folder) {
-        this(new Recording(folder), 0);
+        this(new RunRecorder(folder), 0);
     }
 
-    private BenchmarkRun(final Recording recording, final int ended) {
+    private BenchmarkRun(final RunRecorder recording, final int ended) {
         this.recording = recording;
         this.ended = ended;
         folder = recording.folder();
@@ -70,20 +70,20 @@ public final class BenchmarkRun implements AutoCloseable {
      * @throws BadInputException if there is none
      */
     static BenchmarkRun resume(final String name, final List<String> commandLine) {
-        final InterruptedRun run = Recording.interrupted(name, commandLine);
+        final InterruptedRun run = RunRecorder.interrupted(name, commandLine);
         final int ended = run.forks();
-        return new BenchmarkRun(new Recording(run.resume()), ended);
+        return new BenchmarkRun(new RunRecorder(run.resume()), ended);
     }
 
-    private static Recording begin(final String name, final List<String> commandLine,
+    private static RunRecorder begin(final String name, final List<String> commandLine,
             final List<SortedMap<String, List<String>>> params, final Options typed) {
         final ForkJvm jvm = ForkJvm.of(typed);
         jvm.check();
-        final SortedMap<String, String> settings = Catalogue.common(params);
+        final SortedMap<String, String> settings = BenchmarkCatalogue.common(params);
         if (typed.getThreads().hasValue()) {
             settings.put("threads", typed.getThreads().get().toString());
         }
-        return Recording.begin(
+        return RunRecorder.begin(
                 new RunPlan(name, commandLine, settings, seed(params), jvm.flags()),
                 settings.getOrDefault("dir", ""), VERSIONS, jvm.facts());
     }
@@ -157,7 +157,7 @@ public final class BenchmarkRun implements AutoCloseable {
         if (failed > 0) {
             throw new IllegalStateException(failed + (failed == 1 ? " benchmark" : " benchmarks")
                     + " failed, see above; " + folder.path() + " stays INCOMPLETE"
-                    + Recording.resumeHint(folder.commandLine()));
+                    + RunRecorder.resumeHint(folder.commandLine()));
         }
     }
 

@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.results.Comparison;
-import io.quorate.results.ComparisonAnswer;
 import io.quorate.results.ComparisonCsv;
+import io.quorate.results.ComparisonSummary;
 import io.quorate.results.ComparisonTable;
 import io.quorate.results.ComparisonVerdict;
 import io.quorate.results.InterruptedRun;
@@ -151,7 +151,7 @@ final class CompareCommand extends Verb {
 
     private String text(final Comparison comparison) {
         if (isJson) {
-            return ComparisonAnswer.json(comparison);
+            return ComparisonSummary.json(comparison);
         }
         if (isCsv) {
             return ComparisonCsv.render(comparison);
@@ -159,7 +159,7 @@ final class CompareCommand extends Verb {
         return (isMarkdown ? ComparisonTable.markdown(comparison)
                 : isAll ? ComparisonTable.render(comparison)
                 : ComparisonTable.headlines(comparison) + "--all prints the details.\n")
-                + "\n" + ComparisonAnswer.sentences(comparison);
+                + "\n" + ComparisonSummary.sentences(comparison);
     }
 
     /** The build of each side, if the sides are builds. */

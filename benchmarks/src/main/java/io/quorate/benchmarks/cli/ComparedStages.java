@@ -60,13 +60,13 @@ record ComparedStages(String benchmark, Map<String, List<String>> typed, Iterati
      * @throws BadInputException for a parameter that none of the benchmarks has
      */
     List<JmhStage> of(final Preset side) {
-        final Set<BenchmarkListEntry> chosen = Catalogue.matching(
+        final Set<BenchmarkListEntry> chosen = BenchmarkCatalogue.matching(
                 benchmark == null ? List.of(FAILOVER, COMMITS) : List.of(benchmark),
                 List.of(REMOTE));
         if (chosen.isEmpty()) {
             throw Jmh.noBenchmark(List.of(benchmark), null);
         }
-        Catalogue.requireKnown(chosen, typed.keySet());
+        BenchmarkCatalogue.requireKnown(chosen, typed.keySet());
         final Map<String, List<String>> params = new TreeMap<>(side.params());
         params.putAll(typed);
         return benchmark == null ? failoverAndCommits(side.name(), params)
@@ -76,8 +76,8 @@ record ComparedStages(String benchmark, Map<String, List<String>> typed, Iterati
     private Stream<JmhStage> chosen(final BenchmarkListEntry entry, final String side,
             final Map<String, List<String>> params) {
         final String only = "^" + Pattern.quote(entry.getUsername()) + "$";
-        final Map<String, List<String>> all = Catalogue.defaults(entry);
-        all.putAll(Catalogue.known(params, only));
+        final Map<String, List<String>> all = BenchmarkCatalogue.defaults(entry);
+        all.putAll(BenchmarkCatalogue.known(params, only));
         all.values().removeIf(List.of("")::equals);      // JMH can't be given an empty value
         final boolean isOfTrials = entry.getMode() == Mode.SingleShotTime;
         final double seconds = isOfTrials ? TRIAL_SECONDS : seconds(entry.getMeasurementTime());
@@ -100,10 +100,10 @@ record ComparedStages(String benchmark, Map<String, List<String>> typed, Iterati
         raise(commit, "electionTimeoutMinMs", COMMIT_TIMEOUT_MS);
         raise(commit, "electionTimeoutMaxMs", 2 * COMMIT_TIMEOUT_MS);
         return Stream.concat(
-                singles(Catalogue.known(params, FAILOVER)).map(one -> iterations.applyTo(
+                singles(BenchmarkCatalogue.known(params, FAILOVER)).map(one -> iterations.applyTo(
                         new JmhStage("failover with " + side, FAILOVER, one, 1, 0, TRIALS,
                                 TRIAL_SECONDS + detectionSeconds(side, one)), true)),
-                singles(Catalogue.known(commit, COMMITS)).map(one -> iterations.applyTo(
+                singles(BenchmarkCatalogue.known(commit, COMMITS)).map(one -> iterations.applyTo(
                         new JmhStage("commits with " + side, COMMITS, one, 1, 2, 3, 1), false)))
                 .toList();
     }
@@ -120,7 +120,8 @@ record ComparedStages(String benchmark, Map<String, List<String>> typed, Iterati
     private static double detectionSeconds(final String side,
             final Map<String, List<String>> params) {
         try {
-            return RigConfig.of(Catalogue.combinations(params).get(0)).detectionNsMax() / 1e9;
+            return RigConfig.of(BenchmarkCatalogue.combinations(params).get(0))
+                    .detectionNsMax() / 1e9;
         } catch (final IllegalArgumentException wrong) {
             throw new BadInputException(side + ": " + wrong.getMessage(), wrong);
         }
@@ -129,7 +130,7 @@ record ComparedStages(String benchmark, Map<String, List<String>> typed, Iterati
     /** Each combination of the values, with one value for each parameter. */
     private static Stream<Map<String, List<String>>> singles(
             final Map<String, List<String>> params) {
-        return Catalogue.combinations(params).stream().map(one -> {
+        return BenchmarkCatalogue.combinations(params).stream().map(one -> {
             final Map<String, List<String>> single = new TreeMap<>();
             one.forEach((name, value) -> single.put(name, List.of(value)));
             return single;

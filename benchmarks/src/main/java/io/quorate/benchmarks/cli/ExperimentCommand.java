@@ -86,7 +86,7 @@ final class ExperimentCommand extends Verb {
         if (rounds < 1) {
             throw new BadInputException("--forks must be 1 or more; intervals need 2");
         }
-        final Map<String, List<String>> typed = Catalogue.parse(params);
+        final Map<String, List<String>> typed = BenchmarkCatalogue.parse(params);
         if (isShort) {
             typed.putIfAbsent("storage", List.of("mapped"));     // its forks start sooner
         }

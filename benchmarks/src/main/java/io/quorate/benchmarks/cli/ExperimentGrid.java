@@ -55,9 +55,10 @@ record ExperimentGrid(List<Integer> heartbeatsMs, List<Integer> checksMs, int tr
                 stages.add(commits(heartbeatMs, checkMs));
             }
         }
-        Catalogue.requireKnown(Catalogue.matching(
+        BenchmarkCatalogue.requireKnown(BenchmarkCatalogue.matching(
                 stages.stream().map(JmhStage::benchmark).toList(), List.of()), typed.keySet());
-        stages.forEach(stage -> Catalogue.check(stage.chosen(), stage.options(), List.of()));
+        stages.forEach(stage -> BenchmarkCatalogue.check(stage.chosen(), stage.options(),
+                List.of()));
         return stages;
     }
 
@@ -89,7 +90,8 @@ record ExperimentGrid(List<Integer> heartbeatsMs, List<Integer> checksMs, int tr
 
     private Map<String, List<String>> params(final String benchmark, final int heartbeatMs,
             final int timeoutMs) {
-        final Map<String, List<String>> params = Catalogue.known(typed, benchmark + "Benchmark");
+        final Map<String, List<String>> params = BenchmarkCatalogue.known(typed, benchmark
+                + "Benchmark");
         params.put("heartbeatMs", List.of(Integer.toString(heartbeatMs)));
         params.put("electionTimeoutMinMs", List.of(Integer.toString(timeoutMs)));
         params.put("electionTimeoutMaxMs", List.of(Integer.toString(2 * timeoutMs)));

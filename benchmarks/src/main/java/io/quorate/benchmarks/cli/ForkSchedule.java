@@ -51,17 +51,18 @@ final class ForkSchedule {
     /** One fork for each combination of a benchmark's parameters. */
     private static List<Options> forks(final Options typed, final BenchmarkListEntry benchmark,
             final Collection<BenchmarkListEntry> chosen, final boolean isFirst) {
-        return Catalogue.combinations(Catalogue.params(benchmark, typed)).stream().map(params -> {
-            final ChainedOptionsBuilder fork = new OptionsBuilder().parent(typed).forks(1);
-            if (!isFirst) {
-                fork.warmupForks(0);             // they come once, before those that count
-            }
-            chosen.stream().map(BenchmarkListEntry::getUsername)
-                    .filter(name -> !name.equals(benchmark.getUsername()))
-                    .forEach(other -> fork.exclude("^" + Pattern.quote(other) + "$"));
-            params.forEach(fork::param);
-            return fork.build();
-        }).toList();
+        return BenchmarkCatalogue.combinations(BenchmarkCatalogue.params(benchmark, typed)).stream()
+                .map(params -> {
+                    final ChainedOptionsBuilder fork = new OptionsBuilder().parent(typed).forks(1);
+                    if (!isFirst) {
+                        fork.warmupForks(0);             // they come once, before those that count
+                    }
+                    chosen.stream().map(BenchmarkListEntry::getUsername)
+                            .filter(name -> !name.equals(benchmark.getUsername()))
+                            .forEach(other -> fork.exclude("^" + Pattern.quote(other) + "$"));
+                    params.forEach(fork::param);
+                    return fork.build();
+                }).toList();
     }
 
     /** Adds the results of a fork. */

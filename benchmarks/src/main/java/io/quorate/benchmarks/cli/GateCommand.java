@@ -2,7 +2,7 @@ package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.virtual.VirtualCommits;
 import io.quorate.results.Comparison;
-import io.quorate.results.ComparisonAnswer;
+import io.quorate.results.ComparisonSummary;
 import io.quorate.results.ComparisonTable;
 import io.quorate.results.TextTable;
 import io.quorate.server.BadInputException;
@@ -86,7 +86,7 @@ final class GateCommand extends Verb {
         out().print(ComparisonTable.render(comparison));
         final int verdict = comparison.slower() > 0 ? REGRESSED
                 : comparison.isSettled() ? ExitCode.OK : INCONCLUSIVE;
-        out().print(ComparisonAnswer.sentences(comparison));
+        out().print(ComparisonSummary.sentences(comparison));
         out().println(verdict == REGRESSED ? "regressed"
                 : verdict == INCONCLUSIVE ? "inconclusive: run more forks" : "passed");
         out().flush();

@@ -58,7 +58,7 @@ final class InterleavedRun {
     void check() {
         for (final List<JmhStage> of : stages) {
             for (final JmhStage stage : of) {
-                Catalogue.check(stage.chosen(),
+                BenchmarkCatalogue.check(stage.chosen(),
                         stage.options(), List.of());
             }
         }
@@ -85,8 +85,8 @@ final class InterleavedRun {
     }
 
     private BenchmarkRun begin(final int side) {
-        final SortedMap<String, String> settings = Catalogue.common(params(side));
-        folders[side] = RunFolder.create(Recording.results(),
+        final SortedMap<String, String> settings = BenchmarkCatalogue.common(params(side));
+        folders[side] = RunFolder.create(RunRecorder.results(),
                 new RunPlan(sides.get(side).name(), commandLine, settings, plan.seed(),
                         Jmh.flags()),
                 Environment.capture(DataDirectory.parent(settings.getOrDefault("dir", ""))),
@@ -97,7 +97,7 @@ final class InterleavedRun {
     /** The interrupted runs that the same words began, one of each side; else bad input. */
     List<InterruptedRun> interrupted() {
         final List<InterruptedRun> runs = IntStream.range(0, sides.size()).mapToObj(side ->
-                InterruptedRun.newest(Recording.results(), sides.get(side).name(), commandLine,
+                InterruptedRun.newest(RunRecorder.results(), sides.get(side).name(), commandLine,
                 builds.isEmpty() ? Git.ofThisBuild() : builds.get(side).git()))
                 .flatMap(Optional::stream).toList();
         if (runs.size() < sides.size()) {
@@ -132,7 +132,7 @@ final class InterleavedRun {
     }
 
     private List<SortedMap<String, List<String>>> params(final int side) {
-        return stages.get(side).stream().flatMap(stage -> Catalogue.params(
+        return stages.get(side).stream().flatMap(stage -> BenchmarkCatalogue.params(
                 stage.chosen(), stage.options())
                 .stream()).toList();
     }

@@ -47,12 +47,12 @@ public final class Jmh {
             return 0;
         }
         final Set<BenchmarkListEntry> chosen =
-                Catalogue.matching(typed.getIncludes(), typed.getExcludes());
+                BenchmarkCatalogue.matching(typed.getIncludes(), typed.getExcludes());
         if (chosen.isEmpty()) {
             throw noBenchmark(typed.getIncludes(), null);
         }
-        Catalogue.checkThreads(chosen, typed);
-        Catalogue.checkProfilers(chosen, typed);
+        BenchmarkCatalogue.checkThreads(chosen, typed);
+        BenchmarkCatalogue.checkProfilers(chosen, typed);
         ForkJvm.of(typed).check();
         try {
             new Runner(withFlags(typed, List.of()).build()).run();

@@ -49,7 +49,7 @@ public record JmhStage(String title, String benchmark, Map<String, List<String>>
 
     /** The benchmarks that it runs. */
     Set<BenchmarkListEntry> chosen() {
-        return Catalogue.matching(List.of(benchmark), List.of());
+        return BenchmarkCatalogue.matching(List.of(benchmark), List.of());
     }
 
     /** The options for JMH. */

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.benchmarks.Answers;
+import io.quorate.benchmarks.AnswersQuestion;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
 import java.io.PrintWriter;
@@ -21,7 +21,7 @@ final class ListCommand extends Verb {
 
     @Override
     public Integer call() {
-        final var found = Catalogue.matching(patterns, List.of());
+        final var found = BenchmarkCatalogue.matching(patterns, List.of());
         if (found.isEmpty()) {
             throw Jmh.noBenchmark(patterns, null);
         }
@@ -33,13 +33,14 @@ final class ListCommand extends Verb {
         final String type = benchmark.getUserClassQName();
         out.println(type.substring(type.lastIndexOf('.') + 1));
         out.println("  " + question(type));
-        Catalogue.defaults(benchmark).forEach((name, values) -> out.println(
+        BenchmarkCatalogue.defaults(benchmark).forEach((name, values) -> out.println(
                 "    -p " + name + "=" + String.join(",", values)));
     }
 
     private static String question(final String type) {
         try {
-            final Answers answers = Class.forName(type).getAnnotation(Answers.class);
+            final AnswersQuestion answers = Class.forName(type)
+                    .getAnnotation(AnswersQuestion.class);
             return answers == null ? "" : answers.value();
         } catch (final ClassNotFoundException e) {
             throw new IllegalStateException("JMH lists " + type + ", and it is not there", e);

@@ -65,7 +65,7 @@ public record Preset(String name, SortedMap<String, List<String>> params) {
             return typed(word);
         }
         throw new BadInputException(word + " is no preset, no file of TOML and no list such as"
-                + " heartbeatMs=10,nodes=5; did you mean " + Nearest.to(word, SHIPPED)
+                + " heartbeatMs=10,nodes=5; did you mean " + TypoSuggestion.to(word, SHIPPED)
                 + "? Presets: " + String.join(", ", SHIPPED));
     }
 
@@ -135,10 +135,10 @@ public record Preset(String name, SortedMap<String, List<String>> params) {
     }
 
     private static void requireKnown(final String key, final String where) {
-        final List<String> known = List.copyOf(Catalogue.paramNames());
+        final List<String> known = List.copyOf(BenchmarkCatalogue.paramNames());
         if (!known.contains(key)) {
             throw new BadInputException(where + ": there is no key " + key + "; did you mean "
-                    + Nearest.to(key, known) + "? Keys are the benchmarks' parameters: "
+                    + TypoSuggestion.to(key, known) + "? Keys are the benchmarks' parameters: "
                     + String.join(", ", known));
         }
     }

@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.results.AtomicFileWriter;
 import io.quorate.results.PublicCopy;
 import io.quorate.results.RecordedRun;
-import io.quorate.results.WholeFile;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
@@ -61,7 +61,7 @@ final class PublishCommand extends Verb {
             out().println("recorded " + to);
         }
         for (final Map.Entry<Path, String> page : pages(home).entrySet()) {
-            WholeFile.replace(page.getKey(), page.getValue());
+            AtomicFileWriter.replace(page.getKey(), page.getValue());
             out().println("figures in " + page.getKey());
         }
         out().flush();

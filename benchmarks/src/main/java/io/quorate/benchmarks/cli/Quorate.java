@@ -125,13 +125,15 @@ public final class Quorate {
 
     /** Refuses a plain word that is no verb and in no benchmark's name, and names the nearest. */
     private static void refuseUnknown(final String word) {
-        if (word.matches("\\w[\\w-]*") && Catalogue.matching(List.of(word), List.of()).isEmpty()) {
+        if (word.matches("\\w[\\w-]*") && BenchmarkCatalogue.matching(List.of(word), List.of())
+                .isEmpty()) {
             final List<String> known = new ArrayList<>(ELSEWHERE);
             VERBS.forEach(verb -> known.add(name(verb)));
-            Catalogue.matching(List.of(), List.of()).forEach(benchmark -> known.add(
+            BenchmarkCatalogue.matching(List.of(), List.of()).forEach(benchmark -> known.add(
                     benchmark.getUserClassQName().replaceAll(".*\\.|Benchmark$", "")));
             throw new BadInputException(word + " is no verb and no benchmark; did you mean "
-                    + Nearest.to(word, known) + "? \"quorate help\" and \"quorate list\" name all");
+                    + TypoSuggestion.to(word, known)
+                    + "? \"quorate help\" and \"quorate list\" name all");
         }
     }
 

@@ -113,13 +113,14 @@ final class RunCommand extends Verb {
             return Jmh.run(forJmh);
         }
         final Set<BenchmarkListEntry> chosen =
-                Catalogue.matching(typed.getIncludes(), typed.getExcludes());
+                BenchmarkCatalogue.matching(typed.getIncludes(), typed.getExcludes());
         check(typed, chosen);
         if (isFlame) {
             flameGraphs();                           // throws before anything is recorded
         }
         try (BenchmarkRun run = isResumed ? BenchmarkRun.resume(name, commandLine())
-                : new BenchmarkRun(name, commandLine(), Catalogue.params(chosen, typed), typed)) {
+                : new BenchmarkRun(name, commandLine(), BenchmarkCatalogue.params(chosen, typed),
+                        typed)) {
             final Path flames = run.path().resolve("flames");
             run(run, ForkSchedule.of(isFlame ? withFlames(typed, flames) : typed, chosen),
                     format(typed));
@@ -166,7 +167,7 @@ final class RunCommand extends Verb {
     static boolean isForBars(final List<String> arguments) {
         final CommandLineOptions typed = Jmh.parse(arguments.toArray(String[]::new));
         return !typed.getIncludes().isEmpty() && paramNames(arguments).isEmpty()
-                && Catalogue.matching(typed.getIncludes(), typed.getExcludes()).stream()
+                && BenchmarkCatalogue.matching(typed.getIncludes(), typed.getExcludes()).stream()
                         .map(BenchmarkListEntry::getUserClassQName).collect(Collectors.toSet())
                         .containsAll(BARRED);
     }
@@ -178,8 +179,8 @@ final class RunCommand extends Verb {
     private List<String> configured(final Preset preset) {
         final CommandLineOptions typed = Jmh.parse(arguments.toArray(String[]::new));
         final Set<String> known = new TreeSet<>();
-        Catalogue.matching(typed.getIncludes(), typed.getExcludes())
-                .forEach(each -> known.addAll(Catalogue.defaults(each).keySet()));
+        BenchmarkCatalogue.matching(typed.getIncludes(), typed.getExcludes())
+                .forEach(each -> known.addAll(BenchmarkCatalogue.defaults(each).keySet()));
         known.removeAll(paramNames(arguments));
         final List<String> words = new ArrayList<>();
         preset.params().forEach((key, values) -> {
@@ -199,8 +200,9 @@ final class RunCommand extends Verb {
         final long heartbeatMs = typed.getParameter("heartbeatMs").orElse(List.of()).stream()
                 .filter(value -> value.matches("\\d{1,8}")).mapToLong(Long::parseLong).max()
                 .orElse(0);
-        final boolean isTooShort = Catalogue.matching(typed.getIncludes(), typed.getExcludes())
-                .stream().flatMap(each -> Catalogue.defaults(each)
+        final boolean isTooShort = BenchmarkCatalogue.matching(typed.getIncludes(),
+                typed.getExcludes())
+                .stream().flatMap(each -> BenchmarkCatalogue.defaults(each)
                         .getOrDefault(TIMEOUT_MIN, List.of()).stream())
                 .anyMatch(timeoutMs -> Long.parseLong(timeoutMs) <= heartbeatMs);
         if (!isTooShort || typed.getParameter(TIMEOUT_MIN).hasValue()
@@ -228,12 +230,12 @@ final class RunCommand extends Verb {
         if (chosen.isEmpty()) {
             throw none(typed.getIncludes());
         }
-        Catalogue.check(chosen, typed, paramNames(arguments));
+        BenchmarkCatalogue.check(chosen, typed, paramNames(arguments));
     }
 
     /** The error for a pattern that selects no benchmark. */
     private BadInputException none(final List<String> includes) {
-        final Set<BenchmarkListEntry> named = Catalogue.matching(includes, List.of());
+        final Set<BenchmarkListEntry> named = BenchmarkCatalogue.matching(includes, List.of());
         if (cluster != null) {
             return new BadInputException(String.join(" or ", includes) + " names no benchmark that"
                     + " drives a cluster elsewhere; they are RemoteCommits, RemoteLatency and"

@@ -1,16 +1,16 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.load.Params;
-import io.quorate.results.Bar;
+import io.quorate.results.DisplayUnit;
 import io.quorate.results.ElectionModel;
-import io.quorate.results.Figures;
+import io.quorate.results.FigureFormat;
 import io.quorate.results.Histograms;
 import io.quorate.results.Measure;
 import io.quorate.results.Metric;
 import io.quorate.results.NoiseTable;
+import io.quorate.results.PerformanceBar;
 import io.quorate.results.Quantile;
 import io.quorate.results.RecordedRun;
-import io.quorate.results.Scale;
 import io.quorate.results.Series;
 import io.quorate.results.TextTable;
 import java.io.IOException;
@@ -46,8 +46,8 @@ final class RunSummary {
             "ElectionLatency.elect", "election", "FailoverTime.failover", "failover",
             "DeployedFailover.failover", "failover");
     private static final Map<String, String> HISTOGRAMS = Map.ofEntries(
-            Map.entry(BarRules.COMMIT, "commit"), Map.entry("CommitLatency.commit", "open"),
-            Map.entry(BarRules.FLOOR, "floor"), Map.entry("Read.read", "read"),
+            Map.entry(PerformanceBars.COMMIT, "commit"), Map.entry("CommitLatency.commit", "open"),
+            Map.entry(PerformanceBars.FLOOR, "floor"), Map.entry("Read.read", "read"),
             Map.entry("ReadHandOff.handOff", "handOff"),
             Map.entry("CatchUp.catchUp", "catch-up"),
             Map.entry("CatchUp.baseline", "catch-up-none"),
@@ -92,7 +92,7 @@ final class RunSummary {
                 + run.environment().fact("cpu", "logical_count") + " processors, hypervisor: "
                 + run.environment().fact("host", "hypervisor") + ", JDK "
                 + run.environment().fact("jvm", "version") + ", `"
-                + Recording.typed(run.info().commandLine()) + "`";
+                + RunRecorder.typed(run.info().commandLine()) + "`";
     }
 
     /** The tables of other systems beside Quorate as they were printed, or nothing. */
@@ -134,7 +134,7 @@ final class RunSummary {
         final TextTable bars = bars();
         if (!bars.isEmpty()) {
             out.println(bars);
-        } else if (Set.of(BarRules.COMMIT, BarRules.FLOOR).stream().allMatch(title ->
+        } else if (Set.of(PerformanceBars.COMMIT, PerformanceBars.FLOOR).stream().allMatch(title ->
                 rates().stream().anyMatch(series -> series.title().equals(title)))) {
             out.println("No bar is of these parameters. Those of commits and the floor are of"
                     + " --config bars;\ndocs/PERFORMANCE.md tells what was reached.\n");
@@ -196,7 +196,7 @@ final class RunSummary {
         if (model.isEmpty() || !median.isSupported()) {
             return List.of("-", "-");
         }
-        return List.of(Figures.of(model.getAsDouble()), String.format(Locale.ROOT, "%+.2f",
+        return List.of(FigureFormat.of(model.getAsDouble()), String.format(Locale.ROOT, "%+.2f",
                 median.value().getAsDouble() / NANOS_PER_MILLI - model.getAsDouble()));
     }
 
@@ -221,7 +221,7 @@ final class RunSummary {
     }
 
     private static String millis(final double nanos) {
-        return Figures.of(nanos / NANOS_PER_MILLI);
+        return FigureFormat.of(nanos / NANOS_PER_MILLI);
     }
 
     // ---- throughputs ---------------------------------------------------------------------------
@@ -238,7 +238,7 @@ final class RunSummary {
     }
 
     private TextTable bars() {
-        return Bar.table(new BarResults(run.series(), this::latencies).held());
+        return PerformanceBar.table(new BarResults(run.series(), this::latencies).held());
     }
 
     private List<Series> rates() {
@@ -254,7 +254,7 @@ final class RunSummary {
             final Optional<Histogram> latency = latency(series);
             table.row(HISTOGRAMS.getOrDefault(series.title(), series.title()),
                     varying(series, throughputs),
-                    Figures.of(series.observations().quantile(0.5))
+                    FigureFormat.of(series.observations().quantile(0.5))
                             + (series.missedItsRate() ? " FAILED" : ""),
                     floor(series, throughputs), time(latency, 50), time(latency, 99),
                     time(latency, 99.9), time(latency, 100));
@@ -265,10 +265,10 @@ final class RunSummary {
     private static String floor(final Series series, final List<Series> all) {
         final SortedMap<String, String> key = floorsKey(series);
         return all.stream()
-                .filter(other -> other.title().equals(BarRules.FLOOR)
+                .filter(other -> other.title().equals(PerformanceBars.FLOOR)
                         && floorsKey(other).equals(key))
                 .findFirst()
-                .map(floor -> Figures.percent(series.observations().quantile(0.5)
+                .map(floor -> FigureFormat.percent(series.observations().quantile(0.5)
                         / floor.observations().quantile(0.5)))
                 .orElse("-");
     }
@@ -304,8 +304,8 @@ final class RunSummary {
     /** Latencies span microseconds to seconds: each carries its own unit. */
     private static String time(final Optional<Histogram> latency, final double percentile) {
         return latency.map(histogram -> histogram.getValueAtPercentile(percentile)).map(nanos -> {
-            final Scale scale = Scale.ofNanos(nanos);
-            return Figures.of(scale.from(nanos)) + " " + scale.symbol();
+            final DisplayUnit scale = DisplayUnit.ofNanos(nanos);
+            return FigureFormat.of(scale.from(nanos)) + " " + scale.symbol();
         }).orElse("-");
     }
 

@@ -1,9 +1,9 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
-import io.quorate.benchmarks.remote.Injector;
-import io.quorate.benchmarks.scenario.MemberJvm;
-import io.quorate.benchmarks.scenario.Repetitions;
+import io.quorate.benchmarks.remote.ExternalFaultInjector;
+import io.quorate.benchmarks.scenario.FailoverTimesReport;
+import io.quorate.benchmarks.scenario.MemberJvmOptions;
 import io.quorate.benchmarks.scenario.Scenario;
 import io.quorate.benchmarks.scenario.ScenarioClusters;
 import io.quorate.benchmarks.scenario.ScenarioOutcome;
@@ -162,7 +162,7 @@ final class ScenarioCommand extends Verb {
         if (where.cluster != null) {
             final RemoteCluster cluster = RemoteCluster.of(where.cluster);
             return ScenarioClusters.remote(scenario, cluster,
-                    injector == null ? null : new Injector(injector));
+                    injector == null ? null : new ExternalFaultInjector(injector));
         }
         return where.isVirtual ? ScenarioClusters.virtual(scenario, seed)
                 : where.isOnProcesses ? ScenarioClusters.processes(scenario)
@@ -200,7 +200,7 @@ final class ScenarioCommand extends Verb {
         params.put("observers", Integer.toString(scenario.observers()));
         params.put("rate", Integer.toString(scenario.load().perSecond()));
         if (where.isOnProcesses) {
-            final MemberJvm jvm = scenario.jvm();
+            final MemberJvmOptions jvm = scenario.jvm();
             params.put("touched-heap", jvm.touchedBytes() / (1 << 20) + "MiB");
             params.put("jvm", String.join(" ", jvm.flags()));
         }
@@ -233,7 +233,7 @@ final class ScenarioCommand extends Verb {
             }
         }
         if (times > 1) {
-            say(Repetitions.table(all));
+            say(FailoverTimesReport.table(all));
         }
         return all.stream().allMatch(ScenarioOutcome::isGood) ? ExitCode.OK : ExitCode.FAILED;
     }

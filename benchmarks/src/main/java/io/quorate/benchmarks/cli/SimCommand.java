@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.benchmarks.simulate.Campaign;
+import io.quorate.benchmarks.simulate.SeedRangeRunner;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
@@ -109,8 +109,8 @@ final class SimCommand extends Verb {
     }
 
     private int runAll() throws InterruptedException {
-        final Campaign campaign =
-                new Campaign(seed == null ? 1 : seed, seeds, this::simulation);
+        final SeedRangeRunner campaign =
+                new SeedRangeRunner(seed == null ? 1 : seed, seeds, this::simulation);
         campaign.run(line -> {
             out().println(line);
             out().flush();

@@ -49,7 +49,7 @@ final class StageOptions {
         if (isBelow(trials, 1) || isBelow(measured, 1) || isBelow(warmups, 0)) {
             throw new BadInputException("--trials and -i must be 1 or more, and -wi 0 or more");
         }
-        final Map<String, List<String>> typed = Catalogue.parse(params);
+        final Map<String, List<String>> typed = BenchmarkCatalogue.parse(params);
         for (final String key : typed.keySet()) {
             if (sides.stream().anyMatch(side -> ("," + side).contains("," + key + "="))) {
                 throw new BadInputException("-p " + key + " would replace the " + key

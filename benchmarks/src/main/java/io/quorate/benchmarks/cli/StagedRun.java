@@ -20,7 +20,8 @@ record StagedRun(List<JmhStage> stages) {
     Path record(final String name, final List<String> words, final boolean isResumed) {
         try (BenchmarkRun run = isResumed ? BenchmarkRun.resume(name, words)
                 : new BenchmarkRun(name, words, stages.stream().flatMap(stage ->
-                        Catalogue.params(stage.chosen(), stage.options()).stream()).toList())) {
+                        BenchmarkCatalogue.params(stage.chosen(), stage.options()).stream())
+                        .toList())) {
             run(run);
             run.finish();
             return run.path();

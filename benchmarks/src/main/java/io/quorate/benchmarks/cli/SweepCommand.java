@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.doctor.PauseSampler;
-import io.quorate.results.Figures;
+import io.quorate.results.FigureFormat;
 import io.quorate.results.PauseSample;
 import io.quorate.results.Quantile;
 import io.quorate.results.Sweep;
@@ -86,7 +86,8 @@ final class SweepCommand extends Verb {
         final String mode = isSimulated ? "sim" : "real";
         final Sweep sweep = Sweep.open(Path.of(System.getProperty("quorate.home", ""), "results",
                 "runs", "sweeps", mode + "_" + grid.name()));
-        final CellRunner runner = new CellRunner(isSimulated, isSimulated ? elections : trials,
+        final SweepCellRunner runner = new SweepCellRunner(isSimulated, isSimulated ? elections
+                : trials,
                 seed, pauses(sweep.folder()), typed());
         final List<String> keys = new ArrayList<>();
         for (final SweepGrid.Point point : grid.points()) {
@@ -128,7 +129,7 @@ final class SweepCommand extends Verb {
             throw new BadInputException("there are no pauses in " + pauseFile);
         }
         out().println("Needless elections are counted by " + TuneCommand.time(sample.hours())
-                + " of this host's pauses, the longest of " + Figures.of(sample.longestMs())
+                + " of this host's pauses, the longest of " + FigureFormat.of(sample.longestMs())
                 + " ms.");
         out().flush();
         return sample;
@@ -145,8 +146,9 @@ final class SweepCommand extends Verb {
             table.row(cell.kind(), cell.nodes(), cell.heartbeatMs(),
                     cell.timeoutMinMs() + ".." + cell.timeoutMaxMs(),
                     cell.rate() == 0 ? "idle" : cell.rate(), cell.n(),
-                    Figures.of(cell.p50Ms()), Figures.of(cell.p99Ms()), Figures.of(cell.maxMs()),
-                    Figures.of(cell.simP50Ms()), Figures.of(cell.falsePerHour()),
+                    FigureFormat.of(cell.p50Ms()), FigureFormat.of(cell.p99Ms()),
+                    FigureFormat.of(cell.maxMs()),
+                    FigureFormat.of(cell.simP50Ms()), FigureFormat.of(cell.falsePerHour()),
                     front.contains(cell) ? "Pareto"
                             : cell.disagrees() ? "unlike virtual time" : "");
         }
@@ -159,7 +161,7 @@ final class SweepCommand extends Verb {
         out().println("Times are from the leader's crash until another member hears the next one."
                 + "\n" + (dropped.isEmpty() ? "No cell was dropped."
                         : "Dropped: " + String.join(", ", dropped)));
-        out().println("figures in " + sweep.report(Recording.typed(typed())));
+        out().println("figures in " + sweep.report(RunRecorder.typed(typed())));
         out().flush();
     }
 }

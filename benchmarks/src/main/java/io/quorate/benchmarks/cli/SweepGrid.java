@@ -66,7 +66,7 @@ final class SweepGrid {
             final String typed = at < 0 ? word : word.substring(0, at);
             if (!KEYS.containsKey(typed)) {
                 throw new BadInputException("there is no key " + typed + " to sweep; did you mean "
-                        + Nearest.to(typed, KEYS.keySet()) + "?");
+                        + TypoSuggestion.to(typed, KEYS.keySet()) + "?");
             }
             final List<String> of = at < 0 ? List.of() : List.of(
                     word.substring(at + 1).replace("ms", "").split(",", -1));
@@ -91,7 +91,7 @@ final class SweepGrid {
     /** All combinations, including those that cannot be run. */
     List<Point> points() {
         final List<Point> points = new ArrayList<>();
-        for (final Map<String, String> each : Catalogue.combinations(values)) {
+        for (final Map<String, String> each : BenchmarkCatalogue.combinations(values)) {
             final int min = Integer.parseInt(each.get("electionTimeoutMinMs"));
             points.add(new Point(Integer.parseInt(each.get("nodes")),
                     Integer.parseInt(each.get("heartbeatMs")), min, Integer.parseInt(

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.results.Figures;
+import io.quorate.results.FigureFormat;
 import io.quorate.results.NeedlessElections;
 import io.quorate.results.PauseSample;
 import io.quorate.results.SweepCell;
@@ -106,7 +106,7 @@ final class TuneCommand extends Verb {
             throw new BadInputException("--needless and --elections must be above 0, --measured"
                     + " not below it, and --nodes 3 to 15");
         }
-        final KeptPauses kept = new KeptPauses(
+        final StoredPauseSample kept = new StoredPauseSample(
                 Files.createDirectories(folder).resolve(isBusy ? BUSY : QUIET), isBusy, out());
         final Duration wanted = Durations.parse(length);
         if (isBackground) {
@@ -117,14 +117,15 @@ final class TuneCommand extends Verb {
         kept.fill(wanted);
         final PauseSample pauses = kept.read();
         final int chosen = withinProvisionalBounds(choose(pauses), pauses);
-        final CellRunner virtual = new CellRunner(true, elections, 42, pauses, List.of("tune"));
+        final SweepCellRunner virtual = new SweepCellRunner(true, elections, 42, pauses,
+                List.of("tune"));
         final SweepCell answer = printChoices(chosen, pauses, virtual);
         printAnswer(answer, pauses);
         if (measured > 0) {
-            final SweepCell real = new CellRunner(false, measured, 42, pauses, List.of("tune",
+            final SweepCell real = new SweepCellRunner(false, measured, 42, pauses, List.of("tune",
                     "--measured", "" + measured)).measure(point(TIMEOUTS_MS[chosen]));
-            out().println("Measured on this machine: " + Figures.of(real.p50Ms())
-                    + " ms at the median of " + real.n() + ", " + Figures.of(real.maxMs())
+            out().println("Measured on this machine: " + FigureFormat.of(real.p50Ms())
+                    + " ms at the median of " + real.n() + ", " + FigureFormat.of(real.maxMs())
                     + " ms at worst.");
         }
         out().flush();
@@ -158,7 +159,7 @@ final class TuneCommand extends Verb {
     }
 
     private SweepCell printChoices(final int chosen, final PauseSample pauses,
-            final CellRunner virtual) {
+            final SweepCellRunner virtual) {
         final TextTable table = new TextTable().right("heartbeat ms").right("timeout ms")
                 .right("replaced p50 ms").right("p99 ms").right("needless: in the sample")
                 .right("likely a day").right("at most a day").left("");
@@ -169,7 +170,7 @@ final class TuneCommand extends Verb {
             final NeedlessElections needless = needless(TIMEOUTS_MS[i], pauses);
             table.row(cell.heartbeatMs(), cell.timeoutMinMs() + ".." + cell.timeoutMaxMs(),
                     ms(cell.p50Ms()), ms(cell.p99Ms()),
-                    Figures.of(needless.seen()), perDay(needless.likely()),
+                    FigureFormat.of(needless.seen()), perDay(needless.likely()),
                     perDay(needless.atMost()), i == chosen ? "<- this one" : "");
             answer = i == chosen ? cell : answer;
         }
@@ -197,24 +198,25 @@ final class TuneCommand extends Verb {
         } else if (HOURS_PER_DAY * needless.atMost() > needlessPerDay) {
             final int hours = (int) Math.ceil(HOURS_PER_DAY * NONE_SEEN / needlessPerDay);
             out().println("A sample of " + time(hours) + " with no pause that long would prove at"
-                    + " most " + Figures.ratio(needlessPerDay) + " a day: ./quorate tune --sample "
+                    + " most " + FigureFormat.ratio(needlessPerDay)
+                    + " a day: ./quorate tune --sample "
                     + hours + "h --background" + (isBusy ? " --busy" : ""));
         }
     }
 
     private static String ms(final double value) {
-        return value < 1000 ? Figures.of(value) : Long.toString(Math.round(value));
+        return value < 1000 ? FigureFormat.of(value) : Long.toString(Math.round(value));
     }
 
     private static String perDay(final double perHour) {
         final double perDay = HOURS_PER_DAY * perHour;
-        return perDay >= 10 ? Long.toString((long) Math.ceil(perDay)) : Figures.ratio(perDay);
+        return perDay >= 10 ? Long.toString((long) Math.ceil(perDay)) : FigureFormat.ratio(perDay);
     }
 
     /** A time in the largest unit of which there are two: {@code 10 minutes}, {@code 3 days}. */
     static String time(final double hours) {
         final double seconds = 3600 * hours;
-        return seconds < 120 ? Figures.ratio(seconds).replaceFirst("\\.0+$", "") + " seconds"
+        return seconds < 120 ? FigureFormat.ratio(seconds).replaceFirst("\\.0+$", "") + " seconds"
                 : hours < 2 ? Math.round(60 * hours) + " minutes"
                 : hours < 48 ? Math.round(hours) + " hours"
                 : Math.round(hours / 24) + " days";

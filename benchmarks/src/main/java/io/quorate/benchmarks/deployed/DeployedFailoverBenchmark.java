@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.deployed;
 
-import io.quorate.benchmarks.Answers;
+import io.quorate.benchmarks.AnswersQuestion;
 import io.quorate.benchmarks.load.Params;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessPlan;
@@ -35,7 +35,7 @@ import org.openjdk.jmh.runner.IterationType;
  * <p>On JDK 22 and newer expect some milliseconds with any heap; on older ones the time in which
  * the kernel frees the {@code touchedMib} of heap comes on top.
  */
-@Answers("How long are writes impossible when the leader's process is killed?")
+@AnswersQuestion("How long are writes impossible when the leader's process is killed?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)

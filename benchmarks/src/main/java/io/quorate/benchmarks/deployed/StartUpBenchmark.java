@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.deployed;
 
-import io.quorate.benchmarks.Answers;
+import io.quorate.benchmarks.AnswersQuestion;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessPlan;
 import java.io.IOException;
@@ -31,7 +31,7 @@ import org.openjdk.jmh.annotations.Warmup;
  * <p>Expect it to be the processor time of four JVMs that start, divided by the processors, and an
  * election. {@code archive=off} shows what the archive of classes saves.
  */
-@Answers("How soon do three members that are launched together answer a first put?")
+@AnswersQuestion("How soon do three members that are launched together answer a first put?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)

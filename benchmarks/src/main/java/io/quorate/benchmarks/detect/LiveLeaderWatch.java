@@ -9,15 +9,15 @@ public final class LiveLeaderWatch {
     private long untilNs;
 
     /** Watching begins. */
-    public LiveLeaderWatch(final DetectorEntry contender, final PathCondition weather,
+    public LiveLeaderWatch(final ComparedDetector contender, final DisturbanceKind weather,
             final long seed) {
-        leader = new WatchedLeader(contender.detector(seed), new PathTrace(weather, seed),
-                DetectorEntry.HEARTBEAT_NS, seed);
+        leader = new WatchedLeader(contender.detector(seed), new SeededDisturbances(weather, seed),
+                ComparedDetector.HEARTBEAT_NS, seed);
     }
 
     /** Simulates another hour; returns how often the leader has been suspected since the start. */
     public long goOn() {
-        untilNs += HEARTBEATS * DetectorEntry.HEARTBEAT_NS;
+        untilNs += HEARTBEATS * ComparedDetector.HEARTBEAT_NS;
         leader.pass(untilNs);
         return leader.suspicions();
     }

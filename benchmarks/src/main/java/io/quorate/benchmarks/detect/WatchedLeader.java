@@ -13,7 +13,7 @@ public final class WatchedLeader {
     private static final int UNDER_WAY = 1 << 12;        // heartbeats; a power of two
 
     private final FailureDetector detector;
-    private final PathTrace climate;
+    private final SeededDisturbances climate;
     private final long heartbeatNs;
     private final SplittableRandom heartbeats;
     private final SplittableRandom checks;
@@ -30,7 +30,7 @@ public final class WatchedLeader {
     private long suspicions;
 
     /** Watching begins at 0. */
-    public WatchedLeader(final FailureDetector detector, final PathTrace climate,
+    public WatchedLeader(final FailureDetector detector, final SeededDisturbances climate,
             final long heartbeatNs, final long seed) {
         this.detector = detector;
         this.climate = climate;

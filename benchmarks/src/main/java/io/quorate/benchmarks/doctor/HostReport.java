@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.doctor;
 
 import io.quorate.results.Environment;
-import io.quorate.results.Noise;
+import io.quorate.results.HostNoiseSnapshot;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,11 +33,12 @@ public record HostReport(List<Finding> findings, RecommendedTimeouts prescriptio
      */
     public static HostReport of(final Path directory, final long durationNs,
             final Consumer<String> progress) throws IOException {
-        final Noise before = Noise.now();
+        final HostNoiseSnapshot before = HostNoiseSnapshot.now();
         final long shareNs = durationNs / 8;
         progress.accept("keeping time for " + seconds(shareNs) + " s");
         final TimerJitterProbe idle = TimerJitterProbe.take(shareNs);
-        final Map<String, Double> noise = Noise.now().since(before);     // of others: no load yet
+        // of others: no load yet
+        final Map<String, Double> noise = HostNoiseSnapshot.now().since(before);
         progress.accept("the same for " + seconds(6 * shareNs) + " s beside three nodes that"
                 + " commit all they can");
         final TimerJitterProbe loaded;

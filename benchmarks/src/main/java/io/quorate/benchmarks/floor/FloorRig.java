@@ -8,7 +8,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.quorate.benchmarks.load.LoadTarget;
 import io.quorate.benchmarks.process.DataDirectory;
-import io.quorate.benchmarks.rig.DriverThread;
+import io.quorate.benchmarks.rig.DriverThreading;
 import io.quorate.node.FreePorts;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -61,7 +61,7 @@ public final class FloorRig implements LoadTarget, AutoCloseable {
      * @param parent    where the logs' directory is made; it is removed by {@link #close}
      */
     public FloorRig(final String transport, final int payload, final int legs,
-            final DriverThread thread, final Path parent) {
+            final DriverThreading thread, final Path parent) {
         if (legs != LEGS_IN_PROCESS && legs != LEGS_OF_NETWORK) {
             throw new IllegalArgumentException("legs must be 2, or 4 for a client on the network,"
                     + " not " + legs);
@@ -69,7 +69,7 @@ public final class FloorRig implements LoadTarget, AutoCloseable {
         final List<String> channels = channels(transport);
         directory = DataDirectory.in(parent, "floor");
         driver = MediaDriver.launchEmbedded(driverContext()
-                .threadingMode(thread == DriverThread.OWN ? ThreadingMode.SHARED
+                .threadingMode(thread == DriverThreading.OWN ? ThreadingMode.SHARED
                         : ThreadingMode.INVOKER));
         invoker = driver.sharedAgentInvoker();
         aeron = Aeron.connect(new Aeron.Context()

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.micro;
 
-import io.quorate.benchmarks.Answers;
+import io.quorate.benchmarks.AnswersQuestion;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.node.Answer;
@@ -36,7 +36,8 @@ import org.openjdk.jmh.infra.Control;
  * <p>The group has a thread for the node and four for producers; those that {@code producers}
  * leaves out rest. With more threads than cores the scheduler is part of the score.
  */
-@Answers("How many requests a second do other threads hand to a node's own, and get answered?")
+@AnswersQuestion(
+        "How many requests a second do other threads hand to a node's own, and get answered?")
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
 public class HandOffBenchmark extends MicroBenchmark {

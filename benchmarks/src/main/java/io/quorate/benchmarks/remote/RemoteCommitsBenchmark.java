@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.remote;
 
-import io.quorate.benchmarks.Answers;
+import io.quorate.benchmarks.AnswersQuestion;
 import io.quorate.server.RemoteCluster;
 import org.openjdk.jmh.annotations.Param;
 
@@ -12,7 +12,8 @@ import org.openjdk.jmh.annotations.Param;
  * <p>Expect what {@code CommitThroughput -p client=network} shows, and the network's round trips
  * more.
  */
-@Answers("How many commands a second does a cluster elsewhere commit, and how long does each take?")
+@AnswersQuestion(
+        "How many commands a second does a cluster elsewhere commit, and how long does each take?")
 public class RemoteCommitsBenchmark extends ClusterCommits {
     @Param({""})
     public String cluster;

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.remote;
 
-import io.quorate.benchmarks.Answers;
+import io.quorate.benchmarks.AnswersQuestion;
 import io.quorate.benchmarks.load.LatencyLoop;
 import io.quorate.benchmarks.load.LoopRecorder;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +28,8 @@ import org.openjdk.jmh.infra.IterationParams;
  * <p>The score is the time of a sample: a put is awaited when it becomes due, while the others go
  * on. After each iteration the newest value is read back; one that is not there is an error.
  */
-@Answers("How long does a commit take in a cluster elsewhere while commands come at a fixed rate?")
+@AnswersQuestion(
+        "How long does a commit take in a cluster elsewhere while commands come at a fixed rate?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SampleTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.remote;
 
-import io.quorate.benchmarks.Answers;
+import io.quorate.benchmarks.AnswersQuestion;
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.load.RecordedLoop;
 import io.quorate.node.ReadLevel;
@@ -30,7 +30,7 @@ import org.openjdk.jmh.infra.IterationParams;
  * cluster. A lease needs members whose {@code promise} is set; without one such a read is confirmed
  * by a round.
  */
-@Answers("How many reads a second does a cluster elsewhere answer at each level?")
+@AnswersQuestion("How many reads a second does a cluster elsewhere answer at each level?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)

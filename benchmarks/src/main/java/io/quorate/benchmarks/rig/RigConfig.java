@@ -35,7 +35,7 @@ import java.util.concurrent.TimeUnit;
 public record RigConfig(int nodes, int observers, int heartbeatMs, int electionTimeoutMinMs,
         int electionTimeoutMaxMs, String transport, String storage, Durability durability,
         Threading threading, int payload, int window, Path parent, long seed,
-        Detection detection, CrashDetection evidence, DriverThread driver) {
+        Detection detection, CrashDetection evidence, DriverThreading driver) {
     private static final List<String> TRANSPORTS = List.of("loopback", "aeron-ipc", "aeron-udp");
     private static final List<String> STORAGES = List.of("memory", "mapped", "chronicle");
 
@@ -94,7 +94,7 @@ public record RigConfig(int nodes, int observers, int heartbeatMs, int electionT
                 number(params, "seed", 42),
                 detection(params),
                 CrashDetection.ofLabel(params.getOrDefault("evidence", "timeout")),
-                DriverThread.ofLabel(params.getOrDefault("driver", "auto")));
+                DriverThreading.ofLabel(params.getOrDefault("driver", "auto")));
     }
 
     /** The longest time until a silent leader is suspected, in nanoseconds. */

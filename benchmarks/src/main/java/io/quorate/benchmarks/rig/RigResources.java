@@ -82,7 +82,7 @@ final class RigResources implements AutoCloseable {
         if (!config.transport().startsWith("aeron-")) {
             return null;
         }
-        if (config.driver() == DriverThread.OWN) {
+        if (config.driver() == DriverThreading.OWN) {
             return AeronDriver.embedded(YieldingIdleStrategy.INSTANCE);
         }
         return config.isInline() ? AeronDriver.invoked() : AeronDriver.embedded(idleStrategy());

@@ -18,7 +18,7 @@ final class ExpectationCheck {
     }
 
     private final List<Finding> findings = new ArrayList<>();
-    private final Expected expected;
+    private final ScenarioExpectations expected;
     private final EventLog timeLine;
     private final ClientImpact impact;
     private final OpenLoopWriter traffic;
@@ -27,7 +27,7 @@ final class ExpectationCheck {
      * {@code lost} has a sentence for each lost write; it is null if they could not be read back.
      * {@code shards} is null for a cluster without shards.
      */
-    ExpectationCheck(final Expected expected, final EventLog timeLine,
+    ExpectationCheck(final ScenarioExpectations expected, final EventLog timeLine,
             final ClientImpact impact, final ShardImpact shards, final OpenLoopWriter traffic,
             final List<String> lost) {
         this.expected = expected;

@@ -4,8 +4,8 @@ import io.quorate.benchmarks.cluster.AdminClient;
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.cluster.FaultStrength;
-import io.quorate.benchmarks.remote.Injector;
-import io.quorate.benchmarks.remote.RemoteMember;
+import io.quorate.benchmarks.remote.ExternalFaultInjector;
+import io.quorate.benchmarks.remote.RemoteStatusPoller;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.NodeCounter;
@@ -20,9 +20,9 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Runs a scenario on members that run elsewhere, with their own settings. Their status is requested
- * over the network; an {@link Injector} injects the faults. Observations are late by a round trip
- * and 1 ms within two seconds of a fault, and by 10 ms at other times, as each request costs the
- * members work.
+ * over the network; an {@link ExternalFaultInjector} injects the faults. Observations are late by a
+ * round trip and 1 ms within two seconds of a fault, and by 10 ms at other times, as each request
+ * costs the members work.
  */
 final class RemoteMembers implements ClusterUnderTest {
     private static final long IDLE_NS = TimeUnit.MICROSECONDS.toNanos(200);
@@ -31,19 +31,19 @@ final class RemoteMembers implements ClusterUnderTest {
     private static final long EAGERNESS_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final RemoteCluster cluster;
-    private final Injector injector;                     // null where nothing is struck by one
-    private final List<RemoteMember> members = new ArrayList<>();
+    private final ExternalFaultInjector injector;             // null where nothing is struck by one
+    private final List<RemoteStatusPoller> members = new ArrayList<>();
     private final BitSet down = new BitSet();            // those that were ended, or stand still
     private final AdminClient operator;
     private long eagerUntilNs = System.nanoTime();
 
     /** Takes ownership of the injector. */
-    RemoteMembers(final RemoteCluster cluster, final Injector injector) {
+    RemoteMembers(final RemoteCluster cluster, final ExternalFaultInjector injector) {
         this.cluster = cluster;
         this.injector = injector;
         try {
             for (final Peer member : cluster.members()) {
-                members.add(new RemoteMember(cluster, member));
+                members.add(new RemoteStatusPoller(cluster, member));
             }
             operator = new AdminClient(RemoteCluster.connect(
                     cluster.client().callTimeout(AdminClient.TIMEOUT).inline(),
@@ -61,7 +61,7 @@ final class RemoteMembers implements ClusterUnderTest {
      * @throws BadInputException with one sentence
      */
     static void requirePossible(final Scenario scenario, final RemoteCluster cluster,
-            final Injector injector) {
+            final ExternalFaultInjector injector) {
         if (scenario.shards() > 1 || cluster.shards() > 1) {
             throw new BadInputException("members that run elsewhere can't be played on with shards;"
                     + " leave out --cluster, or set shards = 1");
@@ -171,7 +171,7 @@ final class RemoteMembers implements ClusterUnderTest {
     }
 
     private void closeMembers() {
-        members.forEach(RemoteMember::close);
+        members.forEach(RemoteStatusPoller::close);
     }
 
     @Override

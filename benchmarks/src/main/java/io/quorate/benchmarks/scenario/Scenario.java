@@ -22,8 +22,8 @@ import java.util.TreeMap;
  * @param steps    in the order of their times
  */
 public record Scenario(String name, String title, int nodes, int observers,
-        MemberJvm jvm, Map<String, String> settings, LoadPlan load, long lengthNs,
-        List<Step> steps, Expected expected) {
+        MemberJvmOptions jvm, Map<String, String> settings, LoadPlan load, long lengthNs,
+        List<Step> steps, ScenarioExpectations expected) {
     static final long CLUSTER_ID = 7;
 
     /** Keeps copies. */

@@ -5,7 +5,7 @@ import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.process.FakedWallClock;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessPlan;
-import io.quorate.benchmarks.remote.Injector;
+import io.quorate.benchmarks.remote.ExternalFaultInjector;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.node.NodeConfig;
@@ -56,7 +56,7 @@ public final class ScenarioClusters {
      * @throws BadInputException if the scenario does not suit them, or does what the injector can't
      */
     public static ClusterUnderTest remote(final Scenario scenario, final RemoteCluster cluster,
-            final Injector injector) {
+            final ExternalFaultInjector injector) {
         try {
             RemoteMembers.requirePossible(scenario, cluster, injector);
             return new RemoteMembers(cluster, injector);
@@ -74,7 +74,7 @@ public final class ScenarioClusters {
      * @throws BadInputException if the scenario does what cannot be done to a process from outside
      */
     public static ClusterUnderTest processes(final Scenario scenario) {
-        ProcessFaults.requirePossible(scenario, FakedWallClock.library() != null);
+        ProcessFaultValidator.requirePossible(scenario, FakedWallClock.library() != null);
         if (!scenario.config().wire().transport().equals("aeron-udp")) {
             throw new BadInputException("--processes needs transport = \"aeron-udp\", not "
                     + scenario.config().wire().transport() + ", which stays within one process");

@@ -3,7 +3,7 @@ package io.quorate.benchmarks.scenario;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
-import io.quorate.benchmarks.cli.Nearest;
+import io.quorate.benchmarks.cli.TypoSuggestion;
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.cluster.FaultStrength;
 import io.quorate.node.ClusterHealth;
@@ -78,7 +78,7 @@ public final class ScenarioFile {
         final long lengthNs = positive(top, "length", 10 * SECOND_NS);
         nodes = cluster.number("nodes", 1, NODES_MAX, 3);
         observers = cluster.number("observers", 0, OBSERVERS_MAX, 0);
-        final MemberJvm jvm = new MemberJvm(heapBytes(cluster), jvmFlags(cluster));
+        final MemberJvmOptions jvm = new MemberJvmOptions(heapBytes(cluster), jvmFlags(cluster));
         final Map<String, String> settings = cluster.others();
         isInMemory = "memory".equals(settings.get("durability"));
         settings.putIfAbsent("durability", "page-cache");
@@ -86,7 +86,7 @@ public final class ScenarioFile {
         settings.putIfAbsent("segment", "4MiB");
         final LoadPlan load = load(top.table("load"));
         final List<Step> steps = steps(lengthNs);
-        final Expected expected = expected(top.table("expect"),
+        final ScenarioExpectations expected = expected(top.table("expect"),
                 !settings.getOrDefault("shards", "1").equals("1"));
         top.requireNoMore();
         final Scenario scenario = new Scenario(name, title == null ? name : title, nodes,
@@ -248,7 +248,8 @@ public final class ScenarioFile {
         }
         if (!NAMES.contains(target)) {
             throw table.wrong(key, "is no member: \"" + target + "\"; did you mean "
-                    + Nearest.to(target, NAMES) + "? It may be leader, standby, another, observer"
+                    + TypoSuggestion.to(target, NAMES)
+                    + "? It may be leader, standby, another, observer"
                     + " or a member's number");
         }
         final int voters = target.equals("standby") ? 2 : target.equals("another") ? 3 : 1;
@@ -268,14 +269,16 @@ public final class ScenarioFile {
 
     // ---- what is expected -----------------------------------------------------------------------
 
-    private static Expected expected(final TomlTable table, final boolean hasShards) {
-        final Expected expected = new Expected(table.word("end", ScenarioFile::health),
-                table.word("worst", ScenarioFile::health),
-                table.number("elections-min", 0, 1000, -1),
-                table.number("elections-max", 0, 1000, -1),
-                table.duration("longest-gap-max", -1),
-                table.text("refused-by"), table.duration("latency-max", -1),
-                table.truth("served-in-end"), hasShards ? ofShards(table) : ShardLimits.NONE);
+    private static ScenarioExpectations expected(final TomlTable table, final boolean hasShards) {
+        final ScenarioExpectations expected =
+                new ScenarioExpectations(table.word("end", ScenarioFile::health),
+                        table.word("worst", ScenarioFile::health),
+                        table.number("elections-min", 0, 1000, -1),
+                        table.number("elections-max", 0, 1000, -1),
+                        table.duration("longest-gap-max", -1),
+                        table.text("refused-by"), table.duration("latency-max", -1),
+                        table.truth("served-in-end"), hasShards ? ofShards(table)
+                                : ShardLimits.NONE);
         table.requireNoMore();
         return expected;
     }

@@ -2,7 +2,7 @@ package io.quorate.benchmarks.scenario;
 
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.benchmarks.rig.ElectionEvent;
-import io.quorate.benchmarks.trial.Phases;
+import io.quorate.benchmarks.trial.ElectionPhases;
 import io.quorate.results.Measure;
 import io.quorate.results.Trial;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ import java.util.Locale;
  *                   ended come to its end, before anybody suspected its leader; -1 if none did
  */
 public record ScenarioOutcome(boolean isGood, List<String> lines, long failoverNs, int elections,
-        Phases phases, long streamEndNs) {
+        ElectionPhases phases, long streamEndNs) {
     /** Keeps a copy. */
     public ScenarioOutcome {
         lines = List.copyOf(lines);
@@ -45,19 +45,19 @@ public record ScenarioOutcome(boolean isGood, List<String> lines, long failoverN
     }
 
     /** The phases of the election that the first fault caused; null if there was none. */
-    private static Phases phases(final EventLog timeLine, final ClientImpact impact,
+    private static ElectionPhases phases(final EventLog timeLine, final ClientImpact impact,
             final long faultNs) {
         final List<ElectionEvent> after = timeLine.eventsSince(faultNs);
         final long endNs = faultNs + impact.failoverNs();
-        return impact.failoverNs() >= 0 && Phases.areWhole(after, endNs)
-                ? Phases.of(after, faultNs, endNs) : null;
+        return impact.failoverNs() >= 0 && ElectionPhases.areWhole(after, endNs)
+                ? ElectionPhases.of(after, faultNs, endNs) : null;
     }
 
     /**
      * When a stream ended after the fault, if that was before the suspicion; later ones did not
      * cause it.
      */
-    private static long streamEndNs(final EventLog timeLine, final Phases phases,
+    private static long streamEndNs(final EventLog timeLine, final ElectionPhases phases,
             final long faultNs) {
         final long endNs = timeLine.streamEndNs(faultNs);
         return endNs == -1 || phases == null || endNs - phases.suspectedNs() > 0 ? -1
@@ -68,7 +68,7 @@ public record ScenarioOutcome(boolean isGood, List<String> lines, long failoverN
         final List<String> all = new ArrayList<>(lines);
         all.add("");
         all.add("failover");
-        Repetitions.course(this).forEach(line -> all.add("  " + line));
+        FailoverTimesReport.course(this).forEach(line -> all.add("  " + line));
         return new ScenarioOutcome(isGood, all, failoverNs, elections, phases, streamEndNs);
     }
 
@@ -96,7 +96,7 @@ public record ScenarioOutcome(boolean isGood, List<String> lines, long failoverN
         }
         lines.add("verdict: " + (review.isGood() ? "as expected" : "NOT as expected"));
         review.findings().forEach(finding -> lines.add("  " + finding));
-        final Phases phases = phases(timeLine, impact, faultNs);
+        final ElectionPhases phases = phases(timeLine, impact, faultNs);
         final ScenarioOutcome outcome = new ScenarioOutcome(review.isGood(), lines,
                 shards == null ? impact.failoverNs() : shards.failoverNs(),
                 timeLine.elections(), phases, streamEndNs(timeLine, phases, faultNs));

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.scenario;
 
-import io.quorate.benchmarks.cli.Nearest;
+import io.quorate.benchmarks.cli.TypoSuggestion;
 import io.quorate.node.ConfigException;
 import io.quorate.node.SettingsText;
 import io.quorate.server.BadInputException;
@@ -32,7 +32,7 @@ public final class Scenarios {
         }
         if (!word.endsWith(".toml")) {
             throw new BadInputException(word + " is no scenario, and no file that ends in .toml;"
-                    + " did you mean " + Nearest.to(word, NAMES) + "? Scenarios: "
+                    + " did you mean " + TypoSuggestion.to(word, NAMES) + "? Scenarios: "
                     + String.join(", ", NAMES));
         }
         final Path file = Path.of(word);

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.benchmarks.cli.Nearest;
+import io.quorate.benchmarks.cli.TypoSuggestion;
 import io.quorate.node.Units;
 import io.quorate.server.BadInputException;
 import java.util.ArrayList;
@@ -178,7 +178,8 @@ final class TomlTable {
             if (!known.contains(key)) {
                 throw wrong(key, "is not a key of " + (path.isEmpty() ? "a scenario" : "[" + path
                         .replaceAll("\\[\\d+\\]", "") + "]") + "; did you mean "
-                        + Nearest.to(key, known) + "? Keys here: " + String.join(", ", known));
+                        + TypoSuggestion.to(key, known) + "? Keys here: "
+                        + String.join(", ", known));
             }
         });
     }

@@ -45,10 +45,10 @@ public final class ElectionTrial implements Experiment {
 
     private final ClusterRig rig;
     private final Cause cause;
-    private final TrialStart start;
+    private final TrialStartWaiter start;
     private Member victim;
     private long faultNs;
-    private Phases phases;
+    private ElectionPhases phases;
     private TrialEvents moments;
 
     /**
@@ -60,7 +60,7 @@ public final class ElectionTrial implements Experiment {
         FailoverTrial.requireMajorityWithoutOne(rig.config().nodes());
         this.rig = rig;
         this.cause = cause;
-        start = new TrialStart(rig, seed);
+        start = new TrialStartWaiter(rig, seed);
     }
 
     /** Waits for the moment to crash the leader, or stops the whole cluster. */
@@ -110,7 +110,7 @@ public final class ElectionTrial implements Experiment {
     public void recover() {
         rig.awaitLeader();
         final List<ElectionEvent> events = rig.eventsSince(faultNs);
-        phases = Phases.ofFault(events, faultNs, System.nanoTime());
+        phases = ElectionPhases.ofFault(events, faultNs, System.nanoTime());
         moments = (cause == Cause.CRASH
                 ? new TrialEvents(faultNs).began(rig.members(), victim, true)
                 : new TrialEvents(faultNs).beganCold(rig.members())).elections(events);

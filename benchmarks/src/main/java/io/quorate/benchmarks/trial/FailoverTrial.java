@@ -20,10 +20,10 @@ public final class FailoverTrial implements Experiment {
     private final Fault fault;
     private final FaultStrength strength;
     private final OpenLoopClient client;
-    private final TrialStart start;
+    private final TrialStartWaiter start;
     private Member victim;
     private long faultNs;
-    private Phases phases;
+    private ElectionPhases phases;
     private int unanswered;
     private TrialEvents moments;
 
@@ -46,7 +46,7 @@ public final class FailoverTrial implements Experiment {
         strength = FaultStrength.crippling(fault,
                 TimeUnit.MILLISECONDS.toNanos(rig.config().electionTimeoutMaxMs()));
         client = new OpenLoopClient(rig, ratePerSecond);
-        start = new TrialStart(rig, seed);
+        start = new TrialStartWaiter(rig, seed);
     }
 
     /**
@@ -112,7 +112,7 @@ public final class FailoverTrial implements Experiment {
         }
         client.drain();
         final List<ElectionEvent> events = rig.eventsSince(faultNs);
-        phases = Phases.ofFault(events, faultNs, client.firstAfterFaultNs());
+        phases = ElectionPhases.ofFault(events, faultNs, client.firstAfterFaultNs());
         moments = new TrialEvents(faultNs).began(rig.members(), victim, fault.endsProcess())
                 .elections(events);
         unanswered = client.unanswered();
@@ -128,7 +128,7 @@ public final class FailoverTrial implements Experiment {
      * Gives up after the longest election timeout, or a second; the trial has no drain time then.
      */
     private void awaitUsualLatency() {
-        final Brownout brownout = client.brownout();
+        final RecoveryTimeMeter brownout = client.brownout();
         final long untilNs = System.nanoTime() + Math.max(TimeUnit.SECONDS.toNanos(1),
                 TimeUnit.MILLISECONDS.toNanos(rig.config().electionTimeoutMaxMs()));
         if (brownout.canEnd()) {
@@ -154,7 +154,7 @@ public final class FailoverTrial implements Experiment {
                 .with(Measure.FAILOVER_NS, client.firstAfterFaultNs() - faultNs)
                 .with(Measure.CLIENT_NS, client.firstAfterFaultNs() - phases.establishedNs())
                 .with(Measure.UNANSWERED, unanswered);
-        final Brownout brownout = client.brownout();
+        final RecoveryTimeMeter brownout = client.brownout();
         return brownout.isOver()
                 ? told.with(Measure.DRAIN_NS, brownout.overNs() - client.firstAfterFaultNs())
                 : told;

@@ -31,7 +31,7 @@ public final class OpenLoopClient {
     private final OpenLoop loop = new OpenLoop(this::offer);
     private final UnsafeBuffer command;
     private final QuorateClient client;
-    private final Brownout brownout = new Brownout(this::isAnyDueBefore);
+    private final RecoveryTimeMeter brownout = new RecoveryTimeMeter(this::isAnyDueBefore);
     private final LongArrayList acknowledged = new LongArrayList();      // number, index, ...
     private long oldest;                                     // all before it were committed
     private Member leader;
@@ -157,7 +157,7 @@ public final class OpenLoopClient {
     }
 
     /** How long the outage is felt after that. */
-    Brownout brownout() {
+    RecoveryTimeMeter brownout() {
         return brownout;
     }
 

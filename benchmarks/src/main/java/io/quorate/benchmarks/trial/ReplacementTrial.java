@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 public final class ReplacementTrial implements Experiment {
     private final ClusterRig rig;
     private final OpenLoopClient client;
-    private final TrialStart start;
+    private final TrialStartWaiter start;
     private Member leader;
     private CompletableFuture<ChangeAnswer> answer;
     private long changeNs;
@@ -35,7 +35,7 @@ public final class ReplacementTrial implements Experiment {
     public ReplacementTrial(final ClusterRig rig, final int ratePerSecond, final long seed) {
         this.rig = rig;
         client = new OpenLoopClient(rig, ratePerSecond);
-        start = new TrialStart(rig, seed);
+        start = new TrialStartWaiter(rig, seed);
     }
 
     /**

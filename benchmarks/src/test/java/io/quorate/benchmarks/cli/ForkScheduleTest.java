@@ -22,7 +22,7 @@ class ForkScheduleTest {
     }
 
     private static Set<BenchmarkListEntry> chosen(final Options options) {
-        return Catalogue.matching(options.getIncludes(), options.getExcludes());
+        return BenchmarkCatalogue.matching(options.getIncludes(), options.getExcludes());
     }
 
     private static List<String> names(final List<Options> forks) {

@@ -35,7 +35,7 @@ class PresetTest {
             final Preset curve = Preset.of(name);
             assertTrue(curve.params().values().stream().anyMatch(values -> values.size() > 1),
                     name);
-            Catalogue.combinations(curve.params()).forEach(each ->
+            BenchmarkCatalogue.combinations(curve.params()).forEach(each ->
                     assertDoesNotThrow(() -> RigConfig.of(each), name + " " + each));
         }
     }

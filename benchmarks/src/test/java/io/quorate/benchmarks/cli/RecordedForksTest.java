@@ -131,11 +131,11 @@ class RecordedForksTest {
         final CommandLineOptions typed =
                 Jmh.parse(words.stream().skip(1).toArray(String[]::new));
         final Set<BenchmarkListEntry> chosen =
-                Catalogue.matching(typed.getIncludes(), typed.getExcludes());
+                BenchmarkCatalogue.matching(typed.getIncludes(), typed.getExcludes());
         final List<String> recorded = new ArrayList<>(List.of("run", "--name", "run"));
         recorded.addAll(words.subList(1, words.size()));
         try (BenchmarkRun first = new BenchmarkRun("run", recorded,
-                Catalogue.params(chosen, typed), typed)) {
+                BenchmarkCatalogue.params(chosen, typed), typed)) {
             first.run(ForkSchedule.of(typed, chosen).get(0),
                     OutputFormatFactory.createFormatInstance(System.out, VerboseMode.SILENT));
         }

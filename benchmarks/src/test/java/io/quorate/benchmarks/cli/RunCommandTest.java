@@ -31,14 +31,15 @@ class RunCommandTest {
         params.putAll(Map.of("payload", List.of("32"), "transport", List.of("aeron-udp"),
                 "durability", List.of("page-cache"), "driver", List.of("auto"),
                 "threading", List.of("inline")));
-        final List<Map<String, String>> run = Catalogue.combinations(params);
+        final List<Map<String, String>> run = BenchmarkCatalogue.combinations(params);
 
-        final List<String> held = BarRules.ALL.stream()
+        final List<String> held = PerformanceBars.ALL.stream()
                 .filter(rule -> run.stream().anyMatch(one ->
-                        rule.of().isOf(BarRules.COMMIT, one))
+                        rule.of().isOf(PerformanceBars.COMMIT, one))
                         && rule.to().stream().allMatch(to -> run.stream().anyMatch(one ->
-                                to.isOf(BarRules.FLOOR, one) || to.isOf(BarRules.COMMIT, one))))
-                .map(BarRules.Rule::what).toList();
+                                to.isOf(PerformanceBars.FLOOR, one)
+                                || to.isOf(PerformanceBars.COMMIT, one))))
+                .map(PerformanceBars.Rule::what).toList();
 
         assertEquals(6, held.size(), held.toString());
         assertTrue(held.get(0).startsWith("throughput by the floor's"), held.toString());

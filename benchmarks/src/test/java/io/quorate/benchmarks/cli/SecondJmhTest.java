@@ -86,10 +86,11 @@ class SecondJmhTest {
     @Test
     void theCommandThatResumesARunIsPrintedAsAShellTakesIt() {
         assertEquals("; resume it with: ./quorate compare A B --resume",
-                Recording.resumeHint(List.of("compare", "A", "B")));
+                RunRecorder.resumeHint(List.of("compare", "A", "B")));
         assertEquals("; resume it with: ./quorate run 'Floor|Commit' -f 3 --resume",
-                Recording.resumeHint(List.of("run", "Floor|Commit", "-f", "3")));
-        assertTrue(Recording.resumeHint(List.of("sweep", "timeout=50")).contains("resumes after"));
-        assertEquals("", Recording.resumeHint(List.of("paper", "raft-16a")));
+                RunRecorder.resumeHint(List.of("run", "Floor|Commit", "-f", "3")));
+        assertTrue(RunRecorder.resumeHint(List.of("sweep", "timeout=50"))
+                .contains("resumes after"));
+        assertEquals("", RunRecorder.resumeHint(List.of("paper", "raft-16a")));
     }
 }

@@ -1,12 +1,12 @@
 package io.quorate.benchmarks.floor;
 
-import static io.quorate.benchmarks.rig.DriverThread.AUTO;
+import static io.quorate.benchmarks.rig.DriverThreading.AUTO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.load.ClosedLoop;
-import io.quorate.benchmarks.rig.DriverThread;
+import io.quorate.benchmarks.rig.DriverThreading;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,7 +18,7 @@ class FloorRigTest {
     @CsvSource({"aeron-udp,2,AUTO", "aeron-udp,4,AUTO", "aeron-ipc,2,AUTO", "aeron-ipc,4,AUTO",
         "aeron-udp,2,OWN", "aeron-udp,4,OWN"})
     void whatIsOfferedIsCountedByTheMajority(final String transport, final int legs,
-            final DriverThread driver, @TempDir final Path parent) {
+            final DriverThreading driver, @TempDir final Path parent) {
         try (FloorRig rig = new FloorRig(transport, 32, legs, driver, parent)) {
             final ClosedLoop client = new ClosedLoop(rig, 512, 32);   // more than a datagram holds
             client.complete(10_000);

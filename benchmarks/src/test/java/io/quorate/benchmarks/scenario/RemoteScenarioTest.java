@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
-import io.quorate.benchmarks.remote.Injector;
+import io.quorate.benchmarks.remote.ExternalFaultInjector;
 import io.quorate.server.BadInputException;
 import io.quorate.server.NearbyCluster;
 import io.quorate.server.RemoteCluster;
@@ -80,7 +80,7 @@ class RemoteScenarioTest {
     }
 
     /** It says that all is done, and does nothing. */
-    private Injector injector() throws IOException {
+    private ExternalFaultInjector injector() throws IOException {
         final Path script = Files.writeString(directory.resolve("injector"), """
                 #!/bin/sh
                 while read -r order words; do
@@ -89,7 +89,7 @@ class RemoteScenarioTest {
                 done
                 """.formatted(directory));
         Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
-        return new Injector(script.toString());
+        return new ExternalFaultInjector(script.toString());
     }
 
     private static Scenario scenario(final int nodes, final String fault) {

@@ -37,7 +37,7 @@ class ScenarioFileTest {
                 """);
 
         assertEquals(4, scenario.members());
-        assertEquals(new MemberJvm(256 << 20, List.of("-XX:TieredStopAtLevel=1", "-Xss1m")),
+        assertEquals(new MemberJvmOptions(256 << 20, List.of("-XX:TieredStopAtLevel=1", "-Xss1m")),
                 scenario.jvm());
         assertEquals("70ms", scenario.settings().get("check.interval"));
         assertEquals(20_000_000, scenario.config().timing().heartbeatNs());

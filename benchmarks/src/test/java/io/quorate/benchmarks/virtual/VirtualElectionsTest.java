@@ -29,8 +29,8 @@ class VirtualElectionsTest {
     void theNodeElectsAsFastAsTheModelSays(final int nodes, final double min, final double max) {
         final ElectionModel model =
                 new ElectionModel(nodes, nodes - 1, min, max, min / 2, 0.05, 0);
-        final Sample found =
-                Sample.of(VirtualSettings.of(nodes, min, max, Wire.of(0.05)), 2000);
+        final ElectionStatistics found =
+                ElectionStatistics.of(VirtualSettings.of(nodes, min, max, Wire.of(0.05)), 2000);
 
         assertEquals(model.expected(), found.mean(), 0.05 * model.expected());
     }
@@ -43,7 +43,8 @@ class VirtualElectionsTest {
                     && trial.announceNs() > 0 && trial.rounds() >= 1 && trial.messages() > 0,
                     trial.toString());
         }
-        assertTrue(Sample.of(five.dead(1), 500).mean() > Sample.of(five, 500).mean());
+        assertTrue(ElectionStatistics.of(five.dead(1), 500).mean() > ElectionStatistics.of(five,
+                500).mean());
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.quorate.studies;
 
-import io.quorate.benchmarks.detect.DetectorEntry;
-import io.quorate.benchmarks.detect.PathCondition;
+import io.quorate.benchmarks.detect.ComparedDetector;
+import io.quorate.benchmarks.detect.DisturbanceKind;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
@@ -47,11 +47,11 @@ final class DetectorsCommand extends Verb {
             throw new BadInputException("--hours and --deaths must be 1 or more");
         }
         final TradeOffTables tables = new TradeOffTables();
-        for (final DetectorEntry contender : DetectorEntry.ALL) {
+        for (final ComparedDetector contender : ComparedDetector.ALL) {
             out().println("watching: " + contender.label());
             out().flush();
-            for (final PathCondition weather : PathCondition.values()) {
-                tables.add(TradeOff.measure(contender, weather, hours, deaths, seed));
+            for (final DisturbanceKind weather : DisturbanceKind.values()) {
+                tables.add(DetectorTradeOff.measure(contender, weather, hours, deaths, seed));
             }
         }
         out().println();

@@ -1,9 +1,9 @@
 package io.quorate.studies;
 
-import io.quorate.benchmarks.cli.Nearest;
 import io.quorate.benchmarks.cli.Preset;
+import io.quorate.benchmarks.cli.TypoSuggestion;
 import io.quorate.benchmarks.virtual.VirtualSettings;
-import io.quorate.results.Figures;
+import io.quorate.results.FigureFormat;
 import io.quorate.results.TextTable;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
@@ -81,14 +81,14 @@ final class PaperCommand extends Verb {
     public Integer call() {
         if (!IDS.containsKey(id)) {
             throw new BadInputException("there is no paper " + id + "; did you mean "
-                    + Nearest.to(id, IDS.keySet()) + "?");
+                    + TypoSuggestion.to(id, IDS.keySet()) + "?");
         }
         if (elections < 100) {
             throw new BadInputException("--elections must be 100 or more: fewer say nothing of a"
                     + " tail");
         }
         if (IDS.get(id) == Id.THESIS_OPEN) {
-            open(new ThesisOpen(questions));
+            open(new ThesisQuestionsStudy(questions));
             return ExitCode.OK;
         }
         if (isReal || !questions.isEmpty()) {
@@ -97,12 +97,13 @@ final class PaperCommand extends Verb {
         final TextTable table = new TextTable().left("setting").right("n").right("median ms")
                 .right("mean").right("formula").right("p90").right("p99").right("max")
                 .right("one round");
-        final Papers papers = new Papers(elections, row -> table.row(row.name(), row.found().n(),
-                Figures.of(row.found().median()), Figures.of(row.found().mean()),
-                Figures.of(row.model()), Figures.of(row.found().p90()),
-                Figures.of(row.found().p99()), Figures.of(row.found().max()),
-                Figures.percent(row.found().firstRound())));
-        final List<Claim> claims = switch (IDS.get(id)) {
+        final PaperReproductions papers = new PaperReproductions(elections,
+                row -> table.row(row.name(), row.found().n(),
+                        FigureFormat.of(row.found().median()), FigureFormat.of(row.found().mean()),
+                        FigureFormat.of(row.model()), FigureFormat.of(row.found().p90()),
+                        FigureFormat.of(row.found().p99()), FigureFormat.of(row.found().max()),
+                        FigureFormat.percent(row.found().firstRound())));
+        final List<PublishedClaim> claims = switch (IDS.get(id)) {
             case RAFT_16A -> papers.raft16a();
             case RAFT_16B -> papers.raft16b();
             case THESIS_SPLIT -> papers.thesisSplit();
@@ -113,7 +114,7 @@ final class PaperCommand extends Verb {
         return judge(claims);
     }
 
-    private void open(final ThesisOpen open) {
+    private void open(final ThesisQuestionsStudy open) {
         if (isReal) {
             open.run(typed(), out());
         } else {
@@ -121,8 +122,8 @@ final class PaperCommand extends Verb {
         }
     }
 
-    private static List<Claim> defaults(final Papers papers) {
-        final List<Claim> none = new ArrayList<>();
+    private static List<PublishedClaim> defaults(final PaperReproductions papers) {
+        final List<PublishedClaim> none = new ArrayList<>();
         for (final String name : Preset.NAMES) {
             if (!name.startsWith("paper-")) {
                 final Map<String, String> params = Preset.of(name).single();
@@ -136,7 +137,7 @@ final class PaperCommand extends Verb {
         return none;
     }
 
-    private int judge(final List<Claim> claims) {
+    private int judge(final List<PublishedClaim> claims) {
         if (claims.isEmpty()) {
             out().println("Nothing was published to compare with.");
             out().flush();
@@ -144,11 +145,11 @@ final class PaperCommand extends Verb {
         }
         final TextTable table = new TextTable().left("published").right("figure").right("ours")
                 .right("agrees within").left("");
-        claims.forEach(claim -> table.row(claim.what(), Figures.of(claim.published()),
-                Figures.of(claim.ours()), Figures.of(claim.low()) + " .. "
-                        + Figures.of(claim.high()), claim.holds() ? "yes" : "NO"));
+        claims.forEach(claim -> table.row(claim.what(), FigureFormat.of(claim.published()),
+                FigureFormat.of(claim.ours()), FigureFormat.of(claim.low()) + " .. "
+                        + FigureFormat.of(claim.high()), claim.holds() ? "yes" : "NO"));
         out().println(table);
         out().flush();
-        return claims.stream().allMatch(Claim::holds) ? ExitCode.OK : ExitCode.FAILED;
+        return claims.stream().allMatch(PublishedClaim::holds) ? ExitCode.OK : ExitCode.FAILED;
     }
 }

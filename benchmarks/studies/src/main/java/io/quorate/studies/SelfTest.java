@@ -6,12 +6,12 @@ import io.quorate.benchmarks.load.StallingTarget;
 import io.quorate.benchmarks.virtual.VirtualElections;
 import io.quorate.benchmarks.virtual.VirtualSettings;
 import io.quorate.benchmarks.virtual.VirtualTrial;
+import io.quorate.results.BootstrapReplicates;
 import io.quorate.results.Comparison;
 import io.quorate.results.ComparisonRow;
 import io.quorate.results.ComparisonVerdict;
 import io.quorate.results.Environment;
 import io.quorate.results.Measure;
-import io.quorate.results.Replicates;
 import io.quorate.results.RunFolder;
 import io.quorate.results.RunPlan;
 import io.quorate.results.Trial;
@@ -72,7 +72,7 @@ public final class SelfTest {
             different += comparison.count(ComparisonVerdict.DIFFERENT) > 0 ? 1 : 0;
             rows += comparison.rows().size();
         }
-        final int most = BinomialDistribution.of(comparisons, 1 - Replicates.CONFIDENCE)
+        final int most = BinomialDistribution.of(comparisons, 1 - BootstrapReplicates.CONFIDENCE)
                 .inverseCumulativeProbability(1 - FALSE_ALARM);
         return new Outcome("A/A: equal things, " + comparisons + " times", different
                 + " called different (" + rows + " rows); by chance up to " + most,

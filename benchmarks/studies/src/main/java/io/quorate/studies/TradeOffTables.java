@@ -1,6 +1,6 @@
 package io.quorate.studies;
 
-import io.quorate.benchmarks.detect.PathCondition;
+import io.quorate.benchmarks.detect.DisturbanceKind;
 import io.quorate.results.TextTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,14 +9,14 @@ import java.util.function.Function;
 
 /** What was measured of all contenders in all weathers, as two tables that are read together. */
 public final class TradeOffTables {
-    private final List<TradeOff> cells = new ArrayList<>();
+    private final List<DetectorTradeOff> cells = new ArrayList<>();
 
     /** Of nothing yet. */
     public TradeOffTables() {
     }
 
     /** Adds a cell. Cells must be ordered by detector, then by network condition. */
-    public void add(final TradeOff cell) {
+    public void add(final DetectorTradeOff cell) {
         cells.add(cell);
     }
 
@@ -34,15 +34,15 @@ public final class TradeOffTables {
                 cell -> String.format(Locale.ROOT, "%.2f", cell.falsePerHour()));
     }
 
-    private TextTable table(final String title, final Function<TradeOff, String> figure) {
+    private TextTable table(final String title, final Function<DetectorTradeOff, String> figure) {
         final TextTable table = new TextTable().left(title);
-        for (final PathCondition weather : PathCondition.values()) {
+        for (final DisturbanceKind weather : DisturbanceKind.values()) {
             table.right(weather.label());
         }
-        for (int from = 0; from < cells.size(); from += PathCondition.values().length) {
+        for (int from = 0; from < cells.size(); from += DisturbanceKind.values().length) {
             final List<String> row = new ArrayList<>();
             row.add(cells.get(from).contender().label());
-            cells.subList(from, from + PathCondition.values().length)
+            cells.subList(from, from + DisturbanceKind.values().length)
                     .forEach(cell -> row.add(figure.apply(cell)));
             table.row(row);
         }

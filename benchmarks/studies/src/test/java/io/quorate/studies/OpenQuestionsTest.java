@@ -23,11 +23,11 @@ class OpenQuestionsTest {
         return REPLIES.computeIfAbsent(question, new OpenQuestions(ELECTIONS)::reply);
     }
 
-    private static List<Papers.Row> rows(final OpenQuestion question) {
+    private static List<PaperReproductions.Row> rows(final OpenQuestion question) {
         return reply(question).rows();
     }
 
-    private static double median(final List<Papers.Row> rows, final int row) {
+    private static double median(final List<PaperReproductions.Row> rows, final int row) {
         return rows.get(row).found().median();
     }
 
@@ -55,14 +55,14 @@ class OpenQuestionsTest {
 
     @Test
     void aClientWithALongerTimeoutFindsTheNewLeaderLater() {
-        final List<Papers.Row> clients = rows(OpenQuestion.CLIENTS);
+        final List<PaperReproductions.Row> clients = rows(OpenQuestion.CLIENTS);
 
         assertTrue(median(clients, 0) < median(clients, 2), clients.toString());
     }
 
     @Test
     void noChangeOfMembersWaitsForAnElectionTimeout() {
-        for (final Papers.Row row : rows(OpenQuestion.RECONFIGURATION)) {
+        for (final PaperReproductions.Row row : rows(OpenQuestion.RECONFIGURATION)) {
             if (row.name().contains("gap")) {
                 assertTrue(row.found().median() < 150, row.toString());
             }
@@ -71,7 +71,7 @@ class OpenQuestionsTest {
 
     @Test
     void aReturningMemberWaitsForAHeartbeatAndNotForItsMissingEntries() {
-        final List<Papers.Row> returns = rows(OpenQuestion.COMPACTION);
+        final List<PaperReproductions.Row> returns = rows(OpenQuestion.COMPACTION);
 
         assertTrue(median(returns, 3) < median(returns, 2) / 5, returns.toString());
         assertTrue(median(returns, 2) < 1.2 * median(returns, 1), returns.toString());

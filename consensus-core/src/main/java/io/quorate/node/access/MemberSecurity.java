@@ -33,7 +33,7 @@ public final class MemberSecurity implements AutoCloseable {
     private final CounterValues counters;
     private final BiConsumer<Level, String> log;
     private final AccessControl access;
-    private final MajorityGuard guard;
+    private final KeyListMajorityGuard guard;
     private final Runnable endWatch;
     private long lookDueNs;
     private long warningDueNs;
@@ -53,7 +53,7 @@ public final class MemberSecurity implements AutoCloseable {
         this.counters = counters;
         this.log = log;
         access = new AccessControl(keyring, transport, counters, clock, log);
-        guard = new MajorityGuard(self, keyring.own().publicKey());
+        guard = new KeyListMajorityGuard(self, keyring.own().publicKey());
         guard.update(raft.configuration(), transport);
         lookDueNs = clock.nanoTime();
         warningDueNs = lookDueNs;

@@ -118,7 +118,7 @@ public final class SessionApplier {
         return outcome;
     }
 
-    /** The index at which its command was executed or its session opened; 0 if neither happened. */
+    /** The index at which the entry took effect, now or earlier; 0 if it had no effect. */
     long answerIndex() {
         return answerIndex;
     }

@@ -34,7 +34,7 @@ public final class DutyCycle {
     public final ApplyPipeline apply;
     public final PeerAddresses peerAddresses;
     public final AdminRequests admin;
-    public final IdleWait idleWait;
+    public final IdleWaitPolicy idleWait;
     public Liveness liveness = Liveness.NONE;
     public HealthPolicy health;
     private final Storage storage;
@@ -70,7 +70,7 @@ public final class DutyCycle {
         counterPublisher = new CounterPublisher(counters, raft, storage, transport, pipeline,
                 apply.applier, apply.snapshots);
         counterPublisher.publish(health, liveness, nowNs);
-        idleWait = new IdleWait(storage, raft, pipeline,
+        idleWait = new IdleWaitPolicy(storage, raft, pipeline,
                 () -> nextDeadlineNs() - clocks.monotonic().nanoTime());
     }
 

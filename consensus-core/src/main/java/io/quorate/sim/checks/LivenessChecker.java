@@ -19,9 +19,10 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * I13, the good end. A majority is healed first, at times, while the others stay as they are and
- * cut off; then everybody. Each time a leader is found within ten election timeouts, commands and
- * reads are answered, and all who are healed come to the same log and state.
+ * Checks that the cluster works again once faults end (rule I13). A majority is healed first, at
+ * times, while the others stay as they are and cut off; then everybody. Each time a leader is found
+ * within ten election timeouts, commands and reads are answered, and all who are healed come to the
+ * same log and state.
  */
 public final class LivenessChecker {
     private static final int COMMANDS = 10;

@@ -5,9 +5,8 @@ import io.quorate.sim.Fault;
 import io.quorate.sim.settings.SeededRandom;
 
 /**
- * What befalls a process within a duty cycle, at one of its steps: a call of a port or a reading of
- * the clock. It may end there, or stand still, so that what was decided before is said long after:
- * until it goes on, all else does. One process at a time stands like that.
+ * Ends or suspends a process between two steps of its duty cycle: at a call of a port or a reading
+ * of the clock. While one process is suspended there, all others run on.
  */
 public final class CrashPoints {
     private final SimulationContext sim;

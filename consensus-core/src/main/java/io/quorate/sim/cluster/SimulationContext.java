@@ -13,12 +13,12 @@ import io.quorate.sim.checks.InvariantChecker;
 import io.quorate.sim.clients.OversizedReplies;
 import io.quorate.sim.clients.SessionReplyListener;
 import io.quorate.sim.disk.SimulatedDiskProbes;
-import io.quorate.sim.faults.FullState;
 import io.quorate.sim.faults.JointConfigTrigger;
 import io.quorate.sim.faults.LongOutages;
 import io.quorate.sim.faults.MembershipChurn;
 import io.quorate.sim.faults.SessionOwners;
 import io.quorate.sim.faults.SlowRestores;
+import io.quorate.sim.faults.StateLimitFault;
 import io.quorate.sim.faults.UnkeptReplies;
 import io.quorate.sim.network.SimulatedLiveness;
 import io.quorate.sim.network.SimulatedNetwork;
@@ -47,7 +47,7 @@ public final class SimulationContext {
     /** What is answered at more length than it may be. */
     public final OversizedReplies longAnswers;
     /** The size of the state, and its limit. */
-    public final FullState fullState;
+    public final StateLimitFault fullState;
     /** Replies that sessions have no room for. */
     public final UnkeptReplies unkeptReplies;
     /** Which members have keys, and who sent each command. */
@@ -61,7 +61,7 @@ public final class SimulationContext {
     /** The limits in each member's file. */
     public final MemberLimits limits;
     /** Which processes are old builds. */
-    public final SimulatedBuilds builds = new SimulatedBuilds();
+    public final OldBuildSimulator builds = new OldBuildSimulator();
     /** By which processes watch each other. */
     public SimulatedLiveness links;
     /** By which nodes ask their disks. */
@@ -99,7 +99,7 @@ public final class SimulationContext {
         this.trace = trace;
         checks = new InvariantChecker(this);
         longAnswers = new OversizedReplies(this);
-        fullState = new FullState(this);
+        fullState = new StateLimitFault(this);
         unkeptReplies = new UnkeptReplies(this);
         owners = new SessionOwners(this);
         slowRestores = new SlowRestores(this);

@@ -53,8 +53,9 @@ public final class AeronDriver implements AutoCloseable {
     private final SendSockets sendSockets = new SendSockets();
     private final Set<String> members = ConcurrentHashMap.newKeySet();
     private final int[] pending = new int[RECEIVERS];   // datagrams not yet received, by receiver
-    // Whether a thread runs the driver now.
-    private final AtomicBoolean isRunning = new AtomicBoolean();
+    // Held by the thread that runs the driver. Threads may race on pending and hasToSend, which are
+    // hints: a lost update only delays a run until DriverInvocations makes one by time.
+    private final AtomicBoolean runLock = new AtomicBoolean();
     private long runs;
     private boolean hasToSend;
     private boolean isSettled;
@@ -251,7 +252,7 @@ public final class AeronDriver implements AutoCloseable {
     }
 
     private int run(final boolean onlySends) {
-        if (invoker == null || !isRunning.compareAndSet(false, true)) {
+        if (invoker == null || !runLock.compareAndSet(false, true)) {
             return 0;
         }
         final boolean wasInterrupted = Interrupts.suspend();
@@ -259,7 +260,7 @@ public final class AeronDriver implements AutoCloseable {
             return runAlone(onlySends);
         } finally {
             Interrupts.restore(wasInterrupted);
-            isRunning.setRelease(false);
+            runLock.setRelease(false);
         }
     }
 
@@ -375,7 +376,7 @@ public final class AeronDriver implements AutoCloseable {
     @Override
     public void close() {
         if (!isClosed && mediaDriver != null) {
-            while (!isRunning.compareAndSet(false, true)) {
+            while (!runLock.compareAndSet(false, true)) {
                 Thread.onSpinWait();             // until the thread that runs it is done: soon
             }
             streamMemory.close();

@@ -18,7 +18,7 @@ import org.agrona.collections.Int2ObjectHashMap;
  * A client's connections to all members, on one Aeron client. For one thread: {@link #poll} also
  * runs the Aeron client and an invoked driver.
  */
-final class ClientConnections implements Connections {
+final class ClientConnections implements AeronResources {
     private static final long TEND_NS = TimeUnit.MILLISECONDS.toNanos(10);
     // A client that did not run for so long may have been given up by members.
     private static final long PAUSE_NS = DriverSettings.SILENCE_NS / 4 * 3;

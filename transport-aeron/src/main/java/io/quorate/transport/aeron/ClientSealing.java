@@ -7,7 +7,7 @@ import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.quorate.sealing.Envelope;
-import io.quorate.sealing.Route;
+import io.quorate.sealing.HandshakeParties;
 import io.quorate.sealing.Sealing;
 import io.quorate.security.SecurityMode;
 import java.util.concurrent.TimeUnit;
@@ -73,8 +73,8 @@ final class ClientSealing implements FragmentHandler {
             final String endpoint, final long nowNs) {
         if (keys == null) {
             keys = new SealedPublication(sealing, driver, publication,
-                    new Route(clusterId, Route.CLIENT, member, StreamIds.CLIENTS,
-                            publication.sessionId()),
+                    new HandshakeParties(clusterId, HandshakeParties.CLIENT, member,
+                            StreamIds.CLIENTS, publication.sessionId()),
                     new ReturnAddress(endpoint, subscription.streamId()), nowNs);
         }
         if (image == null && acceptsClear()) {

@@ -13,7 +13,7 @@ import org.agrona.concurrent.NanoClock;
  * lost: at once, then every {@value #RETRY_MS} ms until it succeeds or a timeout is over. For one
  * thread.
  */
-final class ConnectionReopener<C extends Connections> {
+final class ConnectionReopener<C extends AeronResources> {
     private static final int RETRY_MS = 500;
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(RETRY_MS);
 

@@ -24,7 +24,7 @@ import org.agrona.collections.Int2ObjectHashMap;
  * A member's connections to its peers and clients, on one Aeron client. For one thread:
  * {@link #poll} also runs the Aeron client and an invoked driver.
  */
-final class MemberConnections implements Connections {
+final class MemberConnections implements AeronResources {
     private static final long TEND_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long LOOK_UP_NS = TimeUnit.SECONDS.toNanos(2);
     // The longest wait while connecting, whose steps need polls but no messages. A peer that starts

@@ -155,7 +155,7 @@ final class MemberTransportStartup {
         final ReplyPublications replies = new ReplyPublications(connection.aeron(), endpoints,
                 options.mtu(), counters, connection.errors());
         final ClientEndpoint clients = sealing == null
-                ? new ClearClients(endpoints, replies, settings.clusterId())
+                ? new UnencryptedClients(endpoints, replies, settings.clusterId())
                 : new SealedClients(endpoints, replies, settings.clusterId(), sealing,
                         lease.driver(), opened::hurry);
         try {

@@ -7,8 +7,8 @@ import io.aeron.logbuffer.Header;
 import io.quorate.port.TransportFactory.Settings;
 import io.quorate.sealing.Envelope;
 import io.quorate.sealing.FrameSink;
+import io.quorate.sealing.HandshakeParties;
 import io.quorate.sealing.Responder;
-import io.quorate.sealing.Route;
 import io.quorate.sealing.Sealing;
 import io.quorate.security.SecurityMode;
 import io.quorate.security.TrustedKey;
@@ -74,8 +74,8 @@ final class PeerSealing {
             if (keys == null) {
                 connectedNs = nowNs;
                 keys = new SealedPublication(sealing, connection.driver(), publication,
-                        new Route(clusterId, self, peer, id, publication.sessionId()), ownAddress(),
-                        nowNs);
+                        new HandshakeParties(clusterId, self, peer, id, publication.sessionId()),
+                        ownAddress(), nowNs);
             }
             final boolean isLate = nowNs - connectedNs > WAIT_NS;
             final boolean isUnderWay = keys.tend(nowNs, isLate || whyPeerIsClear() != null);
@@ -125,8 +125,8 @@ final class PeerSealing {
         return images[lane];
     }
 
-    Route routeHere(final int lane, final int session) {
-        return new Route(clusterId, peer, self, lane, session);
+    HandshakeParties routeHere(final int lane, final int session) {
+        return new HandshakeParties(clusterId, peer, self, lane, session);
     }
 
     boolean acceptsClear() {

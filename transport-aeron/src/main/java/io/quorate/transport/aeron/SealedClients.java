@@ -5,7 +5,7 @@ import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.quorate.sealing.FrameSink;
-import io.quorate.sealing.Route;
+import io.quorate.sealing.HandshakeParties;
 import io.quorate.sealing.Sealing;
 import io.quorate.security.ClearText;
 import io.quorate.security.SecurityMode;
@@ -54,7 +54,8 @@ final class SealedClients extends ClientEndpoint {
 
         Client(final Image image) {
             super(sealing, image,
-                    new Route(clusterId, Route.CLIENT, self, StreamIds.CLIENTS, image.sessionId()),
+                    new HandshakeParties(clusterId, HandshakeParties.CLIENT, self,
+                            StreamIds.CLIENTS, image.sessionId()),
                     sealing.keyring().clients() == SecurityMode.ACCEPTED);
         }
 

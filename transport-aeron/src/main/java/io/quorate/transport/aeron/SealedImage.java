@@ -4,8 +4,8 @@ import io.aeron.Image;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
 import io.quorate.sealing.Envelope;
+import io.quorate.sealing.HandshakeParties;
 import io.quorate.sealing.Responder;
-import io.quorate.sealing.Route;
 import io.quorate.sealing.Sealing;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -27,7 +27,7 @@ abstract class SealedImage {
     private int assembled = NOT_BEGUN;
     private boolean wasSealed;
 
-    SealedImage(final Sealing sealing, final Image image, final Route route,
+    SealedImage(final Sealing sealing, final Image image, final HandshakeParties route,
             final boolean acceptsClear) {
         this.sealing = sealing;
         this.image = image;

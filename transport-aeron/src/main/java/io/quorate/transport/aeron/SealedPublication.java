@@ -3,8 +3,8 @@ package io.quorate.transport.aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.Publication;
 import io.quorate.sealing.FrameSink;
+import io.quorate.sealing.HandshakeParties;
 import io.quorate.sealing.Initiator;
-import io.quorate.sealing.Route;
 import io.quorate.sealing.Sealing;
 import io.quorate.security.SecurityMode;
 import io.quorate.wire.Message;
@@ -20,15 +20,15 @@ final class SealedPublication implements FrameSink {
     final Initiator initiator;
     private final Sealing sealing;
     private final AeronDriver driver;
-    private final Route route;
+    private final HandshakeParties route;
     private final boolean acceptsClear;
     private boolean isClear;
     private boolean wasSealed;
 
     /** The route's session is that of the publication. */
     SealedPublication(final Sealing sealing, final AeronDriver driver,
-            final ExclusivePublication publication, final Route route, final ReturnAddress address,
-            final long nowNs) {
+            final ExclusivePublication publication, final HandshakeParties route,
+            final ReturnAddress address, final long nowNs) {
         this.sealing = sealing;
         this.driver = driver;
         this.publication = publication;

@@ -23,7 +23,7 @@ class ConnectionReopenerTest {
     private final ConnectionReopener<Fake> reopener =
             new ConnectionReopener<>(this::open, TIMEOUT_NS, errors::add, () -> nowNs);
 
-    private static final class Fake implements Connections {
+    private static final class Fake implements AeronResources {
         private String whyLost;
         private boolean isClosed;
 

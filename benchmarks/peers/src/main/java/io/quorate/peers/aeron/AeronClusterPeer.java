@@ -19,7 +19,7 @@ public final class AeronClusterPeer extends EmbeddedPeer<AeronMember> {
             AeronLayout.THREADS, AeronLayout.ONE_THREAD, AeronLayout.BATCHES);
 
     private final MediaDriver driver;
-    private final DutyCycle cycle;                       // null: each agent has a thread
+    private final SharedAgentThread cycle;                       // null: each agent has a thread
     private final LogPurger purger;
     private final ClusterClient client;
 
@@ -27,7 +27,8 @@ public final class AeronClusterPeer extends EmbeddedPeer<AeronMember> {
     public AeronClusterPeer(final PeerConfig config, final String layoutLabel) {
         final AeronLayout layout = AeronLayout.of(layoutLabel);
         driver = MediaDriver.launch(ClusterMediaDriver.ofMembers(config, layout));
-        cycle = layout.isOneThread() ? new DutyCycle(driver, layout.driverRuns(), "members") : null;
+        cycle = layout.isOneThread() ? new SharedAgentThread(driver, layout.driverRuns(), "members")
+                : null;
         final List<Integer> ports = FreePorts.find(AeronMember.ports(NODES));
         for (int node = 0; node < NODES; node++) {
             start(new AeronMember(config, node, driver, ports, MemberState.inMemory(), cycle));

@@ -41,7 +41,8 @@ final class MemberMain {
         final MediaDriver driver = MediaDriver.launch(
                 ClusterMediaDriver.ofMembers(config, layout).aeronDirectoryName(words[9]));
         new AeronMember(config, node, driver, ports, state(config, node),
-                layout.isOneThread() ? new DutyCycle(driver, layout.driverRuns(), "member") : null)
+                layout.isOneThread() ? new SharedAgentThread(driver, layout.driverRuns(), "member")
+                        : null)
                 .start();
         while (true) {
             LockSupport.park();

@@ -42,7 +42,8 @@ final class MicroRaftMember implements PeerNode, Transport, StateMachine, AutoCl
         thread = new RaftThread("microraft-" + name.number(), speed);
         node = RaftNode.newBuilder().setGroupId("quorate").setLocalEndpoint(name)
                 .setInitialGroupMembers(names).setConfig(config).setExecutor(thread)
-                .setTransport(this).setStateMachine(this).setClock(new FastClock(speed)).build();
+                .setTransport(this).setStateMachine(this).setClock(new AcceleratedClock(speed))
+                .build();
     }
 
     /** Starts the member. A restart keeps its state in memory, which a real process could not. */

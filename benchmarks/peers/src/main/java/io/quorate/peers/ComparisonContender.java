@@ -1,0 +1,36 @@
+package io.quorate.peers;
+
+import java.util.List;
+
+/**
+ * What is measured side by side.
+ *
+ * @param kinds the peers, in the order of the table
+ * @param plan  what each fork does
+ * @param forks of each peer
+ * @param external what forks must know of peers that are not ours
+ */
+record ComparisonContender(List<PeerKind> kinds, ForkPlan plan, int forks, ExternalPeers external) {
+    ComparisonContender {
+        kinds = List.copyOf(kinds);
+    }
+
+    /** The contenders that can be measured on this machine with this durability. */
+    List<PeerKind> able() {
+        return kinds.stream().filter(kind -> kind.hindrance(plan.durability()).isEmpty()).toList();
+    }
+
+    /** About how long all of it takes. */
+    int seconds() {
+        return forks * able().stream().mapToInt(plan::seconds).sum();
+    }
+
+    /** Describes this contender in one line of progress. */
+    String describe() {
+        return "Three nodes of each of " + able().size() + " peers on this machine, "
+                + plan.durability().label() + ", commands of "
+                + String.join(", ", plan.payloads().stream().map(String::valueOf).toList())
+                + " bytes, " + forks + (forks == 1 ? " fork" : " forks in turns") + "; about "
+                + Math.max(1, Math.round(seconds() / 60.0)) + " min.";
+    }
+}

@@ -1,0 +1,199 @@
+package io.quorate.peers;
+
+import io.quorate.benchmarks.deployed.ProcessorTime;
+import io.quorate.benchmarks.process.ChildProcess;
+import java.io.BufferedReader;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+import org.agrona.DirectBuffer;
+
+/**
+ * A system outside the JVM. A program of the user's runs its nodes and its client, and gets orders
+ * as lines of text. benchmarks/peers/examples describes them.
+ */
+final class LineProtocolPeer implements Peer {
+    private static final long END_SECONDS = 30;
+    private static final String END = "the end of its output";
+
+    private final Process process;
+    private final BufferedWriter orders;
+    private final Path log;
+    private final BlockingQueue<String> replies = new ArrayBlockingQueue<>(16);
+    private final Inbox inbox = new Inbox();
+    private final AnswerOrder order = new AnswerOrder();
+    private volatile int leader = -1;
+    private boolean hasUnsent;
+
+    /** Starts the program, and waits for its first leader. */
+    LineProtocolPeer(final List<String> command, final PeerConfig config) {
+        log = config.directory().resolve("program.log");
+        try {
+            Files.createDirectories(config.directory());
+            process = new ProcessBuilder(command)
+                    .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile())).start();
+        } catch (final IOException e) {
+            throw new IllegalStateException("cannot start " + String.join(" ", command) + ": "
+                    + e.getMessage(), e);
+        }
+        orders = new BufferedWriter(
+                process.outputWriter(StandardCharsets.UTF_8), 1 << 16);
+        final Thread reader = new Thread(this::read, "line-peer");
+        reader.setDaemon(true);
+        reader.start();
+        ask("start " + NODES + " " + config.directory() + " " + config.durability().label() + " "
+                + config.heartbeatMs() + " " + config.electionTimeoutMs(), "ok");
+        Deadline.await("a leader", () -> leader() >= 0);
+    }
+
+    private void read() {
+        try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                final int blank = line.indexOf(' ');
+                final String word = blank < 0 ? line : line.substring(0, blank);
+                switch (word) {
+                    case "done" -> inbox.put(Long.parseLong(line.substring(blank + 1)));
+                    case "leader" -> leader = Integer.parseInt(line.substring(blank + 1));
+                    default -> replies.put(line);
+                }
+            }
+            replies.put(END);                            // nobody waits for a program that ended
+        } catch (final IOException e) {
+            return;                                      // the program has ended
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Sends an order and returns what follows the word in its reply. */
+    private String ask(final String line, final String word) {
+        write(line);
+        flush();
+        try {
+            final String reply = replies.poll(Deadline.SECONDS, TimeUnit.SECONDS);
+            if (reply == null || !reply.startsWith(word)) {
+                throw new IllegalStateException("'" + line + "' was answered with '" + reply
+                        + "', not with '" + word + "'; the program's last lines: "
+                        + ChildProcess.lastLines(log));
+            }
+            return reply.substring(word.length()).strip();
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while waiting for '" + word + "'", e);
+        }
+    }
+
+    private void write(final String line) {
+        try {
+            orders.write(line);
+            orders.write('\n');
+            hasUnsent = true;
+        } catch (final IOException e) {
+            throw ended(e);
+        }
+    }
+
+    private void flush() {
+        if (hasUnsent) {
+            hasUnsent = false;
+            try {
+                orders.flush();
+            } catch (final IOException e) {
+                throw ended(e);
+            }
+        }
+    }
+
+    private IllegalStateException ended(final IOException reason) {
+        return new IllegalStateException("the program has ended: " + ChildProcess.lastLines(log),
+                reason);
+    }
+
+    @Override
+    public boolean send(final DirectBuffer command, final int offset, final int length) {
+        if (leader < 0) {
+            return false;
+        }
+        final byte[] bytes = new byte[length];
+        command.getBytes(offset, bytes);
+        final long number = command.getLong(offset);
+        order.onSend(number);
+        write("command " + number + " " + Base64.getEncoder().encodeToString(bytes));
+        return true;
+    }
+
+    @Override
+    public void poll(final LongConsumer onAnswer) {
+        flush();
+        inbox.poll(number -> order.onAnswer(number, onAnswer));
+    }
+
+    @Override
+    public int leader() {
+        return leader;
+    }
+
+    @Override
+    public void kill(final int node) {
+        order.onLoss();
+        ask("kill " + node, "ok");
+        leader = leader == node ? -1 : leader;
+    }
+
+    @Override
+    public void restart(final int node) {
+        ask("restart " + node, "ok");
+    }
+
+    @Override
+    public long applied() {
+        return Long.parseLong(ask("applied", "applied"));
+    }
+
+    @Override
+    public long outsideCpuNs() {
+        return processes().mapToLong(ProcessorTime::cpuNs).sum();
+    }
+
+    @Override
+    public long outsideCompilerNs() {
+        return processes().mapToLong(ProcessorTime::compilerNsOf).sum();
+    }
+
+    private Stream<ProcessHandle> processes() {
+        return Stream.concat(Stream.of(process.toHandle()), process.descendants());
+    }
+
+    @Override
+    public boolean isOfThisJvm() {
+        return false;
+    }
+
+    /** Closes the program's input, so that it ends its nodes; kills it if it does not end. */
+    @Override
+    public void close() {
+        final List<ProcessHandle> nodes = process.descendants().toList();
+        try (orders) {
+            flush();
+        } catch (final IOException | IllegalStateException e) {
+            // it has ended already
+        }
+        try {
+            if (!process.waitFor(END_SECONDS, TimeUnit.SECONDS)) {
+                process.destroyForcibly();
+            }
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        nodes.forEach(ProcessHandle::destroyForcibly);
+    }
+}

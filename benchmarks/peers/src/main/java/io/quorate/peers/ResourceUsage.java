@@ -1,0 +1,61 @@
+package io.quorate.peers;
+
+import com.sun.management.OperatingSystemMXBean;
+import com.sun.management.ThreadMXBean;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * What this JVM, and a peer's processes besides it, have spent so far.
+ *
+ * @param cpuNs          processor time of all threads, the client's included, in nanoseconds
+ * @param allocatedBytes by all threads that live
+ * @param hostNs         processor time of everything on this machine, and what its hypervisor took;
+ *                       0 if the system does not count it
+ */
+record ResourceUsage(long cpuNs, long allocatedBytes, long hostNs) {
+    private static final Path COUNTED = Path.of("/proc/stat");
+    private static final long TICK_NS = 10_000_000;
+    private static final List<Integer> BUSY = List.of(1, 2, 3, 6, 7, 8);     // not idle, not iowait
+
+    static ResourceUsage of(final Peer peer) {
+        final long cpuNs = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
+                .getProcessCpuTime();
+        return new ResourceUsage(cpuNs + peer.outsideCpuNs(), allocated(), host());
+    }
+
+    private static long allocated() {
+        final ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+        long sum = 0;
+        for (final long bytes : threads.getThreadAllocatedBytes(threads.getAllThreadIds())) {
+            sum += Math.max(0, bytes);      // -1 for a thread that has just ended
+        }
+        return sum;
+    }
+
+    ResourceUsage since(final ResourceUsage earlier) {
+        return new ResourceUsage(cpuNs - earlier.cpuNs, allocatedBytes - earlier.allocatedBytes,
+                hostNs - earlier.hostNs);
+    }
+
+    /**
+     * The share of all processors that other processes used during a measurement of that length.
+     */
+    double othersShare(final long tookNs) {
+        return Math.max(0, (double) (hostNs - cpuNs) / tookNs
+                / Runtime.getRuntime().availableProcessors());
+    }
+
+    private static long host() {
+        try (BufferedReader file = Files.newBufferedReader(COUNTED)) {
+            final String[] ticks = file.readLine().split(" +", -1);
+            return BUSY.stream().mapToLong(column -> Long.parseLong(ticks[column])).sum() * TICK_NS;
+        } catch (final IOException e) {
+            return 0;                                    // not Linux
+        }
+    }
+}

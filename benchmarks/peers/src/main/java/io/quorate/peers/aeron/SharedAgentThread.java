@@ -1,0 +1,132 @@
+package io.quorate.peers.aeron;
+
+import io.aeron.driver.MediaDriver;
+import java.util.Arrays;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentInvoker;
+import org.agrona.concurrent.IdleStrategy;
+
+/**
+ * Runs a media driver, and the archives and consensus modules of the members on it, on one thread,
+ * which yields. An agent that waits for another one has this as its idle strategy, and so runs all
+ * those that are not in the middle of their own cycle.
+ */
+final class SharedAgentThread implements IdleStrategy, Runnable {
+    private static final int DRIVER = 0;
+
+    private final int driverRuns;
+    private final Thread thread;
+    private volatile Entry[] entries;                    // replaced when an agent is added
+    private volatile boolean isStopped;
+
+    /** An agent, and whether it is in the middle of its cycle. */
+    private static final class Entry {
+        private final AgentInvoker agent;
+        private boolean isRunning;
+
+        Entry(final AgentInvoker agent) {
+            this.agent = agent;
+        }
+    }
+
+    /**
+     * Starts a thread that runs the driver.
+     *
+     * @param driverRuns how often the driver runs in a cycle at most, while it has work: it
+     *                   receives one datagram of each channel at a time
+     */
+    SharedAgentThread(final MediaDriver driver, final int driverRuns, final String name) {
+        this.driverRuns = driverRuns;
+        entries = new Entry[] {new Entry(driver.sharedAgentInvoker())};
+        thread = new Thread(this, name);
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** Adds a started agent to the thread. One thread at a time may call this. */
+    void add(final AgentInvoker agent) {
+        final Entry[] more = Arrays.copyOf(entries, entries.length + 1);
+        more[more.length - 1] = new Entry(agent);
+        entries = more;
+    }
+
+    /** An invoker that runs this cycle while a client waits for the driver or an archive. */
+    AgentInvoker invoker() {
+        final AgentInvoker invoker = new AgentInvoker(error -> {}, null, new Agent() {
+            @Override
+            public int doWork() {
+                return runAgents();
+            }
+
+            @Override
+            public String roleName() {
+                return "duty-cycle";
+            }
+        });
+        invoker.start();
+        return invoker;
+    }
+
+    /** Runs the agents until {@link #stop}. */
+    @Override
+    public void run() {
+        while (!isStopped) {
+            idle(0);
+        }
+    }
+
+    /** Ends the thread; the agents run no more. */
+    void stop() {
+        isStopped = true;
+        try {
+            thread.join();
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Runs the agents once. Does nothing on any thread but the cycle's own. */
+    private int runAgents() {
+        if (Thread.currentThread() != thread) {
+            return 0;
+        }
+        int work = 0;
+        final Entry[] all = entries;
+        for (int i = 0; i < all.length; i++) {
+            if (!all[i].isRunning) {
+                all[i].isRunning = true;
+                work += i == DRIVER ? runDriver(all[i].agent) : all[i].agent.invoke();
+                all[i].isRunning = false;
+            }
+        }
+        return work;
+    }
+
+    private int runDriver(final AgentInvoker driver) {
+        int work = 0;
+        int newWork = 1;
+        for (int n = 0; n < driverRuns && newWork > 0; n++) {
+            newWork = driver.invoke();
+            work += newWork;
+        }
+        return work;
+    }
+
+    @Override
+    @SuppressWarnings("ThreadPriorityCheck")     // others need the core
+    public void idle(final int workCount) {
+        if (workCount + runAgents() == 0) {
+            Thread.yield();
+        }
+    }
+
+    @Override
+    public void idle() {
+        idle(0);
+    }
+
+    @Override
+    public void reset() {
+        // no state between two cycles
+    }
+}

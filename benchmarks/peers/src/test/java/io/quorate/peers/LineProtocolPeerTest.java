@@ -1,0 +1,55 @@
+package io.quorate.peers;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.port.Durability;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The example program for users' own systems, as a user would start it. */
+class LineProtocolPeerTest extends PeerContract {
+    private static final Path EXAMPLES = Path.of("examples").toAbsolutePath();
+
+    LineProtocolPeerTest() {
+        super(ExternalPeers.of(List.of(), List.of("mine=" + java() + " " + program())).kinds()
+                .get(0));
+    }
+
+    static Path java() {
+        return Path.of(System.getProperty("java.home"), "bin", "java");
+    }
+
+    static Path program() {
+        return EXAMPLES.resolve("Mine.java");
+    }
+
+    @Test
+    void aProgramThatIsWrittenWronglyIsRefusedInWords() {
+        final IllegalArgumentException refusal = assertThrows(IllegalArgumentException.class,
+                () -> ExternalPeers.of(List.of(), List.of("./mine.py")));
+        assertTrue(refusal.getMessage().contains("must be NAME=COMMAND"), refusal.getMessage());
+    }
+
+    @Test
+    void aProgramThatEndsAtOnceIsNotWaitedFor(@TempDir final Path directory) {
+        final IllegalStateException failure = assertThrows(IllegalStateException.class,
+                () -> new LineProtocolPeer(List.of("false"),
+                        PeerConfig.ofLoad(Durability.PAGE_CACHE, 32, 1, directory)));
+        assertFalse(failure.getMessage().contains("'null'"), failure.getMessage());
+    }
+
+    @Test
+    void aJarWithoutAPeerIsRefusedInWords() throws IOException {
+        final Path jar = Files.createTempFile("mine", ".jar");
+        jar.toFile().deleteOnExit();
+        final IllegalArgumentException refusal = assertThrows(IllegalArgumentException.class,
+                () -> ExternalPeers.of(List.of(jar), List.of()));
+        assertTrue(refusal.getMessage().contains("names no peer"), refusal.getMessage());
+    }
+}

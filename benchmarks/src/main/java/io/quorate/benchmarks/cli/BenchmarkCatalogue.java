@@ -1,0 +1,247 @@
+package io.quorate.benchmarks.cli;
+
+import io.quorate.benchmarks.rig.RigConfig;
+import io.quorate.benchmarks.trial.FailoverTrial;
+import io.quorate.server.BadInputException;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.runner.BenchmarkList;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
+import org.openjdk.jmh.runner.format.OutputFormatFactory;
+import org.openjdk.jmh.runner.options.Options;
+import org.openjdk.jmh.runner.options.VerboseMode;
+
+/** Finds the benchmarks in this jar, and checks their parameters. */
+public final class BenchmarkCatalogue {
+    private static final int LONGEST_FILE_NAME = 255;
+    private static final List<String> ALL = List.of(".*");
+
+    private BenchmarkCatalogue() {
+    }
+
+    /** The benchmarks whose full names match one of the patterns; all for an empty list. */
+    public static Set<BenchmarkListEntry> matching(final List<String> includes,
+            final List<String> excludes) {
+        return BenchmarkList.defaultList().find(
+                OutputFormatFactory.createFormatInstance(System.out, VerboseMode.SILENT),
+                includes.isEmpty() ? ALL : includes, excludes);
+    }
+
+    /** The names of all parameters of all benchmarks. */
+    static Set<String> paramNames() {
+        final Set<String> names = new TreeSet<>();
+        matching(List.of(), List.of()).forEach(each -> names.addAll(defaults(each).keySet()));
+        return names;
+    }
+
+    /** A benchmark's parameters and their defaults. */
+    static SortedMap<String, List<String>> defaults(final BenchmarkListEntry benchmark) {
+        final SortedMap<String, List<String>> defaults = new TreeMap<>();
+        benchmark.getParams().orElse(Map.of())
+                .forEach((name, values) -> defaults.put(name, List.of(values)));
+        return defaults;
+    }
+
+    /** A benchmark's parameters, with typed values in place of the defaults. */
+    public static SortedMap<String, List<String>> params(final BenchmarkListEntry benchmark,
+            final Options typed) {
+        final SortedMap<String, List<String>> params = defaults(benchmark);
+        params.replaceAll((name, values) -> typed.getParameter(name).hasValue()
+                ? List.copyOf(typed.getParameter(name).get())
+                : values);
+        return params;
+    }
+
+    /** The parameters of several benchmarks. */
+    public static List<SortedMap<String, List<String>>> params(
+            final Collection<BenchmarkListEntry> benchmarks, final Options typed) {
+        return benchmarks.stream().map(benchmark -> params(benchmark, typed)).toList();
+    }
+
+    /** The parameters that all benchmarks have with one and the same value. */
+    static SortedMap<String, String> common(final List<SortedMap<String, List<String>>> all) {
+        final SortedMap<String, String> common = new TreeMap<>();
+        all.get(0).forEach((name, values) -> {
+            if (values.size() == 1
+                    && all.stream().allMatch(params -> values.equals(params.get(name)))) {
+                common.put(name, values.get(0));
+            }
+        });
+        return common;
+    }
+
+    /**
+     * Refuses parameters that no benchmark has, and those that contradict each other, before
+     * anything is started.
+     *
+     * @param names the names of the parameters that were typed
+     * @throws BadInputException with one sentence
+     */
+    static void check(final Collection<BenchmarkListEntry> benchmarks, final Options typed,
+            final List<String> names) {
+        requireKnown(benchmarks, names);
+        checkThreads(benchmarks, typed);
+        checkProfilers(benchmarks, typed);
+        for (final BenchmarkListEntry benchmark : benchmarks) {
+            final SortedMap<String, List<String>> params = params(benchmark, typed);
+            checkNumbers(benchmark, params);
+            if (params.containsKey("storage")) {
+                combinations(params).forEach(BenchmarkCatalogue::checkCluster);
+            }
+        }
+    }
+
+    /** Refuses names of parameters that none of the benchmarks has. */
+    static void requireKnown(final Collection<BenchmarkListEntry> benchmarks,
+            final Collection<String> names) {
+        final Set<String> known = new TreeSet<>();
+        benchmarks.forEach(benchmark -> known.addAll(defaults(benchmark).keySet()));
+        for (final String name : names) {
+            if (!known.contains(name)) {
+                throw new BadInputException("no benchmark that would run has a parameter " + name
+                        + "; they have " + String.join(", ", known));
+            }
+        }
+    }
+
+    /**
+     * Refuses {@code -t} for benchmarks whose state belongs to the one thread that measures.
+     *
+     * @throws BadInputException naming the first of them
+     */
+    static void checkThreads(final Collection<BenchmarkListEntry> benchmarks,
+            final Options typed) {
+        final int threads = typed.getThreads().orElse(1);
+        for (final BenchmarkListEntry benchmark : benchmarks) {
+            if (threads != 1 && benchmark.getThreadGroups().length < 2) {
+                throw new BadInputException("-t does not fit "
+                        + benchmark.getUsername().replaceFirst(".*\\.(\\w+\\.\\w+)$", "$1")
+                        + ": one thread owns its state. Leave -t out; ProducersBenchmark has"
+                        + " clients on several threads, by -p producers=1,2,4");
+            }
+        }
+    }
+
+    /**
+     * Refuses JMH's {@code -prof async} where it would fail after the measurement: it names a
+     * directory after the benchmark and all of its parameters.
+     */
+    static void checkProfilers(final Collection<BenchmarkListEntry> benchmarks,
+            final Options typed) {
+        if (typed.getProfilers().stream().noneMatch(each -> each.getKlass().equals("async"))) {
+            return;
+        }
+        for (final BenchmarkListEntry benchmark : benchmarks) {
+            for (final Map<String, String> params : combinations(params(benchmark, typed))) {
+                final String name = params.entrySet().stream()
+                        .map(param -> "-" + param.getKey() + "-" + param.getValue())
+                        .collect(Collectors.joining("",
+                                benchmark.getUsername() + "-" + benchmark.getMode(), ""));
+                if (name.length() > LONGEST_FILE_NAME) {
+                    throw new BadInputException("-prof async can't name a directory after all"
+                            + " parameters of " + benchmark.getUsername() + "; use \"quorate run"
+                            + " --flame\", which brings async-profiler along");
+                }
+            }
+        }
+    }
+
+    /** Refuses a value that the parameter's field can't take. */
+    private static void checkNumbers(final BenchmarkListEntry benchmark,
+            final Map<String, List<String>> params) {
+        stateFields(benchmark).filter(field -> params.containsKey(field.getName())
+                && (field.getType() == int.class || field.getType() == long.class))
+                .forEach(field -> params.get(field.getName()).forEach(value -> {
+                    try {
+                        final var unused = field.getType() == int.class
+                                ? Integer.parseInt(value) : Long.parseLong(value);
+                    } catch (final NumberFormatException e) {
+                        throw new BadInputException(field.getName() + "=" + value + " is no whole"
+                                + " number that fits; give digits alone, such as " + field.getName()
+                                + "=" + field.getAnnotation(Param.class).value()[0], e);
+                    }
+                }));
+    }
+
+    /** The parameters' fields, of the benchmark's class and of the states that its methods take. */
+    private static Stream<Field> stateFields(final BenchmarkListEntry benchmark) {
+        try {
+            final Class<?> type = Class.forName(benchmark.getUserClassQName(), false,
+                    BenchmarkCatalogue.class.getClassLoader());
+            return Stream.concat(Stream.of(type), Stream.of(type.getMethods())
+                    .flatMap(method -> Stream.of(method.getParameterTypes())))
+                    .flatMap(state -> Stream.of(state.getFields()))
+                    .filter(field -> field.isAnnotationPresent(Param.class));
+        } catch (final ClassNotFoundException nested) {
+            return Stream.empty();                       // JMH names nested classes with dots
+        }
+    }
+
+    private static void checkCluster(final Map<String, String> params) {
+        try {
+            final RigConfig config = RigConfig.of(params);
+            if (params.containsKey("warm")) {       // its trials fail the leader
+                FailoverTrial.requireMajorityWithoutOne(config.nodes());
+                FailoverTrial.faultOf(params.getOrDefault("fault", "crash"));
+            }
+        } catch (final IllegalArgumentException e) {
+            throw new BadInputException(e.getMessage(), e);
+        }
+    }
+
+    /** All combinations of the values, in JMH's order. */
+    static List<Map<String, String>> combinations(final Map<String, List<String>> params) {
+        List<Map<String, String>> combinations = List.of(Map.of());
+        for (final Map.Entry<String, List<String>> param : params.entrySet()) {
+            final List<Map<String, String>> longer = new ArrayList<>();
+            for (final Map<String, String> combination : combinations) {
+                for (final String value : param.getValue()) {
+                    final Map<String, String> with = new TreeMap<>(combination);
+                    with.put(param.getKey(), value);
+                    longer.add(with);
+                }
+            }
+            combinations = longer;
+        }
+        return combinations;
+    }
+
+    /**
+     * The parameters that the benchmark has; a closed loop, for example, has no rate of requests.
+     */
+    static Map<String, List<String>> known(final Map<String, List<String>> params,
+            final String benchmark) {
+        final Map<String, List<String>> known = new TreeMap<>(params);
+        known.keySet().retainAll(matching(List.of(benchmark), List.of()).stream()
+                .flatMap(found -> defaults(found).keySet().stream()).toList());
+        return known;
+    }
+
+    /**
+     * Parses the values of {@code -p}.
+     *
+     * @throws BadInputException if one is not {@code KEY=V1,V2}
+     */
+    static Map<String, List<String>> parse(final List<String> params) {
+        final Map<String, List<String>> typed = new TreeMap<>();
+        for (final String param : params) {
+            if (!param.matches("\\w+=[^,]+(,[^,]+)*")) {
+                throw new BadInputException("-p " + param + " is not KEY=VALUES; an example:"
+                        + " -p window=1,64");
+            }
+            final String[] words = param.split("=", 2);
+            typed.put(words[0], List.of(words[1].split(",", -1)));
+        }
+        return typed;
+    }
+}

@@ -1,0 +1,133 @@
+package io.quorate.benchmarks.cli;
+
+import io.quorate.benchmarks.process.DataDirectory;
+import io.quorate.results.Environment;
+import io.quorate.results.InterruptedRun;
+import io.quorate.results.RunFolder;
+import io.quorate.results.RunPlan;
+import io.quorate.server.BadInputException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Keeps a run's folder in {@code results/runs} while the run is under way. An interrupt ends the
+ * forks; the folder stays marked as incomplete, or is deleted if nothing was measured.
+ */
+public final class RunRecorder implements AutoCloseable {
+    private final RunFolder folder;
+    private final Thread onInterrupt = new Thread(this::interrupted, "quorate-interrupted");
+
+    /** Continues in an existing folder. */
+    public RunRecorder(final RunFolder folder) {
+        this.folder = folder;
+        Runtime.getRuntime().addShutdownHook(onInterrupt);
+    }
+
+    /**
+     * Creates a folder.
+     *
+     * @param plan     what is to be run
+     * @param dir      where the members keep their logs; empty for the usual place
+     * @param versions the resource that says what this jar is made of
+     */
+    public static RunRecorder begin(final RunPlan plan, final String dir, final String versions) {
+        return begin(plan, dir, versions, Map.of());
+    }
+
+    /** Creates a folder, with facts about the JVM of the forks. */
+    static RunRecorder begin(final RunPlan plan, final String dir, final String versions,
+            final Map<String, String> jvm) {
+        final Environment here = Environment.capture(DataDirectory.parent(dir), read(versions));
+        final Map<String, Map<String, String>> sections = new LinkedHashMap<>(here.sections());
+        if (!jvm.isEmpty()) {
+            sections.put("jvm", jvm);
+        }
+        return new RunRecorder(RunFolder.create(results(), plan, new Environment(sections)));
+    }
+
+    /**
+     * The newest interrupted run of that name and command line, at this commit.
+     *
+     * @throws BadInputException if there is none
+     */
+    public static InterruptedRun interrupted(final String name, final List<String> commandLine) {
+        return InterruptedRun.newest(results(), name, commandLine)
+                .orElseThrow(() -> new BadInputException("no " + typed(commandLine)
+                        + " was interrupted at this commit; run it without --resume"));
+    }
+
+    /** The directory of all results. */
+    static Path results() {
+        return Path.of(System.getProperty("quorate.home", ""), "results");
+    }
+
+    private static Map<String, String> read(final String versions) {
+        final Properties properties = new Properties();
+        try (InputStream in = RunRecorder.class.getResourceAsStream(versions)) {
+            properties.load(in);
+        } catch (final IOException e) {
+            throw new IllegalStateException("cannot read " + versions + " from the jar", e);
+        }
+        final Map<String, String> read = new TreeMap<>();
+        properties.forEach((library, version) -> read.put((String) library, (String) version));
+        return read;
+    }
+
+    private void interrupted() {
+        ProcessHandle.current().descendants().forEach(ProcessHandle::destroy);
+        final String resumeHint = resumeHint(folder.commandLine());
+        if (folder.isEmpty() && !isOneOfSeveral(folder.commandLine())) {
+            folder.discardIfEmpty();
+            System.err.println("\nquorate: interrupted before anything was measured");
+        } else {
+            System.err.println("\nquorate: interrupted; " + folder.path() + " stays INCOMPLETE"
+                    + resumeHint);
+        }
+    }
+
+    /** Whether the command has several folders, which are only resumed together. */
+    private static boolean isOneOfSeveral(final List<String> commandLine) {
+        return !commandLine.isEmpty() && List.of("compare", "sweep").contains(commandLine.get(0));
+    }
+
+    /** The end of a sentence that says how to resume a run; empty if that is impossible. */
+    public static String resumeHint(final List<String> commandLine) {
+        return switch (commandLine.isEmpty() ? "" : commandLine.get(0)) {
+            case "compare", "peers", "quick", "run" ->
+                "; resume it with: " + typed(commandLine) + " --resume";
+            case "sweep" -> "; " + typed(commandLine)
+                    + " resumes after the cells that are measured";
+            default -> "";
+        };
+    }
+
+    /** The command line, quoted for a shell. */
+    static String typed(final List<String> commandLine) {
+        return "./quorate " + commandLine.stream()
+                .map(word -> word.matches("[A-Za-z0-9_./=,:@%+-]+") ? word
+                        : "'" + word.replace("'", "'\\''") + "'")
+                .collect(Collectors.joining(" "));
+    }
+
+    /** The run's folder. */
+    public RunFolder folder() {
+        return folder;
+    }
+
+    /** Stops handling interrupts; the folder stays as it is. */
+    @Override
+    public void close() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(onInterrupt);
+        } catch (final IllegalStateException e) {
+            return;     // the interrupt is being handled
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package io.quorate.benchmarks.cli;
+
+import io.quorate.JvmFlags;
+import io.quorate.benchmarks.Main;
+import io.quorate.benchmarks.doctor.PauseSampler;
+import io.quorate.results.PauseSample;
+import io.quorate.server.BadInputException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The sample of this host's pauses that {@code quorate tune} keeps and adds to. One process samples
+ * at a time; it holds a lock file that says how long the sample is to become.
+ */
+final class StoredPauseSample {
+    /** An older minute says too little of today's host. */
+    private static final Duration OLDEST = Duration.ofDays(30);
+    private static final Duration BETWEEN_LINES = Duration.ofSeconds(5);
+    private static final int MOST_LINES = 60;
+    private static final double MILLIS_PER_HOUR = 3.6e6;
+
+    private final Path hlog;
+    private final boolean isBusy;
+    private final PrintWriter out;
+
+    /** The sample in that file; a busy one is taken beside a cluster under load. */
+    StoredPauseSample(final Path hlog, final boolean isBusy, final PrintWriter out) {
+        this.hlog = hlog;
+        this.isBusy = isBusy;
+        this.out = out;
+    }
+
+    /** What was sampled in the last 30 days. */
+    PauseSample read() {
+        return PauseSample.read(hlog).since(Instant.now().minus(OLDEST));
+    }
+
+    /** Samples what is missing of that length, unless another process is sampling. */
+    void fill(final Duration wanted) throws IOException {
+        final Path lockFile = hlog.resolveSibling(hlog.getFileName() + ".lock");
+        try (FileChannel channel = FileChannel.open(lockFile, StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE); FileLock lock = channel.tryLock()) {
+            final double hours = read().hours();
+            final Duration missing = wanted.minusMillis(Math.round(hours * MILLIS_PER_HOUR));
+            if (lock == null && hours > 0) {
+                say("Another process is sampling: " + TuneCommand.time(hours) + " of "
+                        + Files.readString(lockFile) + " are there. This is the answer so far.");
+            } else if (lock == null) {
+                throw new BadInputException("another process has just begun to sample into " + hlog
+                        + "; ask again in a minute");
+            } else if (!missing.isNegative() && !missing.isZero()) {
+                channel.truncate(0).write(StandardCharsets.UTF_8.encode(time(wanted)));
+                say("sampling this host's pauses for " + time(missing) + " into " + hlog
+                        + (hours == 0 && Files.exists(hlog) ? ", as those there, of "
+                                + PauseSample.read(hlog).days() + ", are too old" : "")
+                        + "; interrupted, it goes on from there");
+                take(missing);
+            }
+        }
+    }
+
+    /** Starts a process that fills the sample to that length, and answers with these options. */
+    void fillInBackground(final String length, final List<String> options) throws IOException {
+        final Path answer = hlog.resolveSibling(isBusy ? "tune-busy.txt" : "tune.txt");
+        final List<String> command = new ArrayList<>(List.of("nohup",
+                Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        command.addAll(JvmFlags.list());
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName(),
+                "tune", "--pauses", hlog.toAbsolutePath().getParent().toString(), "--sample",
+                length));
+        command.addAll(options);
+        if (isBusy) {
+            command.add("--busy");
+        }
+        final Process sampler = new ProcessBuilder(command).redirectErrorStream(true)
+                .redirectOutput(answer.toFile()).start();
+        say("Process " + sampler.pid() + " samples in the background until there are " + length
+                + ", and writes its answer to " + answer + ". \"quorate tune"
+                + (isBusy ? " --busy" : "") + "\" tells how far it is.");
+    }
+
+    private void take(final Duration missing) {
+        final long everyMs = Math.max(BETWEEN_LINES.toMillis(), missing.toMillis() / MOST_LINES);
+        final long startNs = System.nanoTime();
+        final ScheduledExecutorService progress = Executors.newSingleThreadScheduledExecutor();
+        final var unused = progress.scheduleAtFixedRate(() -> say("  " + time(Duration.ofSeconds(
+                TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs))) + " of "
+                + time(missing)), everyMs, everyMs, TimeUnit.MILLISECONDS);
+        try {
+            if (isBusy) {
+                PauseSampler.sampleUnderLoad(hlog, missing, hlog.toAbsolutePath().getParent());
+            } else {
+                PauseSampler.sample(hlog, missing);
+            }
+        } finally {
+            progress.shutdownNow();
+        }
+    }
+
+    private static String time(final Duration duration) {
+        return TuneCommand.time(duration.toMillis() / MILLIS_PER_HOUR);
+    }
+
+    private void say(final String line) {
+        out.println(line);
+        out.flush();
+    }
+}

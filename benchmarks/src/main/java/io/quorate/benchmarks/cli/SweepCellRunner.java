@@ -1,0 +1,96 @@
+package io.quorate.benchmarks.cli;
+
+import io.quorate.benchmarks.virtual.ElectionStatistics;
+import io.quorate.benchmarks.virtual.VirtualSettings;
+import io.quorate.results.NeedlessElections;
+import io.quorate.results.PauseSample;
+import io.quorate.results.Quantile;
+import io.quorate.results.RecordedRun;
+import io.quorate.results.Series;
+import io.quorate.results.SweepCell;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Measures one heartbeat and election timeout, in virtual time or on this machine, and how often
+ * this host's pauses would depose a healthy leader with them.
+ *
+ * @param isSimulated whether elections are those of virtual time
+ * @param elections   how many to measure
+ * @param seed        of all chance
+ * @param pauses      by which needless elections are counted
+ * @param commandLine what was typed, for the records of real elections
+ */
+record SweepCellRunner(boolean isSimulated, int elections, long seed, PauseSample pauses,
+        List<String> commandLine) {
+    private static final double DELAY_MS = 0.05;
+    private static final double NANOS_PER_MILLI = 1e6;
+    private static final int SIMULATED_BESIDE = 500;
+
+    /** The key of a cell that is measured so. */
+    String key(final SweepGrid.Point point) {
+        return cell(point, 0, Double.NaN, Double.NaN, Double.NaN, Double.NaN).key();
+    }
+
+    /** Earlier versions took pauses to be independent: their cells have {@code pauses=} here. */
+    private String mode(final SweepGrid.Point point) {
+        return SweepCell.mode(isSimulated, point.rate(), "elections=" + elections, "seed=" + seed,
+                "bursts=" + pauses.id());
+    }
+
+    SweepCell measure(final SweepGrid.Point point) {
+        return isSimulated ? simulated(point) : real(point);
+    }
+
+    /** A leader under load sends a message for each command, if these are more frequent. */
+    private VirtualSettings settings(final SweepGrid.Point point) {
+        return VirtualSettings.of(point.nodes(), point.timeoutMinMs(), point.timeoutMaxMs(),
+                VirtualSettings.Wire.of(DELAY_MS)).heartbeatMs(point.model().heartbeat())
+                .seed(seed);
+    }
+
+    private SweepCell simulated(final SweepGrid.Point point) {
+        final ElectionStatistics sample = ElectionStatistics.of(settings(point), elections);
+        return cell(point, sample.n(), sample.median(),
+                sample.n() >= Quantile.needed(0.99) ? sample.p99() : Double.NaN, sample.max(),
+                sample.median());
+    }
+
+    private SweepCell cell(final SweepGrid.Point point, final long n, final double p50Ms,
+            final double p99Ms, final double maxMs, final double simP50Ms) {
+        final NeedlessElections needless = NeedlessElections.of(pauses, point.model());
+        return new SweepCell(mode(point), point.nodes(), point.heartbeatMs(), point.timeoutMinMs(),
+                point.timeoutMaxMs(), n, p50Ms, p99Ms, maxMs, simP50Ms, needless.seen(),
+                needless.hours(), needless.atMost());
+    }
+
+    /** An idle cluster has no client; one under load has one that a crash interrupts. */
+    private SweepCell real(final SweepGrid.Point point) {
+        final Map<String, List<String>> params = point.params();
+        params.put("seed", List.of("" + seed));
+        final JmhStage stage = new JmhStage(point.toString(),
+                point.rate() == 0 ? "ElectionLatencyBenchmark" : "FailoverTimeBenchmark",
+                params, 1, 0, elections, 0.4 + point.timeoutMaxMs() / 1000.0);
+        try (BenchmarkRun session = new BenchmarkRun("sweep", commandLine,
+                BenchmarkCatalogue.params(stage.chosen(),
+                        stage.options()))) {
+            final ProgressLine progress = ProgressLine.of(1);
+            progress.begin(stage.title(), stage.allIterations(), stage.allSeconds(), 0);
+            session.run(stage.options(), progress);
+            progress.end();
+            session.finish();
+            return measured(point, RecordedRun.open(session.path()));
+        }
+    }
+
+    private SweepCell measured(final SweepGrid.Point point, final RecordedRun run) {
+        final Series election = run.series().stream()
+                .filter(series -> series.metric().name().equals("election")).findFirst()
+                .orElseThrow(() -> new IllegalStateException(run.path() + " has no election"));
+        return cell(point, election.observations().n(),
+                election.observations().quantile(0.5) / NANOS_PER_MILLI,
+                election.quantile(0.99).value().orElse(Double.NaN) / NANOS_PER_MILLI,
+                election.observations().max() / NANOS_PER_MILLI,
+                ElectionStatistics.of(settings(point), SIMULATED_BESIDE).median());
+    }
+}

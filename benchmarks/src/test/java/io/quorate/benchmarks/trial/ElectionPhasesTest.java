@@ -1,0 +1,164 @@
+package io.quorate.benchmarks.trial;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.benchmarks.rig.ElectionEvent.Kind;
+import io.quorate.benchmarks.rig.ElectionEvent;
+import io.quorate.results.Measure;
+import io.quorate.results.Trial;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ElectionPhasesTest {
+    private static final Measure[] PARTS = {Measure.DETECT_NS, Measure.STAND_NS, Measure.VOTE_NS,
+        Measure.ANNOUNCE_NS};
+
+    private final List<ElectionEvent> events = new ArrayList<>();
+
+    @Test
+    void anElectionOfOneRound() {
+        oneRound();
+
+        assertEquals(new ElectionPhases(0, ElectionPhases.UNHEARD, 60, 61, 63, 64, 65, 1),
+                ElectionPhases.of(events, 0, 70));
+    }
+
+    private void oneRound() {
+        event(60, Kind.SUSPECTS, 2, 1, 0);
+        event(61, Kind.STANDS, 2, 2, 0);
+        event(62, Kind.WAITS, 3, 2, 0);
+        event(63, Kind.ELECTED, 2, 2, 2);
+        event(64, Kind.HEARS_LEADER, 3, 2, 2);
+        event(65, Kind.ESTABLISHED, 2, 2, 2);
+    }
+
+    @Test
+    void aSplitVoteCountsAsARoundAndBelongsToThePhaseStand() {
+        event(60, Kind.SUSPECTS, 2, 1, 0);
+        event(60, Kind.SUSPECTS, 3, 1, 0);
+        event(61, Kind.STANDS, 2, 2, 0);
+        event(61, Kind.STANDS, 3, 2, 0);
+        event(130, Kind.STANDS, 3, 3, 0);
+        event(131, Kind.ELECTED, 3, 3, 3);
+        event(132, Kind.HEARS_LEADER, 2, 3, 3);
+        event(133, Kind.ESTABLISHED, 3, 3, 3);
+
+        assertEquals(new ElectionPhases(0, ElectionPhases.UNHEARD, 60, 130, 131, 132, 133, 3),
+                ElectionPhases.of(events, 0, 140));
+    }
+
+    @Test
+    void aLeaderThatWasElectedAfterTheEndIsOfNoMatter() {
+        oneRound();
+        event(200, Kind.SUSPECTS, 3, 2, 0);
+        event(201, Kind.STANDS, 3, 3, 0);
+        event(202, Kind.ELECTED, 3, 3, 3);
+
+        assertEquals(63, ElectionPhases.of(events, 0, 70).electedNs());
+    }
+
+    @Test
+    void aCauseMarkedLateIsNotPutAfterItsEffect() {
+        event(60, Kind.SUSPECTS, 2, 1, 0);
+        event(61, Kind.STANDS, 2, 2, 0);
+        event(63, Kind.ELECTED, 2, 2, 2);
+        event(64, Kind.ESTABLISHED, 2, 2, 2);
+        event(66, Kind.HEARS_LEADER, 3, 2, 2);
+
+        assertEquals(new ElectionPhases(0, ElectionPhases.UNHEARD, 60, 61, 63, 63, 63, 1),
+                ElectionPhases.of(events, 0, 63));
+    }
+
+    @Test
+    void theWinnersLastMessageFromTheOldLeaderIsMostOftenOlderThanTheFault() {
+        event(-7, Kind.LAST_HEARD, 2, 1, 1);
+        event(-2, Kind.LAST_HEARD, 3, 1, 1);
+        oneRound();
+
+        final ElectionPhases phases = ElectionPhases.of(events, 0, 70);
+        assertEquals(-7, phases.lastHeardNs());
+        assertEquals(Map.of(Measure.LAST_HEARD_NS, -7L, Measure.DETECT_NS, 60L),
+                told(phases, Measure.LAST_HEARD_NS, Measure.DETECT_NS));
+        assertEquals(64, told(phases, PARTS).values().stream().mapToLong(ns -> ns).sum());
+    }
+
+    @Test
+    void theNewestMessageOfTheOldLeaderCounts() {
+        event(-7, Kind.LAST_HEARD, 2, 1, 1);
+        event(40, Kind.SUSPECTS, 2, 1, 0);
+        event(50, Kind.HEARS_LEADER, 2, 1, 1);
+        event(52, Kind.LAST_HEARD, 2, 1, 1);
+        oneRound();
+
+        assertEquals(52, ElectionPhases.of(events, 0, 70).lastHeardNs());
+    }
+
+    @Test
+    void messagesOfALeaderBetweenTheTwoAreIgnored() {
+        event(-7, Kind.LAST_HEARD, 2, 1, 1);
+        event(-2, Kind.LAST_HEARD, 3, 1, 1);
+        oneRound();
+        event(66, Kind.LAST_HEARD, 3, 2, 2);
+        event(130, Kind.STANDS, 3, 3, 0);
+        event(131, Kind.ELECTED, 3, 3, 3);
+        event(132, Kind.HEARS_LEADER, 2, 3, 3);
+        event(133, Kind.ESTABLISHED, 3, 3, 3);
+
+        assertEquals(-2, ElectionPhases.of(events, 0, 140).lastHeardNs());
+    }
+
+    @Test
+    void aLeaderThatIsElectedAgainHasNoLastMessageFromAnOldLeader() {
+        event(-2, Kind.LAST_HEARD, 3, 1, 2);
+        oneRound();
+
+        final ElectionPhases phases = ElectionPhases.of(events, 0, 70);
+        assertEquals(ElectionPhases.UNHEARD, phases.lastHeardNs());
+        assertEquals(Map.of(), told(phases, Measure.LAST_HEARD_NS));
+    }
+
+    private static Map<Measure, Long> told(final ElectionPhases phases, final Measure... measures) {
+        final Map<Measure, Long> told =
+                new EnumMap<>(phases.addTo(Trial.of("b", Map.of(), 0, 42)).measures());
+        told.keySet().retainAll(List.of(measures));
+        return told;
+    }
+
+    /** As when the fault strikes a leader that was elected a moment ago. */
+    @Test
+    void anElectionThatWasWonBeforeTheFaultOrAfterTheEndIsNotWhole() {
+        event(1, Kind.HEARS_LEADER, 3, 2, 2);
+        event(2, Kind.ESTABLISHED, 2, 2, 2);
+        assertFalse(ElectionPhases.areWhole(events, 70));
+
+        event(80, Kind.STANDS, 3, 3, 0);
+        event(81, Kind.ELECTED, 3, 3, 3);
+        event(82, Kind.HEARS_LEADER, 2, 3, 3);
+        assertFalse(ElectionPhases.areWhole(events, 70));
+        assertFalse(ElectionPhases.areWhole(events, 90));
+
+        event(83, Kind.ESTABLISHED, 3, 3, 3);
+        assertFalse(ElectionPhases.areWhole(events, 70));
+        assertTrue(ElectionPhases.areWhole(events, 90));
+    }
+
+    @Test
+    void marksWithoutAnElectionAreAnError() {
+        event(60, Kind.SUSPECTS, 2, 1, 0);
+
+        assertThrows(IllegalStateException.class, () -> ElectionPhases.of(events, 0, 70));
+    }
+
+    private void event(final long atNs, final Kind kind, final int member, final long term,
+            final int leader) {
+        events.add(new ElectionEvent(atNs, kind, member, term, leader));
+        events.sort(Comparator.comparingLong(ElectionEvent::atNs));
+    }
+}

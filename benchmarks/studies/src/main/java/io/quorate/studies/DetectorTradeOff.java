@@ -1,0 +1,80 @@
+package io.quorate.studies;
+
+import io.quorate.benchmarks.detect.ComparedDetector;
+import io.quorate.benchmarks.detect.DisturbanceKind;
+import io.quorate.benchmarks.detect.SeededDisturbances;
+import io.quorate.benchmarks.detect.WatchedLeader;
+import java.util.Arrays;
+import java.util.SplittableRandom;
+
+/**
+ * How soon a detector suspects a leader that has died, and how often one that lives: the two are
+ * to be had only against each other, so they are measured in the same weather.
+ */
+public final class DetectorTradeOff {
+    private static final long SECOND_NS = 1_000_000_000;
+    private static final long HOUR_NS = 3600 * SECOND_NS;
+    private static final long WARM_NS = 60 * SECOND_NS;
+
+    private final ComparedDetector contender;
+    private final double[] detectMs;               // from each death to suspicion, sorted
+    private final double falsePerHour;
+
+    private DetectorTradeOff(final ComparedDetector contender, final double[] detectMs,
+            final double falsePerHour) {
+        this.contender = contender;
+        this.detectMs = detectMs;
+        this.falsePerHour = falsePerHour;
+    }
+
+    /**
+     * Measures in virtual time.
+     *
+     * @param hours  for which a living leader is watched
+     * @param deaths how many leaders die, each at a random moment of its second minute
+     * @param seed   decides all chance; heartbeats are the same for all contenders
+     */
+    public static DetectorTradeOff measure(final ComparedDetector contender,
+            final DisturbanceKind weather, final int hours, final int deaths, final long seed) {
+        final WatchedLeader living = new WatchedLeader(contender.detector(seed),
+                new SeededDisturbances(weather, seed), ComparedDetector.HEARTBEAT_NS, seed);
+        living.pass(hours * HOUR_NS);
+        final double[] detectMs = new double[deaths];
+        for (int i = 0; i < deaths; i++) {
+            detectMs[i] = detectMs(contender, weather, seed + 1 + i);
+        }
+        Arrays.sort(detectMs);
+        return new DetectorTradeOff(contender, detectMs, living.suspicions() / (double) hours);
+    }
+
+    private static double detectMs(final ComparedDetector contender, final DisturbanceKind weather,
+            final long seed) {
+        final WatchedLeader dying = new WatchedLeader(contender.detector(seed),
+                new SeededDisturbances(weather, seed), ComparedDetector.HEARTBEAT_NS, seed);
+        final double phase = new SplittableRandom(~seed).nextDouble();
+        final long diesNs = WARM_NS + (long) (phase * WARM_NS);
+        dying.dies(diesNs);
+        dying.pass(diesNs);
+        return (dying.suspectedNs(diesNs + HOUR_NS) - diesNs) / 1e6;
+    }
+
+    /** The detector that was measured. */
+    public ComparedDetector contender() {
+        return contender;
+    }
+
+    /** False suspicions of a live leader in an hour. */
+    public double falsePerHour() {
+        return falsePerHour;
+    }
+
+    /** From each death to suspicion, sorted; 0 where suspicion was there already. */
+    double[] detectMs() {
+        return detectMs.clone();
+    }
+
+    /** The time within which that part of the deaths was noticed, from 0 to 1. */
+    public double detectMs(final double part) {
+        return detectMs[(int) Math.min(detectMs.length - 1L, Math.round(part * detectMs.length))];
+    }
+}

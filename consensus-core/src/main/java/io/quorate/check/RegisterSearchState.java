@@ -1,0 +1,121 @@
+package io.quorate.check;
+
+import java.util.Arrays;
+
+/**
+ * One way in which a history can have gone so far, as {@link RegisterSearch} tells them apart: the
+ * key's value, which of the open operations have taken effect, and which unanswered writes.
+ */
+final class RegisterSearchState {
+    private static final int[] NONE = {};
+
+    private final int value;
+    private final long[] effective;      // a bit for each open operation; no 0 at the end
+    /** Pairs of a kind of unanswered writes and how many of it took effect, by rising kind. */
+    private final int[] used;
+
+    /** Nothing has happened yet. */
+    RegisterSearchState(final int value) {
+        this(value, new long[0], NONE);
+    }
+
+    private RegisterSearchState(final int value, final long[] effective, final int[] used) {
+        this.value = value;
+        this.effective = effective;
+        this.used = used;
+    }
+
+    int value() {
+        return value;
+    }
+
+    /** A copy with another value. */
+    RegisterSearchState at(final int newValue) {
+        return newValue == value ? this : new RegisterSearchState(newValue, effective, used);
+    }
+
+    boolean isEffective(final int place) {
+        return place >> 6 < effective.length && (effective[place >> 6] & 1L << place) != 0;
+    }
+
+    /** A copy in which the operation at that place has taken effect, or has not. */
+    RegisterSearchState with(final int place, final boolean isEffective) {
+        final int word = place >> 6;
+        final long[] changed = Arrays.copyOf(effective, Math.max(effective.length, word + 1));
+        changed[word] = isEffective ? changed[word] | 1L << place : changed[word] & ~(1L << place);
+        int length = changed.length;
+        while (length > 0 && changed[length - 1] == 0) {
+            length--;
+        }
+        return new RegisterSearchState(value, length == changed.length ? changed
+                : Arrays.copyOf(changed, length), used);
+    }
+
+    int used(final int kind) {
+        for (int i = 0; i < used.length; i += 2) {
+            if (used[i] == kind) {
+                return used[i + 1];
+            }
+        }
+        return 0;
+    }
+
+    /** A copy in which one more unanswered write of that kind has taken effect. */
+    RegisterSearchState use(final int kind) {
+        return new RegisterSearchState(value, effective, add(used, kind, 1));
+    }
+
+    /** A copy with the kinds of writes renumbered; a kind with a negative number is dropped. */
+    RegisterSearchState rename(final int[] newKinds) {
+        int[] renamed = NONE;
+        for (int i = 0; i < used.length; i += 2) {
+            if (newKinds[used[i]] >= 0) {
+                renamed = add(renamed, newKinds[used[i]], used[i + 1]);
+            }
+        }
+        return new RegisterSearchState(value, effective, renamed);
+    }
+
+    private static int[] add(final int[] to, final int kind, final int count) {
+        int at = 0;
+        while (at < to.length && to[at] < kind) {
+            at += 2;
+        }
+        if (at < to.length && to[at] == kind) {
+            final int[] more = to.clone();
+            more[at + 1] += count;
+            return more;
+        }
+        final int[] more = new int[to.length + 2];
+        System.arraycopy(to, 0, more, 0, at);
+        more[at] = kind;
+        more[at + 1] = count;
+        System.arraycopy(to, at, more, at + 2, to.length - at);
+        return more;
+    }
+
+    /** Whether they differ at most in the unanswered writes that took effect. */
+    boolean isLike(final RegisterSearchState other) {
+        return value == other.value && Arrays.equals(effective, other.effective);
+    }
+
+    /** Whether every unanswered write that took effect here did so there too. */
+    boolean usesNoMoreThan(final RegisterSearchState other) {
+        int there = 0;
+        for (int i = 0; i < used.length; i += 2) {
+            while (there < other.used.length && other.used[there] < used[i]) {
+                there += 2;
+            }
+            if (there == other.used.length || other.used[there] != used[i]
+                    || other.used[there + 1] < used[i + 1]) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** A hash that is equal for all states that are {@link #isLike} each other. */
+    int hashOfLike() {
+        return Arrays.hashCode(effective) * 31 + value;
+    }
+}

@@ -1,0 +1,69 @@
+package io.quorate.node.cycle;
+
+import io.quorate.WaitingIdleStrategy;
+import io.quorate.node.requests.RequestPipeline;
+import io.quorate.port.Liveness;
+import io.quorate.port.Storage;
+import io.quorate.port.Transport;
+import io.quorate.raft.Raft;
+import java.util.function.LongSupplier;
+import org.agrona.concurrent.IdleStrategy;
+
+/**
+ * Decides how long the node's thread may wait for its transport: until the next deadline. It does
+ * not wait while a request is queued, or while the disk does something whose end wakes nobody.
+ *
+ * <p>No wake-up of a sync is lost: the sync thread raises the durable index before it looks whether
+ * this thread waits, and this thread says that it waits before it reads that index.
+ */
+public final class IdleWaitPolicy {
+
+    private final Storage storage;
+    private final Raft raft;
+    private final RequestPipeline pipeline;
+    private final LongSupplier untilDeadlineNs;
+    private boolean isWokenBySyncs;
+    private long publishedIndex;
+
+    public IdleWaitPolicy(final Storage storage, final Raft raft, final RequestPipeline pipeline,
+            final LongSupplier untilDeadlineNs) {
+        this.storage = storage;
+        this.raft = raft;
+        this.pipeline = pipeline;
+        this.untilDeadlineNs = untilDeadlineNs;
+    }
+
+    /** Creates an idle strategy that waits. */
+    public IdleStrategy strategy(final Transport transport, final Liveness liveness,
+            final IdleStrategy otherwise) {
+        final WaitingIdleStrategy idle =
+                new WaitingIdleStrategy(transport, this::lengthNs, otherwise);
+        wakeBy(idle::wake, liveness);
+        return idle;
+    }
+
+    /** Sets what submitters, lost connections and finished syncs run to end a wait. */
+    public void wakeBy(final Runnable waker, final Liveness liveness) {
+        pipeline.submitters.wakeBy(waker);
+        liveness.wakeBy(waker);
+        isWokenBySyncs = storage.log().wakeBy(waker);
+    }
+
+    /** The cycle hands the entries to the disk now. Later ones need another cycle. */
+    public void onPublishing() {
+        publishedIndex = raft.lastIndex();
+    }
+
+    /** How long nothing is due unless a message or request comes; 0 while there is work. */
+    public long lengthNs() {
+        final boolean isBusy = !pipeline.ingress.isEmpty() || !storage.votes().isDurable()
+                || raft.durableIndex() < raft.lastIndex() && !isSyncAwaited();
+        return isBusy ? 0 : untilDeadlineNs.getAsLong();
+    }
+
+    /** Whether the entries that are not durable wait for a sync that will wake the thread. */
+    private boolean isSyncAwaited() {
+        return isWokenBySyncs && publishedIndex == raft.lastIndex()
+                && storage.log().durableIndex() == raft.durableIndex();
+    }
+}

@@ -1,0 +1,77 @@
+package io.quorate.sim.cluster;
+
+import io.quorate.node.NodeAgent;
+import io.quorate.port.ForwardingTransport;
+import io.quorate.port.Transport;
+import io.quorate.wire.Message;
+import java.util.BitSet;
+import org.agrona.DirectBuffer;
+
+/**
+ * Decides whether a process is an old build. An old build is today's code behind the wire of
+ * version 4: it names that as its newest version, drops newer frames, and founds no upgraded
+ * cluster. It refuses a disk with the mark of the upgrade, so such a member starts as a new build.
+ */
+public final class OldBuildSimulator {
+    private static final int VERSION_AT = 4;             // both in the header of a message
+    private static final int NEWEST_VERSION_AT = 8;
+
+    private final BitSet installedOld = new BitSet();    // by id: for the next start
+    private final BitSet runningOld = new BitSet();
+
+    /** Sets the build with which a member is started from now on. */
+    public void install(final SimulatedNode node, final boolean isOld) {
+        installedOld.set(node.id(), isOld);
+    }
+
+    /** Whether the member's present process, or its last one, is an old build. */
+    public boolean isOld(final SimulatedNode node) {
+        return runningOld.get(node.id());
+    }
+
+    /** Decides the build of a process that starts on an open disk, and returns its transport. */
+    Transport start(final SimulatedNode node, final Transport wire) {
+        runningOld.set(node.id(),
+                installedOld.get(node.id()) && !node.disk().hardState().isUpgraded());
+        return isOld(node) ? new OldWire(wire) : wire;
+    }
+
+    /** Completes the start, once the process has its agent. */
+    void onStarted(final SimulatedNode node, final NodeAgent agent) {
+        if (isOld(node)) {
+            agent.raft().upgrade().foundWithoutUpgrade();
+        }
+    }
+
+    private static final class OldWire extends ForwardingTransport {
+        OldWire(final Transport wire) {
+            super(wire);
+        }
+
+        @Override
+        public boolean send(final int to, final Message message) {
+            return transport.send(to, ofOldBuild(message));
+        }
+
+        @Override
+        public boolean send(final int to, final Message message, final DirectBuffer body,
+                final int offset, final int length) {
+            return transport.send(to, ofOldBuild(message), body, offset, length);
+        }
+
+        private static Message ofOldBuild(final Message message) {
+            message.buffer().putByte(NEWEST_VERSION_AT, Message.VERSION);
+            return message;
+        }
+
+        @Override
+        public int poll(final FrameHandler handler, final int limit) {
+            return transport.poll((frame, offset, length) -> {
+                if (length <= VERSION_AT
+                        || frame.getByte(offset + VERSION_AT) != Message.NEWEST_VERSION) {
+                    handler.onFrame(frame, offset, length);
+                }
+            }, limit);
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.quorate.results;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The answer of a comparison: a sentence for each headline, or all of it as data. */
+public final class ComparisonSummary {
+    private ComparisonSummary() {
+    }
+
+    /**
+     * A line for each headline, such as "B's failover takes 0.62 (0.55 to 0.70) times as long as
+     * A's."
+     */
+    public static String sentences(final Comparison comparison) {
+        final List<ComparisonRow> headlines =
+                comparison.rows().stream().filter(comparison::isHeadline).toList();
+        if (headlines.isEmpty()) {
+            return "Not settled: the runs share no figure that a change of Quorate could touch.\n";
+        }
+        return headlines.stream()
+                .map(row -> sentence(row, subject(row, headlines), comparison.options().effect()))
+                .collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    /** Names a row's metric, with the details that distinguish it from the other headlines. */
+    private static String subject(final ComparisonRow row, final List<ComparisonRow> headlines) {
+        final boolean isOfSeveral = headlines.stream().anyMatch(other ->
+                other.metric().equals(row.metric()) && !other.benchmark().equals(row.benchmark()));
+        final String where =
+                ((isOfSeveral ? row.benchmark() + " " : "") + Series.text(row.key())).strip();
+        return row.metric().name() + (row.q() == 0.5 ? "" : " " + row.statistic())
+                + (where.isEmpty() ? "" : " (" + where + ")");
+    }
+
+    private static String sentence(final ComparisonRow row, final String subject,
+            final double effect) {
+        final String ratio = FigureFormat.ratio(row.ratio().estimate()) + " ("
+                + FigureFormat.ratio(row.ratio().low()) + " to "
+                + FigureFormat.ratio(row.ratio().high())
+                + ")";
+        final boolean isTime = row.metric().unit().isBetter(0);
+        final String figure = "B's " + subject + (isTime ? " takes " : " is ") + ratio
+                + (isTime ? " times as long as A's" : " times A's");
+        return figure + switch (row.verdict()) {
+            case DIFFERENT -> ": B is " + (row.isBetter() ? "faster." : "slower.");
+            case EQUIVALENT -> ": the same within " + FigureFormat.percent(effect) + ".";
+            case INCONCLUSIVE -> ": not settled" + (row.moreForks() == 0 ? "."
+                    : row.moreForks() >= ComparisonRow.MANY
+                            ? ", nor would " + ComparisonRow.MANY + " more forks settle it."
+                    : ", " + row.moreForks() + " more forks of each would.");
+        } + (row.verdict() == ComparisonVerdict.DIFFERENT && row.hasFewForks()
+                ? " So few forks call equal things different up to one time in seven: run "
+                        + ComparisonRow.ENOUGH_FORKS + " or more." : "");
+    }
+
+    /** One line of JSON with all rows; times are nanoseconds, rates a second. */
+    public static String json(final Comparison comparison) {
+        final Map<String, Object> all = new LinkedHashMap<>();
+        all.put("a", comparison.a().path().toString());
+        all.put("b", comparison.b().path().toString());
+        all.put("answer", sentences(comparison).lines().toList());
+        all.put("rows", comparison.rows().stream()
+                .map(row -> data(row, comparison.isHeadline(row))).toList());
+        all.put("notes", comparison.notes());
+        return new ObjectMapper().valueToTree(all) + "\n";
+    }
+
+    private static Map<String, Object> data(final ComparisonRow row, final boolean isHeadline) {
+        final Map<String, Object> data = new LinkedHashMap<>();
+        data.put("benchmark", row.benchmark());
+        data.put("params", row.key());
+        data.put("metric", row.metric().name());
+        data.put("statistic", row.statistic());
+        data.put("unit", row.metric().unit().name().toLowerCase(Locale.ROOT));
+        data.put("headline", isHeadline);
+        data.put("a", data(row.a().figure()));
+        data.put("b", data(row.b().figure()));
+        data.put("ratio", data(row.ratio()));
+        data.put("forks", Math.min(row.a().forks(), row.b().forks()));
+        data.put("verdict", row.verdict() != ComparisonVerdict.DIFFERENT
+                ? row.verdict().name().toLowerCase(Locale.ROOT)
+                : row.isBetter() ? "faster" : "slower");
+        data.put("more_forks", row.moreForks());
+        return data;
+    }
+
+    private static Map<String, Double> data(final Interval interval) {
+        return new TreeMap<>(Map.of("estimate", interval.estimate(), "low", interval.low(),
+                "high", interval.high()));
+    }
+}

@@ -1,0 +1,40 @@
+package io.quorate.results;
+
+/**
+ * The unit in which a person reads a metric.
+ *
+ * @param symbol the unit's name for a table.
+ * @param size   how many of the metric's own units it holds.
+ */
+public record DisplayUnit(String symbol, double size) {
+    private static final DisplayUnit[] TIMES = {
+        new DisplayUnit("ns", 1), new DisplayUnit("us", 1e3), new DisplayUnit("ms", 1e6),
+        new DisplayUnit("s", 1e9)};
+    private static final DisplayUnit OPS_PER_SECOND = new DisplayUnit("ops/s", 1);
+    private static final DisplayUnit RATIO = new DisplayUnit("x", 1);
+
+    /** The largest unit in which a typical figure is at least 1. */
+    public static DisplayUnit of(final Metric.Unit unit, final double typical) {
+        return switch (unit) {
+            case NANOS -> ofNanos(typical);
+            case OPS_PER_SECOND -> OPS_PER_SECOND;
+            case TIMES_FLOOR, OF_FLOOR -> RATIO;
+        };
+    }
+
+    /** The largest unit of time in which some nanoseconds are at least 1. */
+    public static DisplayUnit ofNanos(final double nanos) {
+        DisplayUnit fit = TIMES[0];
+        for (final DisplayUnit scale : TIMES) {
+            if (Math.abs(nanos) >= scale.size) {
+                fit = scale;
+            }
+        }
+        return fit;
+    }
+
+    /** A figure in the metric's own unit, in this one. */
+    public double from(final double figure) {
+        return figure / size;
+    }
+}

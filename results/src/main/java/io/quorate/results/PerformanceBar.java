@@ -1,0 +1,99 @@
+package io.quorate.results;
+
+import java.util.List;
+
+/**
+ * A bound that Quorate has set itself, and the figure that is held against it. A figure is a ratio
+ * of two that were measured in one run, as little else holds on another machine or another day; or
+ * it is a time in seconds that must hold on any machine. The name of a figure that is meant for
+ * one machine alone ends in that.
+ *
+ * @param figure    what was divided by what, or how long it took
+ * @param isAtLeast whether the figure must not be lower than the bound; else not higher
+ * @param bound     the bound
+ * @param measured  the figure
+ * @param interval  its 95 % interval; null where it is not known
+ */
+public record PerformanceBar(String figure, boolean isAtLeast, double bound, double measured,
+        Interval interval) {
+    /** Whether a figure keeps to its bound. */
+    public enum Verdict {
+        /** The whole interval does. */
+        MET("met"),
+        /** The whole interval does not. */
+        MISSED("missed"),
+        /** The interval holds the bound: more forks would settle it. One fork has no interval. */
+        OPEN("open");
+
+        private final String word;
+
+        Verdict(final String word) {
+            this.word = word;
+        }
+
+        @Override
+        public String toString() {
+            return word;
+        }
+    }
+
+    /** A figure without an interval: it is taken for exact. */
+    public PerformanceBar(final String figure, final boolean isAtLeast, final double bound,
+            final double measured) {
+        this(figure, isAtLeast, bound, measured, null);
+    }
+
+    /** A figure with the interval of its forks, which is moved from their mean to the figure. */
+    public static PerformanceBar of(final String figure, final boolean isAtLeast,
+            final double bound, final double measured, final ForkEstimate forks) {
+        final Interval span = forks.interval();
+        final double shift = measured / span.estimate();
+        return new PerformanceBar(figure, isAtLeast, bound, measured,
+                new Interval(measured, shift * span.low(), shift * span.high()));
+    }
+
+    /** Whether the figure itself keeps to the bound, however far it may lie off. */
+    public boolean isMet() {
+        return isMetBy(measured);
+    }
+
+    private boolean isMetBy(final double value) {
+        return isAtLeast ? value >= bound : value <= bound;
+    }
+
+    /** The verdict of the interval, or of the figure if there is none. */
+    public Verdict verdict() {
+        if (interval == null) {
+            return isMet() ? Verdict.MET : Verdict.MISSED;
+        }
+        if (isMetBy(interval.low()) && isMetBy(interval.high())) {
+            return Verdict.MET;
+        }
+        return isMetBy(interval.low()) || isMetBy(interval.high()) ? Verdict.OPEN : Verdict.MISSED;
+    }
+
+    /** A table with a row and a verdict for each bar. */
+    public static TextTable table(final List<PerformanceBar> bars) {
+        final boolean hasIntervals = bars.stream().anyMatch(bar -> bar.interval != null);
+        final TextTable table = new TextTable().left("bar").right("needed").right("measured");
+        if (hasIntervals) {
+            table.right("95 % interval");
+        }
+        table.left("verdict");
+        for (final PerformanceBar bar : bars) {
+            final String needed = (bar.isAtLeast ? ">= " : "<= ") + FigureFormat.ratio(bar.bound);
+            if (hasIntervals) {
+                table.row(bar.figure, needed, FigureFormat.ratio(bar.measured), bar.reach(),
+                        bar.verdict());
+            } else {
+                table.row(bar.figure, needed, FigureFormat.ratio(bar.measured), bar.verdict());
+            }
+        }
+        return table;
+    }
+
+    private String reach() {
+        return interval == null ? "-" : Double.isInfinite(interval.high()) ? "one fork"
+                : FigureFormat.ratio(interval.low()) + " .. " + FigureFormat.ratio(interval.high());
+    }
+}

@@ -1,0 +1,81 @@
+package io.quorate.results;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
+
+/** Observations kept one by one: trials, or the score of each iteration. */
+public final class SingleValueObservations implements Observations {
+    private final double[][] forks;
+    private final Quantiles all;
+
+    /** Observations by fork; at least one fork, and none of them empty. */
+    SingleValueObservations(final List<double[]> forks) {
+        this.forks = forks.toArray(double[][]::new);
+        this.all = Quantiles.of(forks.stream().flatMapToDouble(Arrays::stream).toArray());
+    }
+
+    /** Combines these observations with those of further forks. */
+    SingleValueObservations and(final SingleValueObservations more) {
+        final List<double[]> joined = new ArrayList<>(List.of(forks));
+        joined.addAll(List.of(more.forks));
+        return new SingleValueObservations(joined);
+    }
+
+    /** A copy without the observations at those forks and places; null if none remains. */
+    SingleValueObservations without(final BiPredicate<Integer, Integer> leftOut) {
+        final List<double[]> kept = new ArrayList<>();
+        for (int i = 0; i < forks.length; i++) {
+            final int fork = i;
+            final double[] values = IntStream.range(0, forks[i].length)
+                    .filter(place -> !leftOut.test(fork, place))
+                    .mapToDouble(place -> forks[fork][place]).toArray();
+            if (values.length > 0) {
+                kept.add(values);
+            }
+        }
+        return kept.isEmpty() ? null : new SingleValueObservations(kept);
+    }
+
+    /** What one JVM observed, in its order; a copy. */
+    double[] ofFork(final int fork) {
+        return forks[fork].clone();
+    }
+
+    @Override
+    public int forks() {
+        return forks.length;
+    }
+
+    @Override
+    public long n() {
+        return all.n();
+    }
+
+    @Override
+    public double max() {
+        return all.max();
+    }
+
+    @Override
+    public double quantile(final double q) {
+        return all.exact(q);
+    }
+
+    @Override
+    public double[] quantiles(final double q) {
+        return Arrays.stream(forks).mapToDouble(fork -> Quantiles.of(fork).exact(q)).toArray();
+    }
+
+    @Override
+    public long fewest() {
+        return Arrays.stream(forks).mapToLong(fork -> fork.length).min().orElse(0);
+    }
+
+    @Override
+    public Resampler resampler(final double q) {
+        return new ValueResampler(forks, q);
+    }
+}

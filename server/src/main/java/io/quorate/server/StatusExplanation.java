@@ -1,0 +1,35 @@
+package io.quorate.server;
+
+import io.quorate.node.Explanation;
+import io.quorate.raft.Role;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The end of {@code status}: one member's explanation of the first shard that is not green. */
+final class StatusExplanation {
+    private StatusExplanation() {
+    }
+
+    /** Prints nothing if all members that answer see everything green, and no clone. */
+    static void print(final List<MemberShardStatuses> answers, final int shards, final Output out) {
+        IntStream.range(0, shards)
+                .filter(shard -> answers.stream().anyMatch(answer -> explains(answer, shard)))
+                .findFirst().ifPresent(shard -> out.note("\n"
+                        + (shards == 1 ? "" : "shard      " + shard + "\n")
+                        + best(answers, shard).toString().stripTrailing()));
+    }
+
+    /** Whether a member's answer has findings; that of an older build has none. */
+    private static boolean explains(final MemberShardStatuses answer, final int shard) {
+        return answer.why().containsKey(shard) && !answer.why().get(shard).findings().isEmpty();
+    }
+
+    /** The answer of the leader; without one, that of the member with the longest log. */
+    private static Explanation best(final List<MemberShardStatuses> answers, final int shard) {
+        return answers.stream().filter(answer -> explains(answer, shard))
+                .max(Comparator.comparingLong(answer -> answer.of(shard).role() == Role.LEADER
+                        ? Long.MAX_VALUE : answer.of(shard).positions().last()))
+                .orElseThrow().why().get(shard);
+    }
+}
