@@ -13,12 +13,18 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.LongArrayList;
 
-/** Connects a client to members of its own process, by a {@link Submitter} for each. */
+/**
+ * Connects a client to members of its own process, by a {@link Submitter} for each. Queries may
+ * wait for long, so beyond half its window they get a second one, and leave room for commands.
+ */
 final class LocalChannel implements Channel {
     private static final int LIMIT = 256;
+    private static final int QUERY_WINDOW = 1024;
 
     private final Int2ObjectHashMap<RaftNode> nodes = new Int2ObjectHashMap<>();
     private final Int2ObjectHashMap<Submitter> submitters = new Int2ObjectHashMap<>();
+    private final Int2ObjectHashMap<Submitter> forQueries = new Int2ObjectHashMap<>();
+    private final int window;
     private final List<Submitter> all = new ArrayList<>();
     private final LongArrayList tooLarge = new LongArrayList();
     private final LocalReply reply = new LocalReply();
@@ -26,6 +32,7 @@ final class LocalChannel implements Channel {
     private ReplyHandler handler;
 
     LocalChannel(final Map<Integer, RaftNode> members, final int window) {
+        this.window = window;
         members.forEach((id, node) -> {
             final Submitter submitter = node.submitter(window);
             nodes.put(id.intValue(), node);
@@ -37,11 +44,23 @@ final class LocalChannel implements Channel {
     @Override
     public boolean send(final int member, final ClientRequest request, final DirectBuffer body,
             final int offset, final int length) {
-        final Outcome outcome = submitters.get(member).submit(request, body, offset, length);
+        final Outcome outcome = submitterOf(member, request).submit(request, body, offset, length);
         if (outcome == Outcome.TOO_LARGE) {
             tooLarge.addLong(request.correlation());    // reported by the next poll, not in here
         }
         return outcome != Outcome.BACK_PRESSURED;
+    }
+
+    private Submitter submitterOf(final int member, final ClientRequest request) {
+        final Submitter usual = submitters.get(member);
+        if (request.kind() != ClientRequest.READ || usual.unanswered() < window / 2) {
+            return usual;
+        }
+        if (!forQueries.containsKey(member)) {
+            forQueries.put(member, nodes.get(member).submitter(QUERY_WINDOW));
+            all.add(forQueries.get(member));
+        }
+        return forQueries.get(member);
     }
 
     @Override

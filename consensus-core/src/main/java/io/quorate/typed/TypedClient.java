@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * A client of a {@link TypedStateMachine}. Commands are executed once and in the order of their
@@ -56,6 +56,16 @@ public final class TypedClient implements AutoCloseable {
      * @throws CodecException if the command cannot be encoded
      */
     public <R> CompletableFuture<R> submit(final Command<R> command) {
+        return submit(command, UnaryOperator.identity(), UnaryOperator.identity());
+    }
+
+    /** The same within a wrapper, such as the condition that a lock is held. */
+    public <R> CompletableFuture<R> submit(final Command<R> command, final CommandWrapper wrapper) {
+        return submit(command, wrapper::wrap, wrapper::unwrap);
+    }
+
+    private <R> CompletableFuture<R> submit(final Command<R> command,
+            final UnaryOperator<byte[]> wrap, final UnaryOperator<byte[]> unwrap) {
         final Class<?> type = StoredNames.classOf(command);
         final Type reply = ReplyTypes.OF_COMMANDS.get(type);
         final Set<Object> used = new HashSet<>();
@@ -63,8 +73,8 @@ public final class TypedClient implements AutoCloseable {
         final CompletableFuture<?> check = checked.containsAll(used) ? null
                 : CommandCheck.send(client, RequestFormat.check(StoredNames.of(type), payload))
                         .thenAccept(answer -> onChecked(answer, used));
-        return order.submit(RequestFormat.call(StoredNames.of(type), payload), check)
-                .thenApply(decoder(reply));
+        return order.submit(wrap.apply(RequestFormat.call(StoredNames.of(type), payload)), check)
+                .thenApply(answer -> decode(unwrap.apply(answer.bytes()), reply));
     }
 
     private void onChecked(final Reply answer, final Set<Object> used) {
@@ -87,7 +97,7 @@ public final class TypedClient implements AutoCloseable {
         final Type reply = ReplyTypes.OF_QUERIES.get(type);
         return client.read(level,
                 RequestFormat.call(StoredNames.of(type), encode(query, new HashSet<>())))
-                .thenApply(decoder(reply));
+                .thenApply(answer -> decode(answer.bytes(), reply));
     }
 
     private byte[] encode(final Object call, final Set<Object> used) {
@@ -101,9 +111,9 @@ public final class TypedClient implements AutoCloseable {
         }
     }
 
-    @SuppressWarnings("unchecked")                       // the type is the call's R
-    private <R> Function<Reply, R> decoder(final Type type) {
-        return answer -> (R) ResponseFormat.decode(ResponseFormat.valueOf(answer.bytes(), codec),
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})     // the type is R
+    private <R> R decode(final byte[] reply, final Type type) {
+        return (R) ResponseFormat.decode(ResponseFormat.valueOf(reply, codec),
                 type, codec);
     }
 

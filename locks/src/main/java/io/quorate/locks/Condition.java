@@ -5,6 +5,7 @@ import io.quorate.locks.protocol.Op;
 import io.quorate.locks.protocol.Request;
 import io.quorate.locks.protocol.Response;
 import io.quorate.locks.protocol.Status;
+import io.quorate.typed.CommandWrapper;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -14,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
  * @param lock  the name of the lock, or of the leadership
  * @param token as {@link Lock#token} or {@link Term#token} gave it
  */
-public record Condition(String lock, long token) {
+public record Condition(String lock, long token) implements CommandWrapper {
     /** Checks the name and the token. */
     public Condition {
         Names.check("a lock's name", lock);
@@ -24,14 +25,25 @@ public record Condition(String lock, long token) {
     }
 
     /**
-     * Executes a command of the service's own state machine once, if the condition holds.
+     * Executes a command of the service's own state machine once, if the condition holds. For a
+     * typed command, call {@code typedClient.submit(command, condition)}.
      *
      * @return the state machine's reply; or, as the cause of a failure, a {@link LockLostException}
      *         or what {@link QuorateClient#submit(byte[])} fails with
      */
     public CompletableFuture<byte[]> submit(final QuorateClient client, final byte[] command) {
-        return client.submit(guard(Request.of(Op.GUARDED).withBody(command)).encode())
-                .thenApply(reply -> Store.bodyOf(check(Connection.decode(reply))));
+        return client.submit(wrap(command)).thenApply(reply -> unwrap(reply.bytes()));
+    }
+
+    @Override
+    public byte[] wrap(final byte[] command) {
+        return guard(Request.of(Op.GUARDED).withBody(command)).encode();
+    }
+
+    /** Throws a {@link LockLostException} if the command was refused. */
+    @Override
+    public byte[] unwrap(final byte[] reply) {
+        return Store.bodyOf(check(Connection.decode(reply)));
     }
 
     Request guard(final Request request) {

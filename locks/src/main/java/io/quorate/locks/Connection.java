@@ -103,7 +103,7 @@ class Connection {
     /** The response in a reply; null if another attempt may bring one. */
     private static Response responseOf(final Reply reply) {
         return switch (reply.outcome()) {
-            case COMMITTED, ANSWERED -> decode(reply);
+            case COMMITTED, ANSWERED -> decode(reply.bytes());
             case STOPPED -> Response.refused(CLIENT_CLOSED);
             case UNSUPPORTED -> Response.refused(NO_COORDINATOR);
             case TOO_LARGE, REFUSED, ANSWER_TOO_LONG -> Response.refused(reasonOf(reply));
@@ -117,8 +117,8 @@ class Connection {
                 : "the answer is longer than max-reply in the members' files";
     }
 
-    static Response decode(final Reply reply) {
-        final Response response = Response.decode(reply.bytes());
+    static Response decode(final byte[] reply) {
+        final Response response = Response.decode(reply);
         return response == null ? Response.refused(NO_COORDINATOR) : response;
     }
 

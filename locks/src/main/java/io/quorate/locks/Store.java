@@ -130,7 +130,7 @@ public final class Store {
     private Response read(final Request query) {
         try {
             return Connection.decode(
-                    Waits.forCall(client.read(ReadLevel.LINEARIZABLE, query.encode())));
+                    Waits.forCall(client.read(ReadLevel.LINEARIZABLE, query.encode())).bytes());
         } catch (final ClientException e) {
             if (e.outcome() == Outcome.UNSUPPORTED) {
                 throw new IllegalStateException(Connection.NO_COORDINATOR, e);
@@ -141,7 +141,7 @@ public final class Store {
 
     Response write(final Request command) {
         checkCoordinator();
-        return Connection.decode(Waits.forCall(client.submit(command.encode())));
+        return Connection.decode(Waits.forCall(client.submit(command.encode())).bytes());
     }
 
     static byte[] bodyOf(final Response response) {

@@ -11,13 +11,20 @@ import io.quorate.Await;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValueMachine;
 import io.quorate.node.LocalCluster;
+import io.quorate.node.RaftNode;
+import io.quorate.typed.Codec;
+import io.quorate.typed.Command;
+import io.quorate.typed.TypedClient;
+import io.quorate.typed.TypedStateMachine;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -97,6 +104,54 @@ class SessionTest {
                 () -> former.submit(client, Ledger.book(100)).join()).getCause());
         assertEquals(Optional.of("paid"), store.get("invoice"));
         assertEquals("booked 8", client.submit(Ledger.book(1)).join().text());
+    }
+
+    record Add(long amount) implements Command<Long> {
+    }
+
+    private static final class Counter extends TypedStateMachine {
+        private long count;
+
+        Counter() {
+            super(Codec.records());
+            onCommand(Add.class, add -> count += add.amount());
+        }
+    }
+
+    @Test
+    void aTypedCommandOfAFormerHolderIsRefused() throws InterruptedException {
+        try (LocalCluster counters =
+                LocalCluster.launch(1, id -> Coordinator.around(new Counter()));
+                QuorateClient own = QuorateClient.of(counters);
+                Session session = open(own, "anna")) {
+            final TypedClient typed = TypedClient.of(own, Codec.records());
+            final Lock lock = session.lock("count");
+            final Condition condition = lock.condition();
+            assertEquals(2, typed.submit(new Add(2), condition).join());
+
+            lock.close();
+
+            assertInstanceOf(LockLostException.class, assertThrows(CompletionException.class,
+                    () -> typed.submit(new Add(40), condition).join()).getCause());
+            assertEquals(3, typed.submit(new Add(1)).join());
+        }
+    }
+
+    @Test
+    void moreWaitsThanALocalClientsWindowHoldUpNoCommand() throws InterruptedException {
+        final Map<Integer, RaftNode> nodes =
+                Map.of(1, cluster.node(1), 2, cluster.node(2), 3, cluster.node(3));
+        try (QuorateClient narrow = QuorateClient.builder(1).window(4)
+                .responseTimeout(Duration.ofHours(1)).connect(nodes);
+                Session session = open(narrow, "carl")) {
+            final CountDownLatch observed = new CountDownLatch(50);
+            for (int i = 0; i < 50; i++) {
+                session.observe("nobody's", holder -> observed.countDown());
+            }
+
+            assertTrue(observed.await(30, TimeUnit.SECONDS));
+            assertTrue(session.tryLock("free", Duration.ofSeconds(30)).isPresent());
+        }
     }
 
     @Test
