@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.client.QuorateClient;
+import io.quorate.locks.Change;
 import io.quorate.locks.Condition;
 import io.quorate.locks.Holder;
 import io.quorate.locks.Lock;
@@ -108,6 +109,7 @@ class OwnerProcessesTest {
         final long[] term = awaitTerm("first", 0);
         final Process second = owner("lock", "second", "1h", "trap 'exit 7' TERM; echo >> "
                 + home.resolve("ready") + "; while sleep .1; do :; done");
+        Eventually.until("the second to wait", () -> !linesOf("second.log").isEmpty());
 
         first.destroyForcibly();
 
@@ -236,5 +238,36 @@ class OwnerProcessesTest {
             assertFalse(before.isOpen());
         }
         before.close();
+    }
+
+    @Test
+    void tokensRiseOverARestoredBackupAndAKeptVersionGetsTheState() throws Exception {
+        final List<Change> changes = new CopyOnWriteArrayList<>();
+        final long lostToken;
+        try (Session before = open("before")) {
+            before.watch("k/", changes::add);
+            final Lock lock = before.lock("job");
+            store.put("k/saved", "1");
+            cluster.client("backup save " + home.resolve("saved"));
+            lock.close();
+            lostToken = before.lock("job").token();
+            store.put("k/lost", "2");
+            Eventually.until("both keys", () -> changes.size() == 2);
+        }
+        client.close();
+        cluster.close();
+        List.of(1, 2, 3).forEach(cluster::replaceDisk);
+        final Run restore = Run.of("backup", "restore", home.resolve("saved").toString(),
+                cluster.file(1).toString(), cluster.file(2).toString(), cluster.file(3).toString());
+        assertEquals(0, restore.code(), restore.toString());
+        List.of(1, 2, 3).forEach(cluster::start);
+        client = connect();
+
+        try (Session after = open("after")) {
+            assertTrue(after.tryLock("job").orElseThrow().token() > lostToken);
+        }
+        final Run watch = Run.client(cluster.clientFile(),
+                "watch k/ --limit 2 --from " + changes.get(1).version());
+        assertTrue(watch.out().matches("0 state 1\\R\\d+ put k/saved 1\\R"), watch.toString());
     }
 }

@@ -1,0 +1,139 @@
+package io.quorate.locks;
+
+import io.quorate.locks.protocol.Op;
+import io.quorate.locks.protocol.Request;
+import io.quorate.locks.protocol.Response;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** The known holes of lock services, each planted in the client's side, and the rule it breaks. */
+enum Hole {
+    NONE(0, null),
+
+    /** A grant is taken without a look at the clocks. */
+    GRANT_AFTER_THE_LEASE(1, "a grant after the session's end is none") {
+        @Override
+        Lease lease(final Connection connection, final Request opening) {
+            return new Lease(connection, opening) {
+                @Override
+                Lease successor() {
+                    return lease(connection, opening);
+                }
+
+                @Override
+                boolean isAlive() {
+                    return isCalledByClaim() ? endReason() == null : super.isAlive();
+                }
+            };
+        }
+    },
+
+    /** After a reconnect it competes again while its last callback still runs. */
+    TWO_LEADERS_AFTER_A_RECONNECT(1, "a term begins when the last callback has returned") {
+        @Override
+        Campaign.Callbacks callbacks(final Campaign.Callbacks real) {
+            return new Campaign.Callbacks() {
+                private Runnable onReturned;
+
+                @Override
+                public void start(final Term term, final Runnable returned) {
+                    final boolean[] hasRun = {false};
+                    onReturned = () -> {
+                        if (!hasRun[0]) {
+                            hasRun[0] = true;
+                            returned.run();
+                        }
+                    };
+                    real.start(term, onReturned);
+                }
+
+                @Override
+                public void interrupt() {
+                    real.interrupt();
+                    onReturned.run();
+                }
+            };
+        }
+    },
+
+    /** It counts no time, and waits for the cluster to say that the session has ended. */
+    LEADER_IS_NEVER_TOLD(1, "a leader is told that it is none") {
+        @Override
+        Lease lease(final Connection connection, final Request opening) {
+            return new Lease(connection, opening) {
+                @Override
+                Lease successor() {
+                    return lease(connection, opening);
+                }
+
+                @Override
+                long remainingNs() {
+                    return isCalledByClaim() ? super.remainingNs() : Long.MAX_VALUE;
+                }
+            };
+        }
+    },
+
+    /** A release that gets no answer is not repeated, and its session lives on. */
+    LEFTOVER_BLOCKS_ALL(16, "nothing that was given up blocks others") {
+        @Override
+        Connection connection(final SimulatedProcess process) {
+            return new Connection(process.client, process) {
+                @Override
+                void command(final Request request, final BooleanSupplier isWanted,
+                        final Consumer<Response> onResponse) {
+                    super.command(request, request.op() == Op.UNLOCK ? () -> false : isWanted,
+                            onResponse);
+                }
+            };
+        }
+    },
+
+    /** After a second without an answer, a watch goes on from the present version. */
+    WATCH_MISSES_CHANGES(1, "a watcher's changes are the log's") {
+        @Override
+        Connection connection(final SimulatedProcess process) {
+            return new Connection(process.client, process) {
+                @Override
+                void query(final Request request, final BooleanSupplier isWanted,
+                        final Consumer<Response> onResponse) {
+                    final long sentNs = process.nanoTime();
+                    super.query(request, isWanted, response -> {
+                        if (request.op() == Op.CHANGES && request.ms() > 0
+                                && process.nanoTime() - sentNs > 1_000 * SimulatedWorld.MS) {
+                            query(request.withNumber(response.number()), isWanted, onResponse);
+                        } else {
+                            onResponse.accept(response);
+                        }
+                    });
+                }
+            };
+        }
+    };
+
+    /** Where the search begins: a seed that has found it. */
+    final long seed;
+    final String rule;
+
+    Hole(final long seed, final String rule) {
+        this.seed = seed;
+        this.rule = rule;
+    }
+
+    private static boolean isCalledByClaim() {
+        return StackWalker.getInstance().walk(frames -> frames.limit(5)
+                .anyMatch(frame -> frame.getClassName().equals(Claim.class.getName())));
+    }
+
+    Connection connection(final SimulatedProcess process) {
+        return new Connection(process.client, process);
+    }
+
+    Lease lease(final Connection connection, final Request opening) {
+        return new Lease(connection, opening);
+    }
+
+    Campaign.Callbacks callbacks(final Campaign.Callbacks real) {
+        return real;
+    }
+}

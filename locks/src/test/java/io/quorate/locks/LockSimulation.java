@@ -1,0 +1,105 @@
+package io.quorate.locks;
+
+import static io.quorate.locks.SimulatedWorld.MS;
+
+import io.quorate.locks.protocol.Request;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * One run, decided by its seed: four owners and their watchers on three members. Faults strike all
+ * of them for a while; then it is calm, and everything must go on and catch up.
+ */
+final class LockSimulation {
+    private static final int OWNERS = 4;
+    private static final long FAULTS_NS = 30_000 * MS;
+    private static final long CALM_NS = 16_000 * MS;
+    private static final long RECOVERY_NS = 6_000 * MS;  // the longest fault
+
+    private final SimulatedWorld world;
+    private final LockRules rules;
+    private final Hole hole;
+    private final List<SimulatedOwner> owners = new ArrayList<>();
+    private final List<SimulatedWatcher> watchers = new ArrayList<>();
+    private final SimulatedProcess reporter;             // of deaths, in place of the leader
+    private int lives;
+    private boolean isCalm;
+
+    LockSimulation(final long seed, final Hole hole) {
+        this.hole = hole;
+        world = new SimulatedWorld(seed);
+        rules = world.rules;
+        reporter = new SimulatedProcess(world);
+        for (int i = 0; i < OWNERS; i++) {
+            owners.add(null);
+            watchers.add(new SimulatedWatcher(rules));
+            start(i);
+        }
+    }
+
+    private void start(final int place) {
+        final SimulatedOwner owner = new SimulatedOwner(world, "owner " + ++lives, hole);
+        owners.set(place, owner);
+        watchers.get(place).startIn(owner.connection(), world.random.nextInt(3) == 0);
+    }
+
+    /** Returns the rule that was broken first, with details; null if all have held. */
+    String run() {
+        world.after(2_000 * MS, this::strikeMembers);
+        world.after(2_000 * MS, this::strikeOwner);
+        world.pass(FAULTS_NS, this::step);
+        isCalm = true;
+        final long calmNs = world.nowNs() + RECOVERY_NS;
+        world.pass(RECOVERY_NS, this::step);
+        final int grants = rules.grants();
+        final int writes = rules.writes().size();
+        world.pass(CALM_NS - RECOVERY_NS, this::step);
+        rules.checkNoLeftover(calmNs);
+        rules.require(rules.grants() > grants + 5, "locks change hands", rules.grants());
+        watchers.forEach(watcher -> rules.require(watcher.told() > writes, "watchers catch up",
+                watcher.told()));
+        return rules.broken();
+    }
+
+    private void step() {
+        reporter.step();
+        owners.forEach(SimulatedOwner::step);
+    }
+
+    private void strikeMembers() {
+        if (!isCalm) {
+            world.after(world.strikeMembers() + world.someMs(500, 6_000), this::strikeMembers);
+        }
+    }
+
+    private void strikeOwner() {
+        if (isCalm) {
+            return;
+        }
+        final int place = world.random.nextInt(OWNERS);
+        final SimulatedProcess process = owners.get(place).process;
+        final long durationNs = world.random.nextBoolean() ? world.someMs(10, 1_200)
+                : world.someMs(1_000, 6_000);
+        switch (world.random.nextInt(5)) {
+            case 0, 1 -> process.pause(durationNs, world.random.nextBoolean());
+            case 2, 3 -> process.cutOff(durationNs, world.random.nextInt(3) == 0);
+            default -> restart(place);
+        }
+        world.after(world.someMs(100, 2_000), this::strikeOwner);
+    }
+
+    private void restart(final int place) {
+        final SimulatedOwner dead = owners.get(place);
+        dead.process.kill();
+        if (world.random.nextBoolean()) {                // or its host is gone, and tells nothing
+            for (final Request report : dead.deathReports()) {
+                reporter.client.submit(report.encode(), reply -> {});
+            }
+        }
+        start(place);
+    }
+
+    long hash() {
+        return world.cluster.hash();
+    }
+}

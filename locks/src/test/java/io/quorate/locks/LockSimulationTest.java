@@ -1,0 +1,62 @@
+package io.quorate.locks;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Owners that pause, die and lose their network, with clocks at different speeds, on members that
+ * fail too. {@code -Dseeds=N} sets how many seeds the long test runs.
+ */
+class LockSimulationTest {
+    private static final int SEEDS_PER_HOLE = 200;
+
+    private static void requireAllRules(final long first, final long last) {
+        LongStream.rangeClosed(first, last).forEach(seed -> assertNull(
+                new LockSimulation(seed, Hole.NONE).run(), "seed " + seed));
+    }
+
+    @Test
+    void allRulesHold() {
+        requireAllRules(1, 2);
+    }
+
+    @Test
+    @Tag("long")
+    void allRulesHoldForManySeeds() {
+        requireAllRules(3, Long.getLong("seeds", 200));
+    }
+
+    @Test
+    @Tag("long")
+    void aSeedDecidesTheWholeRun() {
+        final LockSimulation first = new LockSimulation(1, Hole.NONE);
+        final LockSimulation second = new LockSimulation(1, Hole.NONE);
+
+        first.run();
+        second.run();
+
+        assertEquals(first.hash(), second.hash());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+    void aPlantedHoleIsFoundByItsRule(final Hole hole) {
+        final List<String> found = new ArrayList<>();
+        for (long seed = hole.seed; seed < hole.seed + SEEDS_PER_HOLE; seed++) {
+            found.add(String.valueOf(new LockSimulation(seed, hole).run()));
+            if (found.get(found.size() - 1).startsWith(hole.rule)) {
+                return;
+            }
+        }
+        fail("no seed breaks '" + hole.rule + "': " + found);
+    }
+}
