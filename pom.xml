@@ -106,6 +106,7 @@
     <microraft.version>0.7</microraft.version>
     <ratis.version>3.3.0</ratis.version>
     <snappy.version>1.1.10.5</snappy.version>
+    <curator.version>5.9.0</curator.version>
     <zookeeper.version>3.9.5</zookeeper.version>
 
     <!-- What its tests are made of. -->

@@ -1,6 +1,7 @@
 package io.quorate.peers;
 
 import io.quorate.benchmarks.cli.RunRecorder;
+import io.quorate.peers.locks.LocksCommand;
 import io.quorate.port.Durability;
 import io.quorate.results.Plot;
 import io.quorate.results.Plots;
@@ -18,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code quorate peers}: other systems and Quorate, side by side in one run. */
-@Command(name = "peers",
+@Command(name = "peers", subcommands = LocksCommand.class,
         header = "Measures other systems beside Quorate in one run, and records it.",
         synopsisHeading = "%nUsage: ",
         description = """

@@ -30,7 +30,8 @@ final class EtcdMessages {
     private EtcdMessages() {
     }
 
-    private static MethodDescriptor<byte[], byte[]> call(final String name) {
+    /** The call of that name, with one question and one answer. */
+    static MethodDescriptor<byte[], byte[]> call(final String name) {
         return MethodDescriptor.<byte[], byte[]>newBuilder()
                 .setType(MethodDescriptor.MethodType.UNARY).setFullMethodName(name)
                 .setRequestMarshaller(new Bytes()).setResponseMarshaller(new Bytes()).build();
@@ -77,7 +78,8 @@ final class EtcdMessages {
         return number(bytes(answer, HEADER), HEADER_MEMBER);
     }
 
-    private static long number(final byte[] message, final int field) {
+    /** A field that is a number; 0 if the message lacks it. */
+    static long number(final byte[] message, final int field) {
         try {
             final CodedInputStream in = CodedInputStream.newInstance(message);
             for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
@@ -92,7 +94,8 @@ final class EtcdMessages {
         }
     }
 
-    private static byte[] bytes(final byte[] message, final int field) {
+    /** A field of bytes; empty if the message lacks it. */
+    static byte[] bytes(final byte[] message, final int field) {
         try {
             final CodedInputStream in = CodedInputStream.newInstance(message);
             for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {

@@ -32,6 +32,7 @@ public final class EtcdPeer implements Peer {
 
     private final List<EtcdProcess> members = new ArrayList<>();
     private final List<ManagedChannel> channels = new ArrayList<>();
+    private final List<Integer> ports = FreePorts.find(EtcdProcess.ports(NODES));
     private final long[] ids = new long[NODES];
     private final Inbox inbox = new Inbox();
     private final AnswerOrder order = new AnswerOrder();
@@ -39,7 +40,6 @@ public final class EtcdPeer implements Peer {
 
     /** Starts the processes, and waits for a leader. */
     public EtcdPeer(final PeerConfig config) {
-        final List<Integer> ports = FreePorts.find(EtcdProcess.ports(NODES));
         for (int node = 0; node < NODES; node++) {
             members.add(new EtcdProcess(config, node, ports));
             members.get(node).start();
@@ -84,6 +84,15 @@ public final class EtcdPeer implements Peer {
             }
         }
         return leader;
+    }
+
+    /** Where the leader takes clients. */
+    int leadersPort() {
+        return EtcdProcess.clientPort(ports, leader());
+    }
+
+    List<ProcessHandle> processes() {
+        return members.stream().map(EtcdProcess::handle).toList();
     }
 
     private int leaderSaidBy(final int node) {
@@ -131,7 +140,7 @@ public final class EtcdPeer implements Peer {
 
     @Override
     public long outsideCpuNs() {
-        return members.stream().map(EtcdProcess::handle).mapToLong(ProcessorTime::cpuNs).sum();
+        return processes().stream().mapToLong(ProcessorTime::cpuNs).sum();
     }
 
     @Override

@@ -1,0 +1,22 @@
+package io.quorate.peers.locks;
+
+import java.util.List;
+
+/** Three members of a lock service as processes on this machine, none of which syncs its disk. */
+public interface LockService extends AutoCloseable {
+    /** The same for all systems, and above the shortest that each allows. */
+    int SESSION_SECONDS = 4;
+    /** The same for idle clients: Quorate's default. */
+    int IDLE_SESSION_SECONDS = 10;
+
+    /** What a client in any process needs to connect. */
+    String address();
+
+    List<ProcessHandle> members();
+
+    /** Connects clients, each with a session and a watch; closing the result ends them. */
+    AutoCloseable idleClients(int count) throws Exception;
+
+    @Override
+    void close();
+}

@@ -1,0 +1,132 @@
+package io.quorate.peers.locks;
+
+import io.quorate.benchmarks.process.DataDirectory;
+import io.quorate.peers.etcd.EtcdPeer;
+import io.quorate.server.BadInputException;
+import io.quorate.server.Columns;
+import io.quorate.server.ExitCode;
+import io.quorate.server.Verb;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code quorate peers locks}: Quorate's locks beside those of etcd and Curator, in one run. */
+@Command(name = "locks", synopsisHeading = "%nUsage: ",
+        header = "Measures locks beside those of etcd, and of Curator on ZooKeeper.",
+        description = """
+
+        Three members and two owners as processes on this machine, without fsync; about three
+        minutes. Times are medians. A session's timeout is 4 s, and 10 s for the idle clients,
+        which share one process.
+        """,
+        footer = """
+
+        Columns:
+          commit    a small write and its answer, after a pause of 5 ms
+          unlock    from the call of unlock to the next owner's first line of code
+          kill -9   from the kill of the owner to the same
+          idle      processor time of the busiest member, as a share of one core, while clients
+                    with a session and a watch do nothing""")
+public final class LocksCommand extends Verb {
+    private static final int KILLS_BY_TIMEOUT = 3;       // each takes the session's timeout
+
+    @Option(names = "--only", paramLabel = "NAME", split = ",",
+            description = "Of quorate, etcd and curator; all unless given.")
+    private List<String> only = List.of("quorate", "etcd", "curator");
+
+    @Option(names = "--seconds", paramLabel = "N",
+            description = "Of the handovers, and of the idle time; 10 unless given.")
+    private int seconds = 10;
+
+    @Option(names = "--kills", paramLabel = "N",
+            description = "Of Quorate's owners; 11 unless given. The others get 3 at most.")
+    private int kills = 11;
+
+    @Option(names = "--clients", paramLabel = "N", description = "Idle ones; 100 unless given.")
+    private int clients = 100;
+
+    @Option(names = "--owner-jdk", paramLabel = "HOME",
+            description = "Also kills owners of Quorate's locks that run on this JDK.")
+    private List<Path> ownerJdks = new ArrayList<>();
+
+    @Override
+    public Integer call() throws Exception {
+        if (seconds < 1 || kills < 1 || clients < 0) {
+            throw new BadInputException("--seconds and --kills must be 1 or more, and --clients 0"
+                    + " or more");
+        }
+        for (final Path jdk : ownerJdks) {
+            if (!Files.isExecutable(jdk.resolve("bin").resolve("java"))) {
+                throw new BadInputException("--owner-jdk " + jdk + " has no bin/java");
+            }
+        }
+        final Columns table = new Columns("system", "owner's JDK", "commit ms", "unlock ms",
+                "in commits", "kill -9 ms", "idle, " + clients + " clients");
+        for (final LockSystem system : only.stream().map(LocksCommand::systemOf).toList()) {
+            if (system == LockSystem.ETCD && !EtcdPeer.isInstalled()) {
+                say("etcd is left out: it is not on the PATH");
+            } else {
+                measure(system, table);
+            }
+        }
+        table.print(out());
+        return ExitCode.OK;
+    }
+
+    private static LockSystem systemOf(final String name) {
+        return Stream.of(LockSystem.values()).filter(system -> system.toString().equals(name))
+                .findFirst().orElseThrow(() -> new BadInputException("--only " + name
+                        + " is no lock service; say quorate, etcd or curator"));
+    }
+
+    private void measure(final LockSystem system, final Columns table) throws Exception {
+        final Path ownJdk = Path.of(System.getProperty("java.home"));
+        say(system + ": starting");
+        try (DataDirectory directory = DataDirectory.in(DataDirectory.parent(""), "locks");
+                LockService service = system.start(directory.path());
+                LockClient client = system.connect(service.address())) {
+            final LockRun run = new LockRun(system, service, client, directory.path());
+            say(system + ": handovers");
+            final double unlockMs = medianMs(run.handoversNs(seconds, ownJdk));
+            final double commitMs = medianMs(run.commitsNs());
+            say(system + ": idle clients");
+            final double idle = run.idleShare(clients, seconds);
+            table.row(system, ownJdk.getFileName(), figure(commitMs, 2), figure(unlockMs, 2),
+                    figure(unlockMs / commitMs, 1), takeoverMs(system, run, ownJdk),
+                    figure(100 * idle, 1) + " %");
+            for (final Path jdk : system == LockSystem.QUORATE ? ownerJdks : List.<Path>of()) {
+                table.row(system, jdk.getFileName(), "", "", "", takeoverMs(system, run, jdk), "");
+            }
+        }
+    }
+
+    private String takeoverMs(final LockSystem system, final LockRun run, final Path jdk)
+            throws Exception {
+        final int count = system == LockSystem.QUORATE ? kills : Math.min(kills, KILLS_BY_TIMEOUT);
+        final List<Long> times = new ArrayList<>();
+        while (times.size() < count) {
+            times.add(run.takeoverNs(jdk));
+            say(system + ": kill " + times.size() + " of " + count + " on " + jdk.getFileName()
+                    + ", " + figure(times.get(times.size() - 1) / 1e6, 1) + " ms");
+        }
+        return figure(medianMs(times), 1);
+    }
+
+    private static double medianMs(final List<Long> timesNs) {
+        return timesNs.stream().sorted().skip(timesNs.size() / 2).findFirst().orElseThrow(
+                () -> new IllegalStateException("the owners took no turns; raise --seconds")) / 1e6;
+    }
+
+    private static String figure(final double value, final int decimals) {
+        return String.format(Locale.ROOT, "%." + decimals + "f", value);
+    }
+
+    private void say(final String progress) {
+        spec.commandLine().getErr().println(progress);
+    }
+}

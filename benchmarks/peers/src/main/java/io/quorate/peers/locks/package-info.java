@@ -1,0 +1,2 @@
+/** {@code quorate peers locks}: how soon a lock changes hands, and what idle clients cost. */
+package io.quorate.peers.locks;
