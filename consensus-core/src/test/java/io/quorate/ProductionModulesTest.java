@@ -20,7 +20,7 @@ class ProductionModulesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"consensus-core", "transport-aeron", "storage-chronicle", "micrometer",
-        "server"})
+        "locks", "server"})
     void noProductionCodeNamesTheSimulatorTheCheckerOrTheSuite(final String module)
             throws IOException {
         final Path main = Path.of("..", module, "src", "main");

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What clients asked and were told, in the order in which it happened. Each event counts as at
- * least a nanosecond later than the one before, so that no order is in doubt. One thread.
+ * The calls of clients and their answers, in the order in which they happened. Each event counts as
+ * at least a nanosecond later than the one before, so that no order is in doubt. One thread.
  *
  * @param <C> what can be asked of the model
  */

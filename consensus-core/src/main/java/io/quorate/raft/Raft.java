@@ -95,8 +95,7 @@ public final class Raft {
     /** Appends a client's entries, whose payload is a head followed by a body. */
     public long append(final int type, final int count, final DirectBuffer head,
             final DirectBuffer body, final int offset, final int length) {
-        return state.log().append(state.term(), type, count, head, body, offset,
-                length);
+        return state.log().append(state.term(), type, count, head, body, offset, length);
     }
 
     /**
@@ -149,11 +148,6 @@ public final class Raft {
     /** How many bytes the members' state machines may hold. */
     public StateSizeLimits stateLimits() {
         return state.stateLimits();
-    }
-
-    /** Starts an attempt to upgrade the cluster; the caller polls it until it has ended. */
-    public UpgradeAttempt beginUpgrade() {
-        return new UpgradeAttempt(this);
     }
 
     /** The members that the leader cannot count on, and why. */
@@ -292,10 +286,7 @@ public final class Raft {
         return state.commitIndex();
     }
 
-    /**
-     * Tells that entries up to this one are committed, because the state machine's store contains
-     * them. They must be in the log. Call it before the first cycle.
-     */
+    /** Before the first cycle: commits the log's entries that the state machine's store has. */
     public void alreadyCommitted(final long index) {
         state.commitTo(index);
         state.cluster().update(state.commitIndex());

@@ -34,8 +34,8 @@ public final class UpgradeAttempt {
     private boolean isAgreed;
     private String refusal = "";
 
-    /** Gives the members a heartbeat and the longest election timeout to answer. */
-    UpgradeAttempt(final Raft raft) {
+    /** Starts an attempt, in which members have a heartbeat and an election timeout to answer. */
+    public UpgradeAttempt(final Raft raft) {
         leader = raft.leader;
         state = raft.state;
         deadlineNs = state.nowNs() + state.config().heartbeatNs()

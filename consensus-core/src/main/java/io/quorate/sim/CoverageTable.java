@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A {@link Coverage} for the eye: a row for each fault, and for each {@link Part} two columns, how
- * often it was struck outside of a joint configuration and how often in one.
+ * Formats a {@link Coverage} as a table: a row for each fault, and for each {@link Part} how often
+ * it was struck outside a joint configuration and within one.
  */
 @Internal
 public final class CoverageTable {

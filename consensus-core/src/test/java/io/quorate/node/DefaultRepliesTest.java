@@ -86,7 +86,7 @@ class DefaultRepliesTest {
             assertEquals(1000, command(cluster, submitter, old, 2, 1000).bytes().length);
             assertEquals(1000, command(cluster, submitter, old, 2, 1000).bytes().length);
 
-            final UpgradeAttempt upgrade = cluster.node(1).raft().beginUpgrade();
+            final UpgradeAttempt upgrade = new UpgradeAttempt(cluster.node(1).raft());
             cluster.runUntil(() -> upgrade.poll() == UpgradeAttempt.State.DONE);
             openSession(cluster, submitter);
             assertEquals(2000, command(cluster, submitter, old, 3, 2000).bytes().length);

@@ -298,7 +298,7 @@ class LogDateTest {
         assertNoticed("upgrade` lets it jump");
         final List<String> before = List.copyOf(machines[cluster.id(cluster.lead())].events);
 
-        final UpgradeAttempt attempt = cluster.lead().raft().beginUpgrade();
+        final UpgradeAttempt attempt = new UpgradeAttempt(cluster.lead().raft());
         cluster.runUntil(() -> attempt.poll() == UpgradeAttempt.State.DONE);
         cluster.run(500 * MS);
         assertDateIsRight();

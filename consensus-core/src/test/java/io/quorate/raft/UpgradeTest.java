@@ -32,7 +32,7 @@ class UpgradeTest {
     }
 
     private UpgradeAttempt attempt(final TestMember asked, final State expected) {
-        final UpgradeAttempt attempt = asked.raft().beginUpgrade();
+        final UpgradeAttempt attempt = new UpgradeAttempt(asked.raft());
         cluster.runUntil("end of the attempt", () -> attempt.poll() != State.UNDER_WAY);
         assertEquals(expected, attempt.poll(), attempt.refusal());
         return attempt;
@@ -40,7 +40,7 @@ class UpgradeTest {
 
     /** Runs an attempt until the leader has appended the entry, and sends nothing of it. */
     private long appendUpgrade() {
-        final UpgradeAttempt attempt = leader.raft().beginUpgrade();
+        final UpgradeAttempt attempt = new UpgradeAttempt(leader.raft());
         cluster.runUntil("upgrade in the log", () ->
                 attempt.poll() == State.UNDER_WAY && leader.raft().upgrade().isInLog());
         return leader.raft().lastIndex();
@@ -122,7 +122,7 @@ class UpgradeTest {
         final long before = leader.raft().lastIndex();
         leader.votes.stallDisk(true);
         third.votes.stallDisk(true);
-        final UpgradeAttempt attempt = leader.raft().beginUpgrade();
+        final UpgradeAttempt attempt = new UpgradeAttempt(leader.raft());
         for (int i = 0; i < 3; i++) {
             cluster.run(HEARTBEAT);
             attempt.poll();

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
-/** The failovers that all forks told, at each setting. */
+/** The table of the failover times that all forks measured, at each setting. */
 final class FailoverTable {
     private static final String NONE = "-";
     private static final String ERROR = "ERROR";

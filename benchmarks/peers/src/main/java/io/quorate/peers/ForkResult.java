@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What one fork told. A cluster that failed has no numbers, whatever was told before. */
+/**
+ * The figures that one fork reported. A cluster that failed has none, whatever it reported before.
+ */
 final class ForkResult {
     private static final int KEPT = 30;
 

@@ -1,6 +1,6 @@
 package io.quorate.peers;
 
-/** One node of a system under comparison, over all its lives. One thread calls everything here. */
+/** One node of a system under comparison, across its restarts. One thread calls all methods. */
 public interface PeerNode {
     /** Whether it was started, and not killed since. */
     boolean isAlive();

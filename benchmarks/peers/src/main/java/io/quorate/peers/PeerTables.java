@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What all forks told, as tables for people and as JMH's JSON. Of a peer with several layouts, the
- * main table shows the fastest at each window.
+ * Formats the results of all forks as tables and as JMH's JSON. Of a system with several layouts,
+ * the main table shows the fastest at each window.
  */
 final class PeerTables {
     private static final String NONE = "-";

@@ -1,6 +1,6 @@
 package io.quorate.peers;
 
-/** How soon the peers of a comparison of failovers are told to miss their leader. */
+/** Chooses the heartbeat and election timeout of the systems in a comparison of failovers. */
 enum TimingChoice {
     /** The same for all of them. */
     COMMON("common"),

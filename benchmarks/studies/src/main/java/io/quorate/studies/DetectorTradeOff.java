@@ -8,8 +8,8 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 
 /**
- * How soon a detector suspects a leader that has died, and how often one that lives: the two are
- * to be had only against each other, so they are measured in the same weather.
+ * Measures how soon a detector suspects a dead leader, and how often a live one. Improving one
+ * worsens the other, so both are measured under the same disturbances.
  */
 public final class DetectorTradeOff {
     private static final long SECOND_NS = 1_000_000_000;

@@ -8,7 +8,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** So many bytes that never change, for snapshots to have something to carry. */
+/** A state of constant bytes, which only gives snapshots a size. */
 final class SnapshotBallast implements StateMachine {
     private static final int RECORD_BYTES = 16 << 10;
     private static final UnsafeBuffer RECORD =

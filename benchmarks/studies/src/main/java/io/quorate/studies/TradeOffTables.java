@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 
-/** What was measured of all contenders in all weathers, as two tables that are read together. */
+/** The two tables of all detectors under all disturbances: detection times and false suspicions. */
 public final class TradeOffTables {
     private final List<DetectorTradeOff> cells = new ArrayList<>();
 

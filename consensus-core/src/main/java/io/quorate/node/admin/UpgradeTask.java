@@ -16,7 +16,7 @@ final class UpgradeTask extends AdminTask<Void> {
     @Override
     protected void poll() {
         if (attempt == null) {
-            attempt = raft.beginUpgrade();
+            attempt = new UpgradeAttempt(raft);
         }
         switch (attempt.poll()) {
             case UNDER_WAY -> {

@@ -7,8 +7,8 @@ import io.quorate.sim.settings.RunParameters;
 import java.util.Arrays;
 
 /**
- * A leader that no quorum speaks to any more leads for no longer than the shortest election timeout
- * by its own clock (thesis §6.2).
+ * Checks that a leader without contact with a quorum steps down within the shortest election
+ * timeout, by its own clock (thesis §6.2).
  */
 final class CheckQuorumChecker {
     private final InvariantChecker checks;

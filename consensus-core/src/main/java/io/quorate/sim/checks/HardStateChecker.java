@@ -12,8 +12,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * I10: nothing is said before it is durable, as the disk itself judges. And what was said binds
- * later lives too: one vote in a term, and no term below one that was spoken of (I8).
+ * Checks that no message leaves before its term and vote are on the disk (I10), and that a node
+ * keeps to them after a restart: one vote in a term, and no lower term (I8).
  */
 final class HardStateChecker {
     private final InvariantChecker checks;

@@ -11,8 +11,8 @@ import io.quorate.wire.EntryType;
 import io.quorate.wire.Message;
 
 /**
- * All checkers, told of everything as it happens. Each looks only at what has changed, so that
- * they can look after every event.
+ * Passes each event of a simulation to all checkers. Each checks only what has changed, so that
+ * they can run after every event.
  */
 public final class InvariantChecker {
     private final SimulationContext sim;

@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Checks that the cluster works again once faults end (rule I13). A majority is healed first, at
- * times, while the others stay as they are and cut off; then everybody. Each time a leader is found
- * within ten election timeouts, commands and reads are answered, and all who are healed come to the
+ * Checks that the cluster works again once faults end (rule I13). In some runs a majority is healed
+ * first, while the others stay cut off; then all members. Each time a leader must be found within
+ * ten election timeouts, commands and reads must be answered, and all healed members must reach the
  * same log and state.
  */
 public final class LivenessChecker {

@@ -6,8 +6,8 @@ import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 
 /**
- * I8: within a life of a node its term, commit and applied index never fall; I9: applied is at most
- * commit, and both durable and commit are at most last.
+ * Checks that term, commit index and applied index never fall while a process runs (I8), and that
+ * applied is at most commit, and durable and commit at most last (I9).
  */
 final class MonotonicityChecker {
     private record Positions(long term, long lastIndex, long durableIndex, long commitIndex,

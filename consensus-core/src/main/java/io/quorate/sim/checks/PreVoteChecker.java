@@ -8,8 +8,8 @@ import io.quorate.wire.TimeoutNow;
 import io.quorate.wire.VoteReply;
 
 /**
- * Nobody raises its term, and so disturbs a leader, before a quorum has said that it would vote for
- * it (thesis §9.6), or the leader has asked it to (§3.10).
+ * Checks that no member raises its term before a quorum has granted its pre-vote (thesis §9.6), or
+ * the leader has asked it to (§3.10).
  */
 final class PreVoteChecker {
     private final InvariantChecker checks;

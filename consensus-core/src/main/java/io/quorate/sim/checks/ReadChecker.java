@@ -10,8 +10,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * What readers of a store saw at any level: exactly the state at the index that the answer names,
- * which is no lower than the node had shown before in the same life.
+ * Checks that a read at any level sees exactly the state at the index that its answer names, and
+ * that this index never falls while a process runs.
  */
 public final class ReadChecker {
     private record Seen(int number, int node, String key, ReadLevel level, long index,

@@ -14,10 +14,9 @@ import java.util.BitSet;
 import org.agrona.DirectBuffer;
 
 /**
- * What clients were told of each command, held against what became of it: a committed one lies
- * where the answer says and was replied to as everywhere; a refused one is never seen; none is
- * applied twice; and what is submitted after an answer comes after it (I11: in one total order,
- * with every reply as the state machine gives it, that is linearizability).
+ * Checks each command's answer against the log: a committed one is at the index of its answer, with
+ * the same reply on all members; a refused one never appears; none is applied twice; and a command
+ * submitted after an answer comes after it. Together that is linearizability (I11).
  */
 public final class ReplyChecker {
     private enum Fate {

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The rule of restores, in runs that have slow ones. With trouble over, a member is removed, left
- * behind and added again. However long it takes to restore its snapshot, that aborts no change.
+ * Checks that a slow restore of a snapshot aborts no change of members. After the faults have
+ * ended, it removes a member, lets it fall behind and adds it again.
  */
 final class RestoreChecker {
     private static final int ATTEMPTS = 20;

@@ -14,9 +14,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The way from one client with sessions to the members of a {@link Rehearsal}, as over a network: a
- * member that is down or stands still is silent. Holds against the members that each command is
- * executed once, and where its answer says (I12).
+ * Connects one client with sessions to the members of a {@link Rehearsal}, as a network does: a
+ * member that is down or paused is silent. Checks that each command is executed once, at the index
+ * of its answer (I12).
  */
 public final class RehearsalClientChannel extends SimulatedClientChannel {
     private static final int SEQ_BITS = 24;

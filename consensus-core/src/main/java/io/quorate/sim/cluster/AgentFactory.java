@@ -7,7 +7,7 @@ import io.quorate.raft.RaftConfig;
 import io.quorate.sim.clients.Workload;
 import io.quorate.sim.network.SimulatedTransport;
 
-/** Makes the production duty cycle of each life of a node, on simulated parts. */
+/** Creates the production node on simulated parts, at each start of its process. */
 public final class AgentFactory {
     private final SimulationContext sim;
     private final StateMachineFactory machines;

@@ -14,8 +14,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * One life's state machine, as checkers see it: what it is fed, what it replies, and from which
- * snapshot it begins. It is not shown the number in front of each command.
+ * Wraps the state machine of one process, and shows checkers its commands, replies and restores. It
+ * strips the number in front of each command.
  */
 public final class ObservedStateMachine extends ForwardingStateMachine {
     private final SimulationContext sim;

@@ -19,8 +19,8 @@ import io.quorate.sim.settings.SeededRandom;
 import org.agrona.concurrent.AgentTerminationException;
 
 /**
- * A member over all the lives of its process: its disk and clock stay, its agent comes and goes.
- * The agent is the production duty cycle, woken when something has arrived or falls due.
+ * A member across the restarts of its process: its disk and clock stay, and each start creates a
+ * new agent. The agent is the production node, run when something has arrived or is due.
  */
 public final class SimulatedNode {
     private static final int CYCLES_MAX = 4;             // in one event, while there is work

@@ -4,8 +4,8 @@ import io.quorate.port.StateMachine;
 import io.quorate.sim.clients.Workload;
 
 /**
- * Makes the state machine of each life of a node, and lets the checkers see what it is fed and
- * what it replies. Commands carry their number in front, which the state machine is not shown.
+ * Creates a node's state machine at each start, wrapped for the checkers. Commands carry their
+ * number in front, which the state machine does not see.
  */
 public final class StateMachineFactory {
     /** Bytes of a command's number. */

@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
- * What happened, as numbers: the newest events to be told in words when something fails, and a
- * hash over all of them. Two runs of one seed have the same hash, on any machine and any JDK.
+ * Records the events of a run: the newest ones, to be printed after a failure, and a hash over all.
+ * Two runs of one seed have the same hash, on any machine and any JDK.
  */
 public final class Trace {
     private static final int REMEMBERED = 1 << 10;

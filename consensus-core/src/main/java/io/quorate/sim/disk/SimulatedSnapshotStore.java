@@ -9,8 +9,8 @@ import io.quorate.storage.memory.MemorySnapshot;
 import org.agrona.DirectBuffer;
 
 /**
- * A node's snapshots in one life of its process, above a disk that lags behind: one that is
- * finished gets its name with a sync. A crash before that leaves the old one, or the new.
+ * The snapshots of one process, on a disk that lags behind. A finished snapshot is renamed by a
+ * sync; a crash before that leaves the old one or the new one.
  */
 public final class SimulatedSnapshotStore implements SnapshotStore {
     private final SimulatedDisk disk;

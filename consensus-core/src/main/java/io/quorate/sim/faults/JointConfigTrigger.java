@@ -6,8 +6,8 @@ import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
 
 /**
- * Waits for a configuration to be joint, which is over within a round trip or two: few other faults
- * would ever meet one. As a node comes to be in it, trouble strikes that node or another.
+ * Injects a fault as soon as a node enters a joint configuration, which lasts only a round trip or
+ * two, so that few random faults would meet one.
  */
 public final class JointConfigTrigger {
     private final SimulationContext sim;

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Members come, go and change their roles in the midst of all other trouble, several at a time. Of
- * a run's nodes some begin as voters, the others are there to join.
+ * Adds and removes members and changes their roles, several at a time, during all other faults.
+ * Some of a run's nodes begin as voters, and the others join later.
  */
 public final class MembershipChurn {
     private final SimulationContext sim;

@@ -8,7 +8,7 @@ import io.quorate.sim.settings.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Cuts the network into shapes, and mends each cut after its while. */
+/** Partitions the network in various shapes, and heals each cut after a random time. */
 final class Partitions {
     private static final int FLAPS = 8;
 

@@ -8,9 +8,8 @@ import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
 
 /**
- * Pauses processes where it does most harm: within a duty cycle, between what was decided and
- * what is said of it; and, as a leader, with the acknowledgements of its newest round unread, to
- * read them when others lead.
+ * Pauses processes where it does most harm: within a duty cycle, between a decision and its
+ * message; and a leader with unread acknowledgements, which it reads when another member leads.
  */
 public final class ProcessPauses {
     private static final int STEPS_MAX = 40;             // of a cycle or several

@@ -13,8 +13,8 @@ import org.agrona.collections.IntArrayList;
 import org.agrona.collections.IntHashSet;
 
 /**
- * The links by which processes watch each other, if the run has them. A host that is there tells
- * that a process of its is gone, to whomever its words reach; one that went down says nothing.
+ * The links by which processes watch each other, if the run has them. A running host reports the
+ * end of its process to all members that it can reach; a host that went down reports nothing.
  */
 public final class SimulatedLiveness {
     private static final long NEWS_NS_MAX = 2 * RunParameters.MILLIS;

@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** One node's end of the simulated network, for one life of its process. */
+/** One process's end of the simulated network. */
 public final class SimulatedTransport implements Transport {
     /** Frames that may wait to be polled; more are lost, as by any socket. */
     private static final int INBOX_LIMIT = 1 << 12;

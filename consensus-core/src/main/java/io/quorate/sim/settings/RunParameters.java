@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a seed has in store for a run. Each kind of trouble is there or not, and as heavy as chance
- * will have it: runs that are bad in few ways at once find what runs that are bad in every way
- * hide (swarm testing).
+ * The parameters that a seed draws for a run. Each kind of fault is on or off, with a random
+ * strength: runs with few kinds of faults find bugs that runs with all of them hide (swarm
+ * testing).
  *
  * @param cluster  who takes part, and how they are configured
  * @param network  how frames are lost and delayed

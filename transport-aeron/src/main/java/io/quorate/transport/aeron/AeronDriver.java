@@ -54,7 +54,7 @@ public final class AeronDriver implements AutoCloseable {
     private final Set<String> members = ConcurrentHashMap.newKeySet();
     private final int[] pending = new int[RECEIVERS];   // datagrams not yet received, by receiver
     // Held by the thread that runs the driver. Threads may race on pending and hasToSend, which are
-    // hints: a lost update only delays a run until DriverInvocations makes one by time.
+    // hints: a lost update only delays a run, as each poll runs a driver that nobody else has run.
     private final AtomicBoolean runLock = new AtomicBoolean();
     private long runs;
     private boolean hasToSend;

@@ -25,8 +25,8 @@ import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * One member over all its lives: archive, consensus module and service, on a media driver that all
- * members may share. What a member says to itself over IPC has streams of its own.
+ * One member of Aeron Cluster, across its restarts: archive, consensus module and service, on a
+ * media driver that all members may share. Each member has its own IPC streams.
  */
 final class AeronMember implements PeerNode {
     static final int SEGMENT_BYTES = 64 << 20;

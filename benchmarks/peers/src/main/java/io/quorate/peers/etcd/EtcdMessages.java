@@ -10,8 +10,8 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 
 /**
- * What is said to etcd, by hand: three calls of {@code rpc.proto}, and of their messages the fields
- * that are needed here.
+ * Encodes and decodes by hand the few calls and fields of etcd's {@code rpc.proto} that are needed
+ * here.
  */
 final class EtcdMessages {
     static final MethodDescriptor<byte[], byte[]> PUT = call("etcdserverpb.KV/Put");

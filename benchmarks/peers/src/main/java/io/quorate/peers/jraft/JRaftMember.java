@@ -24,7 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** One member over all its lives. */
+/** One SOFAJRaft member, across its restarts. */
 final class JRaftMember implements PeerNode {
     private final PeerConfig config;
     private final PeerId self;

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
-/** A clock that runs so many times as fast as the real one. */
+/** A clock that runs faster than the real one by a fixed factor. */
 final class AcceleratedClock extends Clock {
     private final Clock real = Clock.systemUTC();
     private final long startMs = real.millis();

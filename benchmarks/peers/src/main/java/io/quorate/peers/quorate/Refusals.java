@@ -7,8 +7,8 @@ import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 
 /**
- * Commands that the leader had no room for, to be offered again before any other. Answers of those
- * that were offered after them wait for theirs, so that all are told in the order of the numbers.
+ * Commands that the leader refused for lack of room, to be offered again before any other. Answers
+ * to later commands wait for theirs, so that all are reported in order.
  */
 final class Refusals {
     private final Deque<Long> toOffer = new ArrayDeque<>();

@@ -23,7 +23,7 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/** One server over all its lives. */
+/** One Ratis server, across its restarts. */
 final class RatisMember implements PeerNode {
     private static final SizeInBytes SEGMENT = SizeInBytes.valueOf("64MB");
     private static final int QUEUE = 40_960;

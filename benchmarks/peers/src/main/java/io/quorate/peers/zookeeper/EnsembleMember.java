@@ -15,7 +15,7 @@ import org.apache.zookeeper.server.quorum.QuorumPeerConfig.ConfigException;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
-/** One server over all its lives, started as its own main class starts it. */
+/** One ZooKeeper server, across its restarts, started as its own main class does it. */
 final class EnsembleMember implements PeerNode {
     /** Whose data commands set. */
     static final String PATH = "/quorate";
