@@ -18,14 +18,18 @@ import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.RaftNode;
+import io.quorate.port.ForwardingStateMachine;
+import io.quorate.port.HistoryListener;
 import io.quorate.shard.ShardedClient;
 import io.quorate.shard.ShardedNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,6 +102,36 @@ class BackupRestoreTest {
     }
 
     @Test
+    void aStateMachineLearnsOnceThatANewHistoryBegins() {
+        save(1);
+        final List<NodeConfig> copy = configs("copy", 1);
+        backup.restore(copy);
+        final Listening machine = new Listening();
+
+        clusters.launch(copy.get(0), machine);
+
+        assertHoldsTheBackup(clusters.connect(copy.get(0)));
+        assertEquals(1, machine.histories.get());
+    }
+
+    /** A store of keys that counts new histories. */
+    private static final class Listening extends ForwardingStateMachine
+            implements
+                HistoryListener {
+        private final AtomicInteger histories = new AtomicInteger();
+
+        Listening() {
+            super(new KeyValueStore());
+        }
+
+        @Override
+        public void onNewHistory() {
+            histories.incrementAndGet();
+        }
+    }
+
+    @Test
+    @Tag("long")
     void aRestoredMemberNeverFollowsTheOriginalAtTheSameAddresses() {
         save(1, 2, 3);
         final List<NodeConfig> copy = configs("copy", 1, 2, 3);

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.backup.Backup;
+import io.quorate.client.QuorateClient;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.Recovery;
@@ -14,6 +16,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -38,6 +41,29 @@ public abstract class GoldenContract {
     /** On directories of the storage of that name. */
     protected GoldenContract(final String storage) {
         this.storage = storage;
+    }
+
+    @Test
+    void aBackupFromBeforeTheUpgradeIsRestoredWholeAndNotUpgraded() throws IOException {
+        unpack("0e15c26a", "sessions");
+        final Backup backup = Backup.at(directory.resolve("out"));
+        final NodeConfig original = config(1, 1, Durability.FSYNC);
+        try (GoldenMember member = GoldenMember.launch(original);
+                QuorateClient client = QuorateClient.connect(original)) {
+            final CompletableFuture<?> saved =
+                    CompletableFuture.runAsync(() -> backup.save(client));
+            member.runUntil(saved::isDone);
+            saved.join();
+        }
+        Files.move(directory.resolve("member-1"), directory.resolve("old"));
+
+        backup.restore(List.of(original));
+
+        assertEquals(4, hardStateVersion());
+        try (GoldenMember member = GoldenMember.launch(original)) {
+            assertEquals(GoldenMember.value(GoldenMember.KEYS), member.get(GoldenMember.KEYS));
+            assertEquals(0, member.node().counters().get(NodeCounter.UPGRADED));
+        }
     }
 
     private void unpack(final String commit, final String state) throws IOException {

@@ -46,7 +46,7 @@ public final class ClientCommand extends Verb {
 
     @Option(names = "--timeout", paramLabel = "TIME", scope = ScopeType.INHERIT,
             description = "How long to try: status 1s; explain, counters and report 3s;"
-            + " members, found and upgrade 1m; else 10s.")
+            + " members, found, upgrade and backup 1m; else 10s.")
     private String timeout;
 
     @Option(names = "--json", scope = ScopeType.INHERIT,

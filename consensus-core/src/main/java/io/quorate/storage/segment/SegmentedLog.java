@@ -1,15 +1,12 @@
 package io.quorate.storage.segment;
 
 import io.quorate.Internal;
-import io.quorate.port.Durability;
 import io.quorate.port.GatheringLog;
 import io.quorate.port.StorageException;
 import io.quorate.storage.LogChunk;
 import io.quorate.storage.LogChunks;
 import io.quorate.wire.EntryFrame;
 import java.io.UncheckedIOException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.agrona.DirectBuffer;
 
 /**
@@ -26,37 +23,30 @@ import org.agrona.DirectBuffer;
  */
 @Internal
 public final class SegmentedLog implements GatheringLog {
-    private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(50);
-
     private final FailureLatch failure;
-    private final String name;
     private final int maxPayloadLength;
     private final LogChunks<IndexedSegment> segments;
     private final BatchWriter writer;
     private final SegmentPool pool;
-    private final DurabilityWatermark watermark;
-    private final Syncer syncer;             // null without fsync
+    private final LogSync sync;
     private final LogEndRecorder recorder;
     private long committedIndex;             // as noteCommitted() reported
     private long termBeforeFirst;
-    private long resetIndex;                 // argument of the last resetTo() in this run
     private boolean isChanged;               // since it was opened
     private boolean isClosed;
 
     private SegmentedLog(final LogRecovery recovered, final Segments made,
             final LogSettings settings, final LogEndRecorder recorder) {
-        name = settings.name();
+        final String name = settings.name();
         failure = new FailureLatch("the log in " + name);
         this.maxPayloadLength = settings.maxPayloadLength();
         this.recorder = recorder;
         segments = recovered.segments();
         termBeforeFirst = recovered.termBeforeFirst();
         writer = new BatchWriter(settings.identity(), recovered.lastIndex(), recovered.lastTerm());
-        watermark = new DurabilityWatermark(recovered.lastIndex());
         pool = new SegmentPool("quorate-segments " + name, failure, made, recorder,
                 Math.max(recovered.newestFound(), recorder.highestSegment()) + 1);
-        syncer = settings.durability() == Durability.FSYNC
-                ? new Syncer("quorate-sync " + name, failure, watermark, pool) : null;
+        sync = new LogSync(settings, failure, pool, recovered.lastIndex());
     }
 
     /**
@@ -95,15 +85,12 @@ public final class SegmentedLog implements GatheringLog {
     @Override
     public long durableIndex() {
         failure.check();
-        return watermark.durable();
+        return sync.durable();
     }
 
     @Override
     public boolean wakeBy(final Runnable waker) {
-        if (syncer != null) {
-            syncer.wakeBy(waker);
-        }
-        return syncer != null;
+        return sync.wakeBy(waker);
     }
 
     @Override
@@ -153,7 +140,7 @@ public final class SegmentedLog implements GatheringLog {
 
     private void publish() {
         try {
-            writer.publish(knownDurable(), recorder.isFormat2());
+            writer.publish(sync.knownDurable(), recorder.isFormat2());
         } catch (final InternalError e) {
             throw onMappingFault(e);
         } catch (final UncheckedIOException e) {
@@ -201,11 +188,9 @@ public final class SegmentedLog implements GatheringLog {
     private void switchToNextSegment(final int frameLength) {
         writer.switchTo(pool.take(Batch.HEADER_LENGTH + frameLength));
         segments.add(writer.segment());
-        if (syncer != null) {
-            syncer.add(writer.segment());
-        }
+        sync.onSegment(writer.segment());
         recorder.onSegment(writer.segment().number(),
-                Math.min(committedIndex, watermark.durable()));
+                Math.min(committedIndex, sync.durable()));
     }
 
     @Override
@@ -217,19 +202,14 @@ public final class SegmentedLog implements GatheringLog {
     public void endBatch() {
         failure.check();
         publish();
-        if (watermark.published() != writer.lastIndex()) {
-            advanceWatermark();
+        if (sync.published() != writer.lastIndex()) {
+            announceBatches();
         }
     }
 
-    private void advanceWatermark() {
+    private void announceBatches() {
         isChanged = true;
-        if (syncer == null) {
-            watermark.publishDurable(writer.lastIndex());
-        } else {
-            watermark.publish(writer.lastIndex());
-            syncer.wake();
-        }
+        sync.onPublished(writer.lastIndex());
     }
 
     @Override
@@ -251,10 +231,7 @@ public final class SegmentedLog implements GatheringLog {
         }
         segments.last().truncateFrom(index);
         writer.truncateTo(index - 1, termAt(index - 1), segments.last() == writer.segment());
-        watermark.truncate(index);
-        if (syncer != null) {
-            syncer.wake();
-        }
+        sync.onTruncated(index);
         isChanged = true;
     }
 
@@ -276,7 +253,7 @@ public final class SegmentedLog implements GatheringLog {
     public void purgeTo(final long index) {
         failure.check();
         while (segments.size() > 1 && segments.first().last() <= index
-                && segments.get(1).base() <= watermark.durable()) {
+                && segments.get(1).base() <= sync.durable()) {
             final IndexedSegment purged = segments.removeFirst();
             if (purged.count() > 0) {
                 termBeforeFirst = purged.termAt(purged.last());
@@ -300,29 +277,18 @@ public final class SegmentedLog implements GatheringLog {
         }
         writer.resetTo(index, term);
         termBeforeFirst = term;
-        resetIndex = index;
-        watermark.reset(index);
+        sync.onReset(index);
         switchToNextSegment(0);
         begin(0);
         writer.markReset();
         publish();
-        advanceWatermark();
+        announceBatches();
     }
 
     @Override
     public boolean isReadyToReset() {
         failure.check();
         return pool.isReady(Batch.HEADER_LENGTH);
-    }
-
-    /**
-     * The durable index to record in a batch, for recovery to check against. After {@link #resetTo}
-     * everything before counts as durable, since a snapshot holds it, but the files prove that only
-     * once a sync has covered an entry after it. Until then this returns 0.
-     */
-    private long knownDurable() {
-        final long durable = watermark.durable();
-        return durable > resetIndex ? durable : 0;
     }
 
     @Override
@@ -352,24 +318,16 @@ public final class SegmentedLog implements GatheringLog {
      */
     private void writeFinalBatch() {
         endBatch();
-        while (watermark.durable() < writer.lastIndex()) {
-            failure.check();
-            LockSupport.parkNanos(this, PAUSE_NS);
-        }
+        sync.awaitDurable();
         if (isChanged) {
             makeRoom(0);
             endBatch();
-            advanceWatermark();
+            announceBatches();
         }
     }
 
-    /** Syncs everything, whatever the durability: a log that was closed survives power loss. */
     private void syncAll() {
-        if (syncer == null) {
-            ClosingSync.run(segments, recorder, name, failure);
-        } else {
-            syncer.close();
-        }
+        sync.syncAll(segments, recorder);
         if (!failure.isSet()) {
             // the segment with the last batch
             final int place = segments.size() - (isChanged ? 1 : 2);
@@ -379,9 +337,7 @@ public final class SegmentedLog implements GatheringLog {
     }
 
     private void release() {
-        if (syncer != null) {
-            syncer.close();
-        }
+        sync.close();
         pool.close();
         while (segments.size() > 0) {
             segments.removeFirst().close();

@@ -18,6 +18,11 @@ class RequiredRightsTest {
     }
 
     @Test
+    void aBackupNeedsAdminAsItHoldsAllState() {
+        assertEquals(Right.ADMIN, RequiredRights.of(ClientRequest.BACKUP, 1, 0));
+    }
+
+    @Test
     void eachKindThatNeedsAdminHasWordsForTheLog() throws IllegalAccessException {
         for (final Field field : ClientRequest.class.getDeclaredFields()) {
             if (Modifier.isPublic(field.getModifiers())) {

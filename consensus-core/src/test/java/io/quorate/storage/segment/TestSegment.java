@@ -44,10 +44,15 @@ final class TestSegment implements OpenSegment, SealedSegment {
         return end;
     }
 
-    /** The file as a sync leaves it: the published batches, and the length behind them. */
+    /**
+     * The file as a sync leaves it: the published batches, and a length of 0 behind them. That
+     * length is not copied, as the log's thread may be storing the next one, without its batch.
+     */
     byte[] image() {
+        final int published = end;
         final byte[] image = synced.clone();
-        System.arraycopy(bytes, 0, image, 0, Math.min(end + Integer.BYTES, bytes.length));
+        System.arraycopy(bytes, 0, image, 0, published);
+        Arrays.fill(image, published, Math.min(published + Integer.BYTES, image.length), (byte) 0);
         return image;
     }
 
