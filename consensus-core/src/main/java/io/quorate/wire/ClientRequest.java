@@ -55,7 +55,7 @@ public final class ClientRequest extends Message {
     public static final int UPGRADE = 14;
     /** Founds the cluster without the listed members that do not answer. */
     public static final int FOUND = 20;
-    /** Fetches a snapshot for a back-up; see {@link SnapshotOffer}. */
+    /** Fetches a snapshot for a back-up, piece by piece. */
     public static final int BACKUP = 27;
     /** A write that a member forwards with its sender's name; {@link #level} is its own kind. */
     public static final int ON_BEHALF = 21;
