@@ -64,7 +64,7 @@ final class LeadershipTransfers {
         } catch (final CompletionException e) {
             if (e.getCause() instanceof ClientException failure) {
                 throw failure.outcome() != Outcome.REFUSED ? NotDoneException.of(failure)
-                        : new NotDoneException(Failure.FAILED,
+                        : new NotDoneException(NotDoneException.of(failure).failure(),
                                 ASKED.matcher(failure.getMessage()).replaceFirst(""));
             }
             throw e;
