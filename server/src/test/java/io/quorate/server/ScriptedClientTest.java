@@ -92,9 +92,10 @@ class ScriptedClientTest {
         final JsonNode status = client("status --json").json();
         final JsonNode member = status.at("/members/0");
 
-        assertEquals(List.of("ok", "shards", "members"), fields(status));
+        assertEquals(List.of("ok", "shards", "members", "requiredCutsOffNobody"), fields(status));
         assertEquals(List.of("shard", "health", "leader"), fields(status.at("/shards/0")));
-        assertEquals(List.of("id", "address", "up", "version", "shards"), fields(member));
+        assertEquals(List.of("id", "address", "up", "version", "security", "shards"),
+                fields(member));
         assertEquals("shard role membership term leader first last durable commit applied snapshot"
                 + " keys bytes health cluster upgrade loading",
                 String.join(" ", fields(member.at("/shards/0"))));
