@@ -96,6 +96,7 @@
     <jackson.version>2.22.4</jackson.version>
     <jmh.version>1.37</jmh.version>
     <micrometer.version>1.16.9</micrometer.version>
+    <ow2-asm.version>9.9.1</ow2-asm.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.17</slf4j.version>
 
@@ -309,6 +310,11 @@
         <groupId>tools.profiler</groupId>
         <artifactId>async-profiler</artifactId>
         <version>${async-profiler.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm</artifactId>
+        <version>${ow2-asm.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

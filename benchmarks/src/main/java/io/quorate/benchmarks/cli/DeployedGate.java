@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.deployed.CommitCounts;
+import io.quorate.benchmarks.deployed.DiskWriteCounts;
 import io.quorate.results.TextTable;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
@@ -11,9 +12,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Compares the system calls and wake-ups of a commit in a deployed cluster with upper limits. A
- * busy host only lowers these counts, as members find more to do at each wake-up; so this needs no
- * quiet host.
+ * Compares the system calls, wake-ups and bytes written of a commit in a deployed cluster with
+ * upper limits. A busy host only lowers these counts, as members find more to do at each wake-up;
+ * so this needs no quiet host.
  */
 final class DeployedGate {
     private static final int REGRESSED = 1;
@@ -34,8 +35,11 @@ final class DeployedGate {
             out.println("three members start, and commit some 40,000 commands one at a time ...");
             out.flush();
             final SortedMap<String, Long> counts = CommitCounts.count();
+            out.println("three members with fsync start, and commit 48 MiB ...");
+            out.flush();
+            counts.putAll(DiskWriteCounts.count());
             if (isUpdate) {
-                counts.replaceAll((name, count) -> count + count / 2);
+                counts.replaceAll((name, count) -> count + count / (isWritten(name) ? 5 : 2));
                 CountsFile.write(file, "At most so much may a thousand commits cost deployed"
                         + " members: quorate gate --deployed", counts);
                 out.println(counts.size() + " limits kept in " + file);
@@ -59,13 +63,21 @@ final class DeployedGate {
             final boolean isMore = count != null && count > limit.getValue();
             isWithin &= !isMore;
             table.row(limit.getKey(), limit.getValue(), count == null ? "-" : count,
-                    count == null ? "not counted: strace is missing or may not trace"
-                            : isMore ? "MORE" : "");
+                    count == null ? whyNotCounted(limit.getKey()) : isMore ? "MORE" : "");
         }
         out.println(table);
         out.println(isWithin ? "passed" : "more than " + file + " allows; if that is meant,"
                 + " \"quorate gate --deployed --update\" raises the limits, and the commit says"
                 + " why");
         return isWithin ? ExitCode.OK : REGRESSED;
+    }
+
+    private static String whyNotCounted(final String name) {
+        return isWritten(name) ? "not counted: the kernel counts no writes here"
+                : "not counted: strace is missing or may not trace";
+    }
+
+    private static boolean isWritten(final String name) {
+        return name.endsWith("written_bytes");
     }
 }

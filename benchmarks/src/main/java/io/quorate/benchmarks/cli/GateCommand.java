@@ -26,12 +26,12 @@ import picocli.CommandLine.Parameters;
         description = """
 
         --exact counts messages, bytes on the wire, syncs and election rounds in virtual time, and
-        the bytes that a node allocates, and compares them with a file: no statistics, no noise,
-        and any change is one.
+        what is allocated and how often a command is copied, and compares them with a file: no
+        statistics, no noise, and any change is one.
 
-        --deployed starts three members as processes and counts, for a thousand commits one at a
-        time, how often their threads wait in the kernel, and with strace their system calls. Each
-        count has an upper limit in a file.
+        --deployed starts three members as processes and counts, for a thousand commits of 32 bytes
+        and of 1 KiB, how often their threads wait in the kernel, with strace their system calls,
+        and the bytes that they write with fsync. Each count has an upper limit in a file.
 
         Two recorded runs are judged by "quorate compare A B --fail-on slower"; --baseline A B does
         the same, and is inconclusive if a headline is not settled.
@@ -50,11 +50,11 @@ final class GateCommand extends Verb {
     @Option(names = "--exact", description = "Compares exact counts.")
     private boolean isExact;
 
-    @Option(names = "--deployed", description = "Counts system calls and wake-ups of a commit.")
+    @Option(names = "--deployed", description = "Counts system calls, wake-ups and writes.")
     private boolean isDeployed;
 
     @Option(names = "--update", description = "With --exact: keeps today's numbers; with"
-            + " --deployed: limits half above them.")
+            + " --deployed: limits half above them, for bytes a fifth.")
     private boolean isUpdate;
 
     @Option(names = "--baseline", paramLabel = "PATH",

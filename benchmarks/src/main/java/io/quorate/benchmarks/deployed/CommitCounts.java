@@ -5,6 +5,7 @@ import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessPlan;
 import io.quorate.benchmarks.remote.PutTarget;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -14,13 +15,15 @@ import java.util.TreeMap;
  */
 public final class CommitCounts {
     private static final int SIZE = 3;
-    private static final int PAYLOAD = 32;
+    /** The lengths of commands that are counted, in bytes. */
+    static final List<Integer> PAYLOADS = List.of(32, 1 << 10);
     private static final int WARM_UP = 20_000;
     private static final int ROUNDS = 10;
-    private static final int TRACED_ROUNDS = 4;          // of each member
+    private static final int TRACED_ROUNDS = 4;          // of each member; half for later lengths
     private static final int ROUND = 1_000;
 
     private final ProcessCluster cluster;
+    private final SortedMap<String, Long> counts = new TreeMap<>();
 
     private CommitCounts(final ProcessCluster cluster) {
         this.cluster = cluster;
@@ -32,35 +35,41 @@ public final class CommitCounts {
      * System calls are left out where strace is missing or not allowed to trace.
      */
     public static SortedMap<String, Long> count() {
-        try (ProcessCluster cluster = new ProcessCluster(ProcessPlan.ofExamples(SIZE));
-                PutTarget target = new PutTarget(cluster.remote(), 1, PAYLOAD)) {
-            return new CommitCounts(cluster).count(cluster.awaitLeader(), target);
+        try (ProcessCluster cluster = new ProcessCluster(ProcessPlan.ofExamples(SIZE))) {
+            final CommitCounts counter = new CommitCounts(cluster);
+            final MemberProcess leader = cluster.awaitLeader();
+            for (final int payload : PAYLOADS) {
+                try (PutTarget target = new PutTarget(cluster.remote(), 1, payload)) {
+                    counter.count(leader, target, payload);
+                }
+            }
+            return counter.counts;
         }
     }
 
-    private SortedMap<String, Long> count(final MemberProcess leader, final PutTarget target) {
-        final ClosedLoop loop = new ClosedLoop(target, 1, PAYLOAD);
-        loop.complete(WARM_UP);
-        final SortedMap<String, Long> counts = new TreeMap<>();
+    private void count(final MemberProcess leader, final PutTarget target, final int payload) {
+        final ClosedLoop loop = new ClosedLoop(target, 1, payload);
+        final boolean isFirst = counts.isEmpty();
+        final int tracedRounds = isFirst ? TRACED_ROUNDS : TRACED_ROUNDS / 2;
+        loop.complete(isFirst ? WARM_UP : ROUND);
         for (int round = 0; round < ROUNDS; round++) {
             final long[] before = waits();
             loop.complete(ROUND);
             final long[] after = waits();
             for (int i = 0; i < SIZE; i++) {
-                keepLeast(counts, name(cluster.members().get(i), leader, "waits"),
+                keepLeast(name(payload, cluster.members().get(i), leader, "waits"),
                         after[i] - before[i]);
             }
         }
-        for (int i = 0; i < TRACED_ROUNDS * SIZE; i++) {
+        for (int i = 0; i < tracedRounds * SIZE; i++) {
             final MemberProcess member = cluster.members().get(i % SIZE);
             final long calls = WaitAndCallCounts.calls(member.pid(), () -> loop.complete(ROUND));
             if (calls >= 0) {
-                keepLeast(counts, name(member, leader, "system_calls"), calls);
+                keepLeast(name(payload, member, leader, "system_calls"), calls);
             }
         }
         loop.drain();
         target.verify();
-        return counts;
     }
 
     private long[] waits() {
@@ -68,13 +77,13 @@ public final class CommitCounts {
                 .mapToLong(member -> WaitAndCallCounts.waits(member.pid())).toArray();
     }
 
-    private static String name(final MemberProcess member, final MemberProcess leader,
-            final String what) {
-        return "commits_1000." + (member == leader ? "leader." : "follower.") + what;
+    private static String name(final int payload, final MemberProcess member,
+            final MemberProcess leader, final String what) {
+        return "commits_1000.bytes_" + payload + (member == leader ? ".leader." : ".follower.")
+                + what;
     }
 
-    private static void keepLeast(final SortedMap<String, Long> counts, final String name,
-            final long count) {
+    private void keepLeast(final String name, final long count) {
         counts.merge(name, count, Math::min);
     }
 }

@@ -46,6 +46,7 @@ final class Allocations implements AutoCloseable {
     private static final int WARM_UP = 200_000;
     private static final int ROUNDS = 11;
     private static final int ROUND = 10_000;
+    private static final int PUTS = 4 * ServedPuts.WINDOW;
 
     private final List<NodeAgent> nodes = new ArrayList<>();
     private final List<LogStorage> logs = new ArrayList<>();
@@ -95,6 +96,22 @@ final class Allocations implements AutoCloseable {
                 least = Math.min(least, THREADS.getCurrentThreadAllocatedBytes() - before);
             }
             return least * 1000 / ROUND;
+        }
+    }
+
+    /**
+     * Bytes that a thousand puts allocate, which overwrite one key with values of that length: in
+     * their client and on three members together, of the least of several rounds.
+     */
+    static long perThousandPuts(final int valueLength) {
+        try (ServedPuts puts = new ServedPuts(new byte[valueLength], part -> {})) {
+            long least = Long.MAX_VALUE;
+            for (int i = 0; i < ROUNDS; i++) {
+                final long before = THREADS.getCurrentThreadAllocatedBytes();
+                puts.commit(PUTS);
+                least = Math.min(least, THREADS.getCurrentThreadAllocatedBytes() - before);
+            }
+            return least * 1000 / PUTS;
         }
     }
 

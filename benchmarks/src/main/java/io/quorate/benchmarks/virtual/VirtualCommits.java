@@ -3,14 +3,16 @@ package io.quorate.benchmarks.virtual;
 import io.quorate.sim.cluster.SimulatedNode;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * What the protocol costs in numbers that no noise touches: messages, bytes, syncs and rounds,
- * counted in virtual time, and what is allocated. The same code gives the same numbers, to the last
- * digit, on any machine.
+ * counted in virtual time, and what is allocated and copied. The same code gives the same numbers,
+ * to the last digit, on any machine.
  */
 public final class VirtualCommits {
     private static final int COMMANDS = 1000;
@@ -35,7 +37,20 @@ public final class VirtualCommits {
             counts.put("commits_1000.nodes_3.storage_" + storage + ".allocated_bytes",
                     Allocations.perThousand(storage));
         }
+        addPuts(counts);
         return counts;
+    }
+
+    private static void addPuts(final SortedMap<String, Long> counts) {
+        final IntFunction<Map<String, Long>> copies = CopyWatchingLoader.copies();
+        for (final int bytes : new int[] {32, 1 << 10, 16 << 10}) {
+            final String name = "puts_1000.bytes_" + bytes;
+            counts.put(name + ".allocated_bytes", Allocations.perThousandPuts(bytes));
+            if (bytes <= 1 << 10) {
+                copies.apply(bytes).forEach((part, count) ->
+                        counts.put(name + "." + part + ".copies", count));
+            }
+        }
     }
 
     private static void addCommits(final SortedMap<String, Long> counts, final int nodes,

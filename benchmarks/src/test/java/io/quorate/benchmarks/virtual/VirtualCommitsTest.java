@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.SortedMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class VirtualCommitsTest {
     private static final SortedMap<String, Long> COUNTS = VirtualCommits.count();
@@ -20,5 +22,17 @@ class VirtualCommitsTest {
         final long syncs = COUNTS.get("commits_1000.nodes_3.in_one_sync_100.syncs");
 
         assertTrue(syncs >= 3 * 10 && syncs <= 3 * 15, syncs + " syncs of 1000 commands");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {32, 1024})
+    void aCommandIsCopiedOnceFromAClientsFrameToTheLog(final int bytes) {
+        assertEquals(1000, COUNTS.get("puts_1000.bytes_" + bytes + ".frame_to_log.copies"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {32, 1024, 16_384})
+    void aPutThatOverwritesAKeyAllocatesNothing(final int bytes) {
+        assertEquals(0, COUNTS.get("puts_1000.bytes_" + bytes + ".allocated_bytes"));
     }
 }
