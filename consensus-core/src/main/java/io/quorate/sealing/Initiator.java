@@ -20,8 +20,10 @@ public final class Initiator {
     private static final long RENEW_NS = TimeUnit.HOURS.toNanos(1);
     private static final long REPEAT_MIN_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long REPEAT_MAX_NS = TimeUnit.SECONDS.toNanos(1);
-    // A responder that has lost its answer takes the same HELLO for a recorded one.
-    private static final long HELLO_LIFE_NS = TimeUnit.SECONDS.toNanos(5);
+    // A responder that has lost its answer takes the same HELLO for a recorded one, so a new one
+    // follows. Each lives twice as long: a crowded responder would only ever answer those before.
+    private static final long HELLO_LIFE_MIN_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long HELLO_LIFE_MAX_NS = TimeUnit.SECONDS.toNanos(40);
     // How long replies under the keys before may still come.
     private static final long LATE_REPLIES_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int KEYS_TRIED_MAX = 4;
@@ -46,6 +48,7 @@ public final class Initiator {
     private long beginAtNs;
     private long repeatAtNs;
     private long repeatNs = REPEAT_MIN_NS;
+    private long helloLifeNs = HELLO_LIFE_MIN_NS;
     private long keyedNs;
 
     /** For a new stream. The payload is sealed into each HELLO, and may be played again. */
@@ -111,7 +114,8 @@ public final class Initiator {
 
     private void call(final long nowNs, final FrameSink toResponder) {
         if (beginning == null && nowNs - beginAtNs >= 0) {
-            beginAtNs = nowNs + HELLO_LIFE_NS;
+            beginAtNs = nowNs + helloLifeNs;
+            helloLifeNs = Math.min(2 * helloLifeNs, HELLO_LIFE_MAX_NS);
             final List<TrustedKey> candidates = list.ofMember(route.to());
             beginning = sealing.compute(route, () -> candidates.stream().limit(KEYS_TRIED_MAX)
                     .map(key -> new Hello(route, sealing.keyring().own(), key, payload)).toList());
@@ -195,6 +199,7 @@ public final class Initiator {
         isWanted = false;
         isQuiet = false;
         beginning = null;
+        helloLifeNs = HELLO_LIFE_MIN_NS;
         beginAtNs = nowNs + REPEAT_MIN_NS;       // however often the responder asks
         hellos = List.of();
         unrefused.clear();

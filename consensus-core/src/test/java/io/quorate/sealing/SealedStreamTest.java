@@ -189,6 +189,14 @@ class SealedStreamTest {
     }
 
     @Test
+    void aResponderThatNeedsTwelveSecondsForAnAnswerIsStillReached() {
+        ends.answerDelayNs = TimeUnit.SECONDS.toNanos(12);
+        ends.run(60_000).send("at last");
+
+        assertEquals(List.of("at last"), ends.received);
+    }
+
+    @Test
     void aResponderThatHasLostItsKeysAsksForNewOnes() {
         ends.run(500).respondAs(ROUTE);
         ends.send("lost");

@@ -28,7 +28,9 @@ final class StreamEnds {
     long nowNs;
     long callerSleptMs;
     long calledSleptMs;
+    long answerDelayNs;                                              // as behind many others
     int computed;
+    private long waitedNs;
 
     StreamEnds(final Keyring ofInitiator, final Keyring ofResponder, final HandshakeParties route) {
         calling = new Sealing(ofInitiator, new TransportCounters(), new Sealing.Environment(
@@ -52,8 +54,12 @@ final class StreamEnds {
             nowNs += STEP_NS;
             calling.tend(nowNs);
             initiator.tend(nowNs, (frame, length) -> deliver(record(frame, length)));
-            compute();
-            runResponder();
+            waitedNs = responder.isBusy() ? waitedNs + STEP_NS : 0;
+            if (waitedNs == 0 || waitedNs > answerDelayNs) {
+                runResponder();
+            } else {
+                compute();                       // but the responder does not see the result yet
+            }
         }
         return this;
     }
