@@ -24,6 +24,10 @@ public class DeployedCommitsBenchmark extends ClusterCommits {
     @Param({"3"})
     public int nodes;
 
+    /** With {@code required}, all connections are authenticated and encrypted. */
+    @Param({"off"})
+    public String security;
+
     private ProcessCluster cluster;
 
     public DeployedCommitsBenchmark() {
@@ -32,7 +36,7 @@ public class DeployedCommitsBenchmark extends ClusterCommits {
 
     @Override
     protected RemoteCluster open() {
-        cluster = new ProcessCluster(ProcessPlan.ofExamples(nodes));
+        cluster = new ProcessCluster(ProcessPlan.ofExamples(nodes).security(security));
         cluster.awaitLeader();
         return cluster.remote();
     }

@@ -50,6 +50,10 @@ public class DeployedFailoverBenchmark {
     @Param({"3"})
     public int nodes;
 
+    /** With {@code required}, all connections are authenticated and encrypted. */
+    @Param({"off"})
+    public String security;
+
     @Param({"256"})
     public int touchedMib;
 
@@ -67,8 +71,8 @@ public class DeployedFailoverBenchmark {
             throw new IllegalArgumentException("touchedMib must be " + MIB_MIN + " or more, not "
                     + touchedMib);
         }
-        cluster = new ProcessCluster(
-                ProcessPlan.ofExamples(nodes).touchedHeap((long) touchedMib << 20));
+        cluster = new ProcessCluster(ProcessPlan.ofExamples(nodes).security(security)
+                .touchedHeap((long) touchedMib << 20));
         cluster.awaitLeader();
         kills = new KillTrial(cluster, seed);
         trials = new TrialRunner(kills, params.getBenchmark(), Params.of(params), seed);

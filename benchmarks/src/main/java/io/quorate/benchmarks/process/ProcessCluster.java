@@ -64,6 +64,7 @@ public final class ProcessCluster implements ClusterUnderTest {
     }
 
     private void start(final Path parent) {
+        plan.writeKeys(parent);
         remote = RemoteCluster.of(DirectoryTree.write(parent.resolve("client.properties"),
                 plan.clientFile(this::address)));
         relay = plan.isRelayed() ? relay() : null;

@@ -31,6 +31,7 @@ public final class ProcessPlan {
     private int observers;
     private long touchedBytes;
     private boolean hasSmallHeap = true;
+    private boolean hasKeys;
     private boolean isRelayed;
     private boolean hasFakedClocks;
     private List<String> launcher = List.of();
@@ -75,6 +76,12 @@ public final class ProcessPlan {
     /** Sets a key in the file of the clients, whatever {@link #set} says. */
     public ProcessPlan setForClients(final String key, final String value) {
         return setForMember(CLIENTS, key, value);
+    }
+
+    /** Sets {@code security}. Unless that is off, members and clients get new keys. */
+    public ProcessPlan security(final String mode) {
+        hasKeys = !mode.equals("off");
+        return hasKeys ? set("security", mode) : this;
     }
 
     /** Makes each member touch that many bytes of its heap as it starts; 0 turns that off. */
@@ -123,6 +130,15 @@ public final class ProcessPlan {
     public ProcessPlan timeout(final Duration longest) {
         timeout = longest;
         return this;
+    }
+
+    /** Writes the keys that {@link #security} asks for, and names them in the settings. */
+    void writeKeys(final Path parent) {
+        if (hasKeys) {
+            final KeyFiles files = KeyFiles.write(parent, members());
+            IntStream.rangeClosed(CLIENTS, members()).forEach(id ->
+                    files.settingsOf(id).forEach((key, value) -> setForMember(id, key, value)));
+        }
     }
 
     int members() {
