@@ -32,7 +32,6 @@ final class CommitRun {
     private final WarmUp warmUp;
     private long answered;
     private double othersShare;
-    private double bestPerSecond;                        // of the closed loops of this payload
 
     CommitRun(final Peer peer, final PeerKind kind, final String layout, final PeerConfig config,
             final ForkPlan plan, final RunPart part) {
@@ -65,7 +64,6 @@ final class CommitRun {
         final Histogram latency = loop.latencyNs().copy();
         loop.drain();
         answered += loop.offered();
-        bestPerSecond = Math.max(bestPerSecond, commands * 1e9 / tookNs);
         if (peer.isOrdered()) {
             record("peer-commit", latency, payload, "window", window);
         }
@@ -79,7 +77,7 @@ final class CommitRun {
      * Records the latencies at each of the plan's rates, up to the first that the peer misses. A
      * rate above the best of its closed loops is not tried, as its queue might take minutes to end.
      */
-    void measureRates(final int payload) {
+    void measureRates(final int payload, final double bestPerSecond) {
         for (final int rate : plan.rates()) {
             if (!peer.isOrdered() || rate > bestPerSecond) {
                 break;
@@ -94,7 +92,6 @@ final class CommitRun {
             }
             record("peer-open", loop.latencyNs(), payload, "rate", rate);
         }
-        bestPerSecond = 0;
     }
 
     private static void run(final LatencyLoop loop, final long forNs) {

@@ -96,12 +96,14 @@ final class Fork {
                 final CommitRun run =
                         new CommitRun(peer, kind, layout, config, plan, part);
                 for (final int payload : payloads) {
+                    double bestPerSecond = 0;
                     for (final int window : plan.windows()) {
                         final CommitMeasurement commits = run.measure(payload, window);
                         tell(OTHERS + run.othersShare());
                         tell(COMMITS + commits.words());
+                        bestPerSecond = Math.max(bestPerSecond, commits.perSecond());
                     }
-                    run.measureRates(payload);
+                    run.measureRates(payload, bestPerSecond);
                 }
                 run.verify();
                 if (kind.isOfGroups()) {

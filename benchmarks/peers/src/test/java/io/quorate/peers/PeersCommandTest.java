@@ -139,6 +139,7 @@ class PeersCommandTest {
         "peers --seconds 0.01         | --forks must be 1 or more, --failovers 0 or more, and",
         "peers --groups --full        | --groups measures Quorate's shards and SOFAJRaft's",
         "peers --payloads 32,4        | --payloads must be 8 to 65536 bytes, not [32, 4]",
+        "peers --rates 1000           | --rates needs two or more rates of 100 to 10000000",
         "peers --fast                 | Unknown option: '--fast'; \"quorate peers --help\" tells",
     })
     void badInputIsOneSentenceAndExitCodeTwo(final String typed, final String sentence) {

@@ -44,6 +44,7 @@ public final class ProcessCluster implements ClusterUnderTest {
     private RemoteCluster remote;
     private Relay relay;                                 // null where members meet directly
     private AdminClient operator;                        // null until a transfer needs it
+    private boolean isClosed;
 
     /**
      * Starts the members, and waits for nothing.
@@ -239,6 +240,9 @@ public final class ProcessCluster implements ClusterUnderTest {
 
     @Override
     public void mend(final int id, final Fault fault) {
+        if (isClosed) {
+            return;                                      // nothing is started again
+        }
         switch (fault) {
             case CRASH, KILL9, RESTORED_COPY -> member(id).start();
             case PAUSE -> member(id).pause(false);
@@ -294,6 +298,7 @@ public final class ProcessCluster implements ClusterUnderTest {
 
     @Override
     public void close() {
+        isClosed = true;
         members.forEach(MemberProcess::kill);
         members.forEach(MemberProcess::awaitEnd);
         CloseHelper.closeAll(relay, operator, temporary);
