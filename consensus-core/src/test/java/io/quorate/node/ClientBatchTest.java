@@ -7,12 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.node.counters.CounterValues;
 import io.quorate.node.replies.RemoteReplyBatch;
 import io.quorate.node.replies.UnsentReplies;
+import io.quorate.node.requests.Request;
+import io.quorate.raft.Role;
 import io.quorate.transport.loopback.LoopbackNetwork;
 import io.quorate.wire.ClientReplies;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.CommandRun;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -79,6 +82,46 @@ class ClientBatchTest {
             cluster.runUntil(() -> heard.size() == 3);
             assertEquals(List.of("1002 TOO_LARGE", "1001 COMMITTED", "1003 OUT_OF_SEQUENCE"),
                     heard);
+        }
+    }
+
+    @Test
+    void aRunIsTakenAsFarAsABreakerAllowsAndItsBytesAreReleasedWithItsAnswers() {
+        final int five = 5 * (8 + Request.OVERHEAD);
+        try (InlineCluster cluster = InlineCluster.limited(3, id -> ECHO,
+                new AdmissionLimits(five, 0, 0, 0, 100))) {
+            final NodeAgent leader = cluster.lead();
+            final CuttableTransport transport = open(cluster, leader);
+            for (int i = 0; i < 7; i++) {
+                add(8);
+            }
+            send(transport, 1);
+            cluster.cycle();
+            assertEquals(five, cluster.countersOf(leader).get(NodeCounter.IN_FLIGHT_BYTES));
+            cluster.runUntil(() -> heard.size() == 7);
+            assertEquals(List.of("1006 OVERLOADED", "1007 OVERLOADED", "1001 COMMITTED",
+                    "1002 COMMITTED", "1003 COMMITTED", "1004 COMMITTED", "1005 COMMITTED"), heard);
+            assertEquals(0, cluster.countersOf(leader).get(NodeCounter.TOTAL_BYTES));
+        }
+    }
+
+    @Test
+    void eachCommandOfALongRunIsInDoubtOnceIfItsLeaderIsCutOff() {
+        try (InlineCluster cluster = InlineCluster.forwarding(3, id -> ECHO)) {
+            final NodeAgent leader = cluster.lead();
+            final CuttableTransport transport = open(cluster, leader);
+            transport.cut(true);
+            for (int i = 0; i < 60; i++) {
+                add(100);                                // several frames
+            }
+            send(transport, 1);
+            cluster.runUntil(() -> leader.raft().role() != Role.LEADER);
+            transport.cut(false);
+            cluster.runUntil(() -> leader.raft().leaderId() != 0
+                    && leader.appliedIndex() == leader.raft().lastIndex());
+            assertEquals(IntStream.rangeClosed(1001, 1060).mapToObj(id -> id + " INDETERMINATE")
+                    .toList(), heard);
+            assertEquals(0, cluster.countersOf(leader).get(NodeCounter.TOTAL_BYTES));
         }
     }
 
