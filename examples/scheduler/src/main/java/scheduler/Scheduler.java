@@ -6,8 +6,10 @@ import io.quorate.locks.Session;
 import io.quorate.locks.Store;
 import io.quorate.locks.Term;
 import io.quorate.node.ClusterConfig;
+import io.quorate.node.NodeConfig;
 import io.quorate.node.RaftNode;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalTime;
 import java.util.Arrays;
 
@@ -24,10 +26,12 @@ public final class Scheduler {
         int id = Integer.parseInt(arguments[0]);
         ClusterConfig cluster =
                 ClusterConfig.of(7, Arrays.copyOfRange(arguments, 1, arguments.length));
-        try (RaftNode node = RaftNode.launch(
-                cluster.node(id).directory(Path.of("data", "copy-" + id)).build(),
-                Coordinator.create());
-                QuorateClient client = QuorateClient.connect(cluster);
+        NodeConfig config =
+                cluster.node(id).directory(Path.of("data", "copy-" + id)).bootstrap(true).build();
+        try (RaftNode node = RaftNode.launch(config, Coordinator.create());
+                QuorateClient client = QuorateClient.builder(cluster)
+                        .callTimeout(Duration.ofHours(1))        // the others may start later
+                        .connect();
                 Session session = Session.open(client, "copy " + id)) {
             session.observe("scheduler", holder -> System.out.println(
                     holder.map(leader -> leader.owner() + " leads").orElse("nobody leads")));
