@@ -67,7 +67,10 @@ public final class ClientCommand extends Verb {
 
     /** The cluster of FILE, with {@code --timeout}, or this timeout if none was given. */
     ClusterAccess cluster(final Duration unlessGiven) {
-        return new ClusterAccess(file, timeout == null ? unlessGiven : Durations.parse(timeout));
+        if (timeout != null) {
+            return new ClusterAccess(file, Durations.parse(timeout));
+        }
+        return new ClusterAccess(file, unlessGiven).withTimeForHandshakes();
     }
 
     Path file() {

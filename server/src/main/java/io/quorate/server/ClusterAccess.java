@@ -24,6 +24,8 @@ import java.util.function.Predicate;
  */
 final class ClusterAccess {
     private static final long PAUSE_NS = 20_000_000;
+    /** A JVM that has just started loads the ciphers for its first handshake. */
+    private static final Duration HANDSHAKES = Duration.ofSeconds(3);
 
     private final RemoteCluster cluster;
     private final Duration timeout;
@@ -38,6 +40,16 @@ final class ClusterAccess {
         this.cluster = cluster;
         this.timeout = timeout;
         this.shard = shard;
+    }
+
+    /** The same with a longer timeout if the file has keys. */
+    ClusterAccess withTimeForHandshakes() {
+        return hasKeys() ? new ClusterAccess(cluster, timeout.plus(HANDSHAKES), shard) : this;
+    }
+
+    /** Whether the file turns security on. */
+    boolean hasKeys() {
+        return cluster.hasKeys();
     }
 
     /** How many shards there are; 1 for a cluster without. */

@@ -55,6 +55,11 @@ public final class RemoteCluster {
         return config.roles().observers().contains(member.id());
     }
 
+    /** Whether the file turns security on. */
+    boolean hasKeys() {
+        return config.keyring().isOn();
+    }
+
     /** The name of the transport. */
     public String transport() {
         return config.wire().transport();

@@ -30,6 +30,10 @@ final class StatusCommand extends ClientVerb {
     void run(final ClusterAccess cluster, final Output out) {
         final ClusterStatus status = ClusterStatus.of(cluster);
         status.print(out);
+        if (cluster.hasKeys() && !status.silent().isEmpty()) {
+            out.note("a member that runs is unreachable too unless it and this client list each"
+                    + " other's keys; its log tells");
+        }
         status.requireLeadersAndMembers();
     }
 }
