@@ -148,7 +148,7 @@
         series: states.map((state) => ({ name: state, type: 'custom', color: colours[state], renderItem: bar, encode: { x: [1, 2], y: 0 }, clip: true,
           data: trial.spans.filter((span) => span[3] === state) }))
           .concat([{ name: 'mark', type: 'scatter', symbol: 'diamond', symbolSize: 9, color: isDark() ? '#ffffff' : '#1b1e23', data: trial.marks, z: 5,
-            markLine: { silent: true, symbol: 'none', lineStyle: { type: 'dashed', color: '#9aa3af' }, label: { formatter: ({ name }) => name, position: 'insideStartTop', fontSize: 11 }, data: ends } }])
+            markLine: { silent: true, symbol: 'none', lineStyle: { type: 'dashed', color: '#9aa3af' }, label: { formatter: ({ name }) => name, position: 'start', color: isDark() ? '#e6eaf0' : '#1c2330', fontSize: 11 }, data: ends } }])
           .concat(hasRequests ? [{ name: 'request', type: 'scatter', xAxisIndex: 1, yAxisIndex: 1, symbolSize: 3, color: palette()[3], data: trial.requests }] : [])
           .concat((trial.unanswered || []).length ? [{ name: 'unanswered', type: 'scatter', symbol: 'triangle', xAxisIndex: 1, yAxisIndex: 1, symbolSize: 7, color: palette()[1], data: trial.unanswered }] : []),
       });
