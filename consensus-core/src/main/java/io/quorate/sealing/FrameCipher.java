@@ -51,6 +51,7 @@ final class FrameCipher {
             final int offset, final int length, final Buffers buffers) {
         final long number = nextNumber++;
         final int plainLength = headLength + length;
+        rehearseFor(plainLength);
         buffers.input.putBytes(0, head, 0, headLength);
         if (length > 0) {
             buffers.input.putBytes(headLength, body, offset, length);
@@ -77,6 +78,7 @@ final class FrameCipher {
         if (number < nextNumber || number == Long.MAX_VALUE) {
             return REJECTED;
         }
+        rehearseFor(length);
         buffers.input.putBytes(0, frame, offset + TEXT, length - TEXT);
         buffers.output.checkLimit(length);
         try {
@@ -87,6 +89,13 @@ final class FrameCipher {
             return plainLength;
         } catch (final GeneralSecurityException wrongTag) {
             return REJECTED;
+        }
+    }
+
+    /** A client that only ever has short frames is spared the rehearsal. */
+    private static void rehearseFor(final int length) {
+        if (length >= CipherRehearsal.LONG_FRAME) {
+            CipherRehearsal.begin();
         }
     }
 

@@ -70,7 +70,7 @@ public final class Sealing {
 
     /** Warms up the cipher in the background. A member calls it as it starts. */
     public static void rehearse() {
-        HandshakeThreads.rehearse();
+        CipherRehearsal.begin();
     }
 
     /**
