@@ -21,9 +21,9 @@ public final class CompilerThreads {
     }
 
     /**
-     * Lets all other threads go before this JVM's compiler threads, and before those that they
-     * start. It takes JDK 22 or newer on 64-bit Linux. Under a seccomp filter it does nothing,
-     * unless the system property {@code quorate.allowed-system-calls} names {@code setpriority}.
+     * Lowers the priority of this JVM's compiler threads, and of threads that they start, below all
+     * others. Needs JDK 22 or newer on 64-bit Linux. Under a seccomp filter it does nothing, unless
+     * the system property {@code quorate.allowed-system-calls} names {@code setpriority}.
      *
      * @return how many compiler threads yield now; 0 if host or JVM do not allow it
      */

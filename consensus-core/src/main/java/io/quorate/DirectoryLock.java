@@ -42,7 +42,7 @@ public final class DirectoryLock implements AutoCloseable {
     }
 
     /**
-     * Takes a directory that is there.
+     * Locks an existing directory; throws if it is already in use.
      *
      * @throws StorageException if another member has it, in this process or elsewhere
      */
@@ -97,7 +97,7 @@ public final class DirectoryLock implements AutoCloseable {
         }
     }
 
-    /** Gives the directory back. Idempotent. */
+    /** Releases the lock on the directory. Idempotent. */
     @Override
     public void close() {
         if (channel.isOpen()) {

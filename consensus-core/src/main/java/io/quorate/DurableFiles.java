@@ -17,7 +17,9 @@ public final class DurableFiles {
     private DurableFiles() {
     }
 
-    /** Syncs a file that is complete, and gives it its name, atomically and durably. */
+    /**
+     * Syncs the complete file {@code whole}, and renames it to {@code name} atomically and durably.
+     */
     public static void publish(final Path whole, final Path name) throws IOException {
         force(whole, WRITE);
         Files.move(whole, name, ATOMIC_MOVE);

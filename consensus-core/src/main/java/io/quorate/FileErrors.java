@@ -18,7 +18,7 @@ public final class FileErrors {
     /** Work on one file. */
     @FunctionalInterface
     public interface Action {
-        /** Does the work. */
+        /** Runs the file operation. */
         void run() throws IOException;
     }
 
@@ -34,7 +34,10 @@ public final class FileErrors {
         }
     }
 
-    /** The error itself if it names a file; otherwise one that names this file, caused by it. */
+    /**
+     * Returns {@code error} if it names a file; otherwise wraps it in an error that names
+     * {@code file}.
+     */
     public static IOException naming(final Path file, final IOException error) {
         if (error instanceof FileSystemException
                 || String.valueOf(error.getMessage()).contains(file.toString())) {
@@ -45,7 +48,7 @@ public final class FileErrors {
         return named;
     }
 
-    /** The error in words: its file if it names one, and always a reason. */
+    /** Describes an error with its file, if it names one, and always with a reason. */
     public static String describe(final IOException error) {
         if (error instanceof FileSystemException ofFile && ofFile.getReason() == null) {
             return ofFile.getMessage() + ": " + reasonOf(ofFile);

@@ -24,7 +24,7 @@ public enum Idle {
         return label;
     }
 
-    /** A strategy for one thread. */
+    /** Returns an idle strategy of this kind, for use by one thread. */
     public IdleStrategy strategy() {
         return switch (this) {
             case BACKOFF -> new AdaptiveIdleStrategy();

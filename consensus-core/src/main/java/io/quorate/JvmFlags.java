@@ -30,7 +30,7 @@ public final class JvmFlags {
     }
 
     /**
-     * Returns if Quorate and its libraries may reach into all these packages of {@code java.base}.
+     * Throws unless all these packages of {@code java.base} are open to Quorate and its libraries.
      *
      * @param packages names such as {@code "jdk.internal.misc"}
      * @throws IllegalStateException if one is closed; the message names all flags that this JVM
@@ -48,7 +48,7 @@ public final class JvmFlags {
     }
 
     /**
-     * Returns if the packages are open that every member and client needs, and these too.
+     * Throws unless the packages that every member and client needs, and {@code more}, are open.
      *
      * @param more what the chosen parts need, such as a storage's {@code jdkPackages()}
      * @throws IllegalStateException if one is closed; the message names the flags for these
@@ -68,7 +68,7 @@ public final class JvmFlags {
         throw new IllegalStateException(CLOSED + String.join(" ", flags) + manifest);
     }
 
-    /** The flags that open that package to the modules that reach into it, if it is closed. */
+    /** Returns the flags still needed to open a package to the modules that use it. */
     private static List<String> missing(String packageName) {
         return modulesOf(packageName).filter(module -> !JAVA_BASE.isOpen(packageName, module))
                 .map(module -> OPENING + packageName + "="
@@ -76,7 +76,10 @@ public final class JvmFlags {
                 .distinct().toList();
     }
 
-    /** On the class path all are one; on the module path each needs a flag by its name. */
+    /**
+     * Returns the modules that access a package. On the class path they are one module; on the
+     * module path each needs a flag with its own name.
+     */
     private static Stream<Module> modulesOf(String packageName) {
         final Module core = JvmFlags.class.getModule();
         final Module agrona = DirectBuffer.class.getModule();

@@ -31,9 +31,9 @@ public final class LoopbackNames {
     }
 
     /**
-     * The address at which all members reach a host. That is the one that was found for it, unless
-     * its name means a loopback address while some member is elsewhere: then it is the local
-     * address from which that member is reached. So a cluster on one host stays on loopback.
+     * Returns the address at which all members reach a host. Normally that is {@code found}. If the
+     * name resolves to loopback while some member is on another host, it is the local address from
+     * which that member is reached. So a cluster on one host stays on loopback.
      *
      * @param found what the lookup has said for {@code host}
      */

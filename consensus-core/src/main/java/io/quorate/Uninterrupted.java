@@ -13,7 +13,10 @@ public final class Uninterrupted {
     private Uninterrupted() {
     }
 
-    /** Does the work on the calling thread, without the interrupt that is set now. */
+    /**
+     * Runs {@code work} on the calling thread with its interrupt flag cleared, then restores the
+     * flag.
+     */
     public static <T> T get(final Supplier<T> work) {
         final boolean isInterrupted = Thread.interrupted();
         try {
@@ -25,7 +28,10 @@ public final class Uninterrupted {
         }
     }
 
-    /** Does the work on the calling thread, without the interrupt that is set now. */
+    /**
+     * Runs {@code work} on the calling thread with its interrupt flag cleared, then restores the
+     * flag.
+     */
     public static void run(final Runnable work) {
         get(() -> {
             work.run();

@@ -46,7 +46,10 @@ public final class WaitingIdleStrategy implements IdleStrategy {
         }
     }
 
-    /** Sets the flag before it reads the queue, so that a later submitter sees the flag. */
+    /**
+     * Waits for work. Sets the waiting flag before it reads the queue, so that a later submitter
+     * sees the flag.
+     */
     @Override
     public void idle() {
         isWaiting = true;

@@ -80,7 +80,7 @@ public class CommitThroughputBenchmark extends LoadParams {
         loop = new RecordedLoop("commit", params, target, window, payload);
     }
 
-    /** What the cluster is made of. */
+    /** Returns the parameters from which the cluster is configured. */
     Map<String, String> settings(final BenchmarkParams params) {
         return Params.of(params);
     }

@@ -54,7 +54,7 @@ public class ProducersBenchmark extends LoadParams {
         clients = new Producers(rig, producers, window);
     }
 
-    /** Leaves out what was completed between two iterations. */
+    /** Starts an iteration; commands completed since the previous one do not count. */
     @Setup(Level.Iteration)
     public void begin() {
         goal = clients.completed();

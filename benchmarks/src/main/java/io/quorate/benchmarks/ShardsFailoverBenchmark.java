@@ -92,7 +92,10 @@ public class ShardsFailoverBenchmark {
         killed = shards == 1 ? leaders[0] : killed % MEMBERS + 1;
     }
 
-    /** The processor time of a member once it falls no more, so all code is compiled. */
+    /**
+     * Waits until a member's processor share stops falling, which means that all code is compiled;
+     * returns that share.
+     */
     private double settledShare() {
         double before = Double.MAX_VALUE;
         double share = cpuShare();
@@ -103,7 +106,7 @@ public class ShardsFailoverBenchmark {
         return share;
     }
 
-    /** Rests; returns the processor time that a member took meanwhile, as a share of the time. */
+    /** Sleeps, and returns a member's processor time meanwhile as a share of the elapsed time. */
     private double cpuShare() {
         final long fromNs = System.nanoTime();
         final long fromCpuNs = cpuNs();
@@ -116,7 +119,7 @@ public class ShardsFailoverBenchmark {
                 .mapToLong(ProcessorTime::cpuNs).sum();
     }
 
-    /** The memory that a process shares with no file or other; 0 on systems other than Linux. */
+    /** Returns the anonymous resident memory of a process; 0 on systems other than Linux. */
     private static long memoryBytes(final long pid) {
         try (Stream<String> lines = Files.lines(Path.of("/proc", Long.toString(pid), "status"))) {
             return lines.filter(line -> line.startsWith("RssAnon:"))
@@ -170,7 +173,10 @@ public class ShardsFailoverBenchmark {
         return writes.size();
     }
 
-    /** Restarts the member, after the health has shown its loss, so that it can show its return. */
+    /**
+     * Restarts the member once the cluster's health shows its loss, so that the health can then
+     * show its return.
+     */
     @TearDown(Level.Invocation)
     public void restart() {
         cluster.await("every shard misses a copy", () -> IntStream.range(0, shards)

@@ -44,15 +44,15 @@ public final class Backup {
         return new Backup(file, timeout, listener);
     }
 
-    /** A copy with another limit for a snapshot that makes no progress; the default is a minute. */
+    /** Returns a copy with another timeout for a stalled snapshot; the default is a minute. */
     public Backup withTimeout(final Duration limit) {
         return new Backup(file, limit, progress);
     }
 
     /**
-     * Saves a running cluster, with all commands that were acknowledged before this call. The
-     * member that the client asks takes a snapshot for it, while commands go on. An earlier back-up
-     * in the file is replaced once the new one is whole. Only its owner may read the file.
+     * Backs up a running cluster, with all commands that were acknowledged before this call. The
+     * member that the client asks takes a snapshot while commands continue. An earlier back-up in
+     * the file is replaced once the new one is complete. Only the file's owner may read it.
      *
      * @param client one with a thread of its own
      * @throws ClientException if the cluster does not answer, or refuses
@@ -63,8 +63,8 @@ public final class Backup {
     }
 
     /**
-     * Saves a cluster with shards, one shard after the other. Each is whole in itself, but they are
-     * not of one moment.
+     * Backs up a sharded cluster, one shard after the other. Each shard is consistent, but the
+     * shards are saved at different moments.
      */
     public BackupInfo save(final ShardedClient client) {
         return save(IntStream.range(0, client.shards()).mapToObj(client::shard).toList());
@@ -89,10 +89,11 @@ public final class Backup {
     }
 
     /**
-     * Makes the directories of all members of a new cluster. Its members, addresses and {@code
-     * cluster.id} may be any; the number of shards stays. It has an identity of its own, so it
-     * never talks to the original. Its entries are numbered on from the back-up's last one. The
-     * store of a {@link io.quorate.port.PersistentStateMachine} must be empty at the first start.
+     * Creates the directories of all members of a new cluster from this back-up. The members,
+     * addresses and {@code cluster.id} may differ from the original's; the number of shards may
+     * not. The new cluster has its own identity, so it never talks to the original. Its log indexes
+     * continue after the back-up's last entry. The store of a
+     * {@link io.quorate.port.PersistentStateMachine} must be empty at the first start.
      *
      * @param members the settings of each; their directories must be empty or absent
      * @throws ConfigException if the settings or the directories do not fit; nothing was changed
@@ -103,8 +104,9 @@ public final class Backup {
     }
 
     /**
-     * Makes the directories of some members, such as the one of this host. Members form one cluster
-     * if they were restored from the same back-up under the same name, and list the same members.
+     * Restores the directories of some members, such as the one on this host. Members form one
+     * cluster if they were restored from the same back-up under the same {@code name}, and list the
+     * same members.
      *
      * @param name any text that no earlier restore of this back-up has had; null if these are all
      *             members
@@ -122,7 +124,7 @@ public final class Backup {
         BackupInfo run() throws IOException;
     }
 
-    /** Works on a thread of its own: an interrupt of the caller would close the files. */
+    /** Runs {@code work} on its own thread, as an interrupt of the caller would close the files. */
     private BackupInfo run(final String participle, final Work work) {
         return Uninterrupted.onNewThread("quorate-backup " + file, () -> {
             try {

@@ -39,17 +39,23 @@ record BackupIndex(Instant time, List<SnapshotOffer> shards) {
                 shard.lastIndex(), shard.lastTerm(), shard.length(), shard.version())).toList());
     }
 
-    /** Where the snapshot of a shard begins; with the number of shards, where the index does. */
+    /**
+     * Returns the file position of a shard's snapshot, or of the index if {@code shard} is the
+     * shard count.
+     */
     long positionOf(final int shard) {
         return HEAD_LENGTH + shards.stream().limit(shard).mapToLong(SnapshotOffer::length).sum();
     }
 
-    /** A step of the work on a shard, in words. */
+    /** Names a progress step: {@code verb}, prefixed by the shard if there are several. */
     static String step(final String verb, final int shard, final int shards) {
         return shards == 1 ? verb : "shard " + shard + ": " + verb;
     }
 
-    /** Writes the head and the index around the snapshots, which are in place. */
+    /**
+     * Writes the file's header before the snapshots and the index after them. The snapshots must
+     * already be written.
+     */
     void write(final FileChannel file) throws IOException {
         final ByteBuffer index = allocate(INDEX_LENGTH_MAX + TAIL_LENGTH)
                 .putLong(time.toEpochMilli()).putInt(shards.size());
@@ -75,7 +81,7 @@ record BackupIndex(Instant time, List<SnapshotOffer> shards) {
         return file.size() >= HEAD_LENGTH && read(file, 0, Long.BYTES).getLong() == MAGIC;
     }
 
-    /** Reads the index; throws {@link BackupException} if there is no whole one of this format. */
+    /** Reads the index; throws {@link BackupException} if it is incomplete or of another format. */
     static BackupIndex read(final Path path, final FileChannel file) throws IOException {
         if (!isBackup(file)) {
             throw new BackupException(path + " is not a back-up, or its beginning is damaged; name"

@@ -4,7 +4,7 @@ package io.quorate.backup;
 @FunctionalInterface
 public interface BackupProgress {
     /**
-     * Tells of the step that is under way.
+     * Receives the name of the current step, and its progress in bytes.
      *
      * @param step       in words, such as "shard 2: fetching"
      * @param doneBytes  how much of it is done

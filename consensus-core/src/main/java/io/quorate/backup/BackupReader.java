@@ -21,7 +21,7 @@ final class BackupReader implements AutoCloseable {
     /** Receives the blocks of a snapshot, each after it was checked. */
     @FunctionalInterface
     interface BlockHandler {
-        /** Takes a block, which ends at {@code doneBytes} of its snapshot. */
+        /** Receives a block that ends at offset {@code doneBytes} of its snapshot. */
         void onBlock(DirectBuffer block, long doneBytes);
     }
 
@@ -41,7 +41,7 @@ final class BackupReader implements AutoCloseable {
         return index;
     }
 
-    /** Reads all snapshots. */
+    /** Reads all snapshots, and throws if one is damaged. */
     void check(final BackupProgress progress) throws IOException {
         final long totalBytes = index.info().bytes();
         for (int shard = 0; shard < index.shards().size(); shard++) {

@@ -33,7 +33,7 @@ final class BackupWriter {
         unfinished = Path.of(path + ".unfinished");
     }
 
-    /** Saves the shards of these clients, in their order. */
+    /** Saves one shard through each client in {@code shards}, in order. */
     BackupInfo save(final List<QuorateClient> shards) throws IOException {
         requireReplaceable();
         try (ExclusiveFile file = ExclusiveFile.open(unfinished, "another back-up")) {

@@ -28,7 +28,7 @@ final class ExclusiveFile implements AutoCloseable {
     }
 
     /**
-     * Opens or creates a file.
+     * Opens or creates a file for exclusive use; {@code other} names a competing user in the error.
      *
      * @param other names the run that may have it, for the message
      * @throws BackupException if another run has it

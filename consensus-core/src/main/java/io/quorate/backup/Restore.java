@@ -38,7 +38,10 @@ final class Restore {
         plan = new RestorePlan(backup.index(), members, name);
     }
 
-    /** Changes nothing before the directories and the whole back-up are checked. */
+    /**
+     * Restores the members' directories. Changes nothing until they and the whole back-up are
+     * checked.
+     */
     void run() throws IOException {
         final List<Path> directories =
                 members.stream().map(member -> member.disk().directory()).toList();
@@ -71,7 +74,7 @@ final class Restore {
         }
     }
 
-    /** All in a directory but the mark, and what a file system has at its top. */
+    /** Lists a directory, except for the restore marker and {@code lost+found}. */
     private static List<Path> contents(final Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> !file.equals(RestoreMark.in(directory))
@@ -114,7 +117,10 @@ final class Restore {
         }
     }
 
-    /** Removes all marks before it syncs any, so that a kill hardly falls between two. */
+    /**
+     * Deletes all restore markers before it syncs any directory, so that a kill rarely leaves only
+     * some.
+     */
     private static void unmark(final List<Path> directories) throws IOException {
         for (final Path directory : directories) {
             Files.delete(RestoreMark.in(directory));

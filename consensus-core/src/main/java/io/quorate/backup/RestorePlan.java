@@ -74,7 +74,7 @@ final class RestorePlan {
         }
     }
 
-    /** What all members of a shard start with. */
+    /** Returns the initial state that all restored members of a shard share. */
     RestoredStart startOf(final NodeConfig group, final int shard) {
         final RaftConfig raft = group.raft();
         final String all = name + "/" + index.time() + "/" + index.shards().get(shard).digest()

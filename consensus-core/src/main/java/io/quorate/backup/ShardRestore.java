@@ -36,7 +36,7 @@ final class ShardRestore {
         writer = storage.snapshots().begin(offer.lastIndex(), offer.lastTerm());
     }
 
-    /** Creates the storage of a group, with short segments: the member makes its own later. */
+    /** Creates a group's storage with short segments; the member creates its own segments later. */
     static Storage create(final NodeConfig group) {
         return Adapters.storage(group.disk().storage()).open(new StorageFactory.Settings(
                 group.disk().directory().toAbsolutePath(), group.clusterId(), group.memberId(),
@@ -75,7 +75,7 @@ final class ShardRestore {
         builder.configuration(members, 0, members.capacity());
     }
 
-    /** Waits until the snapshot is durable, and begins the log behind it. */
+    /** Waits until the snapshot is durable, and starts the log after the snapshot's last entry. */
     void finish() {
         writer.finish();
         while (writer.state() != SnapshotWriter.State.DURABLE) {

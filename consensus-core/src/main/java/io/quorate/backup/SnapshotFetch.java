@@ -41,7 +41,9 @@ final class SnapshotFetch {
         this.progress = progress;
     }
 
-    /** Writes the snapshot from a position of the file on, and returns what it is. */
+    /**
+     * Fetches a snapshot into {@code file} at position {@code start}, and returns its description.
+     */
     SnapshotOffer into(final FileChannel file, final long start) throws IOException {
         final MemberStatus status = join(client.status());
         if (status.upgrade() == UpgradeState.OLD_BUILD) {
@@ -84,7 +86,7 @@ final class SnapshotFetch {
         return join(ask(SnapshotOffer.OPEN, 0));
     }
 
-    /** Returns false if the member that is asked does not hold that snapshot. */
+    /** Copies the offered snapshot into the file; false if the asked member does not hold it. */
     private boolean copy(final SnapshotOffer offer, final FileChannel file, final long start)
             throws IOException {
         final SnapshotCheck check =

@@ -52,12 +52,12 @@ final class CallReturnList {
         return next[end] == end;
     }
 
-    /** The first call that is left, if any is. */
+    /** Returns the first remaining call, or the end position if none remains. */
     int first() {
         return next[end];
     }
 
-    /** The entry after this one: a call, a return, or the end. */
+    /** Returns the entry after {@code entry}: a call, a return, or the end. */
     int after(final int entry) {
         return next[entry];
     }
@@ -91,7 +91,7 @@ final class CallReturnList {
         previous[next[entry]] = previous[entry];
     }
 
-    /** Undoes the last {@link #takeOut} that is not undone. */
+    /** Undoes the most recent {@link #takeOut} that is still in effect. */
     void putBack(final int operation) {
         relink(2 * operation + 1);
         relink(2 * operation);

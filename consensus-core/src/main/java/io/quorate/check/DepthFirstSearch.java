@@ -88,7 +88,10 @@ final class DepthFirstSearch<S, C> implements HistorySearch<S, C> {
         return Verdict.Result.LINEARIZABLE;
     }
 
-    /** The next operation, from there on, that may come now; negative if there is none. */
+    /**
+     * Returns the next candidate at or after {@code from} that may be linearized now; negative if
+     * none.
+     */
     private int nextCandidate(final int from) {
         if (from < timeline.end()) {
             return CallReturnList.isCall(from) ? from : nextCandidate(timeline.end() + 1);
@@ -111,7 +114,9 @@ final class DepthFirstSearch<S, C> implements HistorySearch<S, C> {
         return (isUsed[index >> 6] & 1L << index) != 0;
     }
 
-    /** Takes an operation next, unless it can't be, is of no use, or was tried before. */
+    /**
+     * Linearizes {@code candidate} next; false if that is impossible, useless, or was tried before.
+     */
     private boolean attempt(final int candidate) {
         final S next = step(state, candidate);
         if (next == null || !isAnswered(candidate) && next.equals(state)
@@ -131,7 +136,10 @@ final class DepthFirstSearch<S, C> implements HistorySearch<S, C> {
         return false;
     }
 
-    /** Whether the newest, which is unknown, could be left out or come after this one as well. */
+    /**
+     * Returns whether the newest linearized operation, whose outcome is unknown, could equally be
+     * omitted or come after {@code candidate}.
+     */
     private boolean isNewestIdle(final int candidate, final S next) {
         final S without = step(before, candidate);
         return without != null && (next.equals(without)
@@ -150,7 +158,10 @@ final class DepthFirstSearch<S, C> implements HistorySearch<S, C> {
                 : model.step(from, unknown.get(candidate - timeline.end() - 1).call(), false);
     }
 
-    /** Takes back the last operation; the search continues with the candidate after it. */
+    /**
+     * Removes the last linearized operation, and returns the candidate with which the search
+     * continues.
+     */
     private int undo() {
         final Step<S> step = steps.pop();
         final int candidate = step.candidate;
@@ -162,7 +173,7 @@ final class DepthFirstSearch<S, C> implements HistorySearch<S, C> {
         return after(candidate);
     }
 
-    /** Puts an operation in order, or takes it out. */
+    /** Toggles whether an operation is part of the linearization. */
     private void flip(final int candidate) {
         if (candidate > timeline.end()) {
             final int index = candidate - timeline.end() - 1;
@@ -180,7 +191,10 @@ final class DepthFirstSearch<S, C> implements HistorySearch<S, C> {
         }
     }
 
-    /** What is used of the unknown, and of the answered those behind the first that is left. */
+    /**
+     * Encodes which operations are linearized: the unanswered ones, and the answered ones after the
+     * first that remains.
+     */
     private long[] ordered() {
         final int first = timeline.isEmpty() ? answered.size()
                 : CallReturnList.operationOf(timeline.first());

@@ -25,7 +25,9 @@ final class FailureExcerpt<S, C> {
                 .toList();
     }
 
-    /** The operations, by call; what was still open at the cut has no return. */
+    /**
+     * Formats the excerpt's operations in call order; those still open at its end have no return.
+     */
     List<String> lines() {
         final List<Operation<C>> prefix = until(firstBadReturnNs());
         final HistorySearch<S, C> search =
@@ -68,7 +70,7 @@ final class FailureExcerpt<S, C> {
         return prefix;
     }
 
-    /** The last few that returned, and all that are open. */
+    /** Returns the last {@code answered} operations that returned, and all open operations. */
     private List<Operation<C>> last(final List<Operation<C>> prefix, final int answered) {
         final List<Operation<C>> returned = prefix.stream().filter(Operation::isAnswered).toList();
         final List<Operation<C>> last = new ArrayList<>(
@@ -87,8 +89,8 @@ final class FailureExcerpt<S, C> {
     }
 
     /**
-     * The answers, what was called beside them, and the older operations that were still open and
-     * wrote a value that one of these names.
+     * Formats the answered operations, those concurrent with them, and older open operations that
+     * wrote a value which one of these names.
      */
     private List<String> tell(final List<Operation<C>> operations) {
         final long fromNs = operations.stream().filter(Operation::isAnswered)

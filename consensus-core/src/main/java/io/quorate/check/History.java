@@ -40,7 +40,7 @@ public final class History<C> {
         return lastNs;
     }
 
-    /** The operation of that number, as far as it has come; null if it was refused. */
+    /** Returns the operation with that number, answered or not; null if it was refused. */
     public Operation<C> get(final int number) {
         return operations.get(number);
     }

@@ -8,12 +8,12 @@ interface HistorySearch<S, C> {
     /** Searches until it has a result, or has taken that many steps of the model. */
     Verdict.Result run(long maxSteps);
 
-    /** How often the model was asked. */
+    /** Returns how many steps of the model the search has taken. */
     long asked();
 
     /**
-     * States that the key may have had, as far as those operations can tell them apart. After
-     * {@link #run}.
+     * Returns the states that the key may have had, as far as the operations in {@code later} can
+     * distinguish them. Call it after {@link #run}.
      */
     Set<S> statesBefore(List<Operation<C>> later);
 }

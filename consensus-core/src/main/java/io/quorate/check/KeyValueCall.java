@@ -21,13 +21,13 @@ public record KeyValueCall(Kind kind, long value, long expect, long result) {
     public enum Kind {
         /** Reads the value. */
         GET,
-        /** Writes a value. */
+        /** Creates a call that writes {@code value}. */
         PUT,
         /** Writes a value if it finds another. */
         CAS
     }
 
-    /** Asks for the value. */
+    /** Creates a call that reads the value. */
     public static KeyValueCall get() {
         return new KeyValueCall(Kind.GET, 0, 0, UNANSWERED);
     }
@@ -37,7 +37,7 @@ public record KeyValueCall(Kind kind, long value, long expect, long result) {
         return new KeyValueCall(Kind.PUT, value, 0, UNANSWERED);
     }
 
-    /** Writes a value if it finds the expected one. */
+    /** Creates a call that writes {@code value} if the current value is {@code expect}. */
     public static KeyValueCall cas(final long expect, final long value) {
         return new KeyValueCall(Kind.CAS, value, expect, UNANSWERED);
     }
@@ -47,7 +47,7 @@ public record KeyValueCall(Kind kind, long value, long expect, long result) {
         return new KeyValueCall(kind, value, expect, result);
     }
 
-    /** Whether this found, or expected, what that one wants to write. */
+    /** Returns whether this call read, or expected, the value that {@code write} writes. */
     boolean sees(final KeyValueCall write) {
         return write.kind != Kind.GET && (kind == Kind.GET && result == write.value
                 || kind == Kind.CAS && expect == write.value);

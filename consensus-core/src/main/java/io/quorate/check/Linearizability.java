@@ -24,7 +24,7 @@ public final class Linearizability {
     }
 
     /**
-     * Checks operations in any order.
+     * Checks whether a history is linearizable; {@code operations} may be in any order.
      *
      * @param model    what is expected of each key
      * @param maxSteps how many times the model may be asked for each key; each takes about a

@@ -30,7 +30,7 @@ public record Operation<C>(int client, String key, C call, long callNs, long ret
         return returnNs != NEVER;
     }
 
-    /** One line, with times in milliseconds. */
+    /** Formats the operation as one line, with times in milliseconds. */
     @Override
     public String toString() {
         return String.format(Locale.ROOT, "%12.6f .. %s ms  client %d  %s %s", callNs / 1e6,

@@ -13,8 +13,8 @@ public final class Order {
     }
 
     /**
-     * Whether no operation comes after one that was called when it had returned, and each answer is
-     * what the model gives.
+     * Returns whether this order of operations respects real time, and each answer matches the
+     * model.
      *
      * @param operations in that order: all that were answered, and those of the others that
      *                   happened

@@ -59,8 +59,9 @@ final class RegisterHistory {
     }
 
     /**
-     * A value is needed by the returns that found it or did not find it. An unanswered
-     * compare-and-set that expects it makes it needed as long as the value that it writes.
+     * Returns, for each value, the last return that depends on it by finding or not finding it. If
+     * an unanswered compare-and-set expects a value, that value is needed as long as the one it
+     * writes.
      */
     private int[] lastNeeded() {
         final int[] last = new int[values.size()];
@@ -122,8 +123,8 @@ final class RegisterHistory {
     }
 
     /**
-     * The number of a value after that many returns; {@link #OTHER} if no later return depends on
-     * it.
+     * Returns {@code value}, or {@link #OTHER} if no return after the first {@code returns} depends
+     * on it.
      */
     int valueAfter(final int returns, final int value) {
         return lastNeeded[value] >= returns ? value : OTHER;
@@ -133,7 +134,7 @@ final class RegisterHistory {
         return numbers.get(value);
     }
 
-    /** The value of that number; for {@link #OTHER} one that no operation names. */
+    /** Returns the value with that number; for {@link #OTHER}, a value that no operation uses. */
     long value(final int number) {
         if (number != OTHER) {
             return values.get(number);

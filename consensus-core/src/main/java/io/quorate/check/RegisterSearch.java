@@ -57,7 +57,10 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
         states.add(new RegisterSearchState(named(history.numberOf(initial))));
     }
 
-    /** The value's number as long as a return depends on it. */
+    /**
+     * Returns the value's number, or the number shared by all values on which no later return
+     * depends. Marks the result as seen.
+     */
     private int named(final int value) {
         final int name = history.valueAfter(returns, value);
         seen.set(name);
@@ -129,7 +132,7 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
         return forget(after);
     }
 
-    /** Values that no later return depends on become one. */
+    /** Returns the states with all values on which no later return depends merged into one. */
     private RegisterSearchStates forget(final RegisterSearchStates all) {
         final int[] kinds = writes.rename(value -> history.valueAfter(returns, value));
         final RegisterSearchStates after = new RegisterSearchStates();
@@ -140,7 +143,7 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
         return after;
     }
 
-    /** Counts one more question to the model, unless there were too many. */
+    /** Counts one step of the model; returns false, and gives up, once the limit is reached. */
     private boolean ask() {
         isGivenUp |= asked == maxSteps;
         asked += isGivenUp ? 0 : 1;
@@ -149,7 +152,10 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
 
     // ---- what can happen next -------------------------------------------------------------------
 
-    /** Adds what each open operation makes of a state, with the unanswered writes that it needs. */
+    /**
+     * Adds to {@code to} the state that follows from each open operation, together with the
+     * unanswered writes that the operation needs.
+     */
     private void addNext(final RegisterSearchState state, final Deque<RegisterSearchState> to) {
         for (int place = 0; place < open.size(); place++) {
             final RegisterEffect effect = open.get(place);
@@ -184,9 +190,9 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
     }
 
     /**
-     * Has unanswered writes write a value that an operation needs: a put, or a compare-and-set that
-     * finds what it expects or what others have written for it. None of them writes a value twice,
-     * as what happened in between could be left out.
+     * Adds the states in which unanswered writes produce a value that an operation needs. Such a
+     * write is a put, or a compare-and-set whose expected value is there or is written by other
+     * unanswered writes. No value is written twice, as the writes in between could be omitted.
      *
      * @param used the state with the writes that come after these
      */

@@ -94,12 +94,15 @@ final class RegisterSearchState {
         return more;
     }
 
-    /** Whether they differ at most in the unanswered writes that took effect. */
+    /** Returns whether both states differ at most in which unanswered writes took effect. */
     boolean isLike(final RegisterSearchState other) {
         return value == other.value && Arrays.equals(effective, other.effective);
     }
 
-    /** Whether every unanswered write that took effect here did so there too. */
+    /**
+     * Returns whether every unanswered write that took effect in this state also did in
+     * {@code other}.
+     */
     boolean usesNoMoreThan(final RegisterSearchState other) {
         int there = 0;
         for (int i = 0; i < used.length; i += 2) {

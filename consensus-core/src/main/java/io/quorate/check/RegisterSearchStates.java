@@ -14,7 +14,10 @@ final class RegisterSearchStates {
     private final Map<Integer, List<RegisterSearchState>> byHash = new HashMap<>();
     private int size;
 
-    /** Adds a state, unless there is one that is as good. Returns whether it was added. */
+    /**
+     * Adds a state, unless a like state needs only a subset of its unanswered writes. Returns
+     * whether it was added.
+     */
     boolean add(final RegisterSearchState state) {
         final List<RegisterSearchState> near =
                 byHash.computeIfAbsent(state.hashOfLike(), hash -> new ArrayList<>(1));

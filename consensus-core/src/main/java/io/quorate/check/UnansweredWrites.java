@@ -48,14 +48,15 @@ final class UnansweredWrites {
         return kinds.get(number);
     }
 
-    /** Whether one of that kind is left that has not taken effect. */
+    /** Returns whether a write of kind {@code number} has not yet taken effect in {@code state}. */
     boolean isLeft(final int number, final RegisterSearchState state) {
         return state.used(number) < called.get(number);
     }
 
     /**
-     * Gives values other names, which makes some kinds one. One that expects a value that no longer
-     * matters is dropped: it could only change that value to another of the same sort.
+     * Renumbers the values by {@code names}, which merges some kinds of writes. Drops a kind that
+     * expects a value which no longer matters: it could only change that value to another such
+     * value.
      *
      * @return the new numbers of all kinds, below 0 for one that is dropped; null if all stay
      */

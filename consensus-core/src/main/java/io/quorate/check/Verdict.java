@@ -30,7 +30,7 @@ public record Verdict(Result result, int operations, long steps, String key,
         return result == Result.LINEARIZABLE;
     }
 
-    /** One sentence, and the excerpt below it. */
+    /** Formats the verdict as one sentence, with any failure excerpt below it. */
     @Override
     public String toString() {
         return switch (result) {

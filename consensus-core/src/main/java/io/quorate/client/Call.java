@@ -35,7 +35,10 @@ final class Call {
     /** Receives the one answer. */
     @FunctionalInterface
     interface ResultHandler {
-        /** The reply is in those bytes of the buffer, which are valid only during the call. */
+        /**
+         * Receives a call's result. The bytes of {@code reply} are valid only until this method
+         * returns.
+         */
         void onResult(Call call, Outcome outcome, long index, int leaderId, DirectBuffer reply,
                 int offset, int length);
     }
@@ -79,7 +82,7 @@ final class Call {
         this.pool = pool;
     }
 
-    /** Copies another command into this call. The caller sets the deadline. */
+    /** Reuses this call for another command, which it copies. The caller sets the deadline. */
     Call begin(final long correlation, final DirectBuffer bytes, final int offset,
             final int bytesLength) {
         correlationId = correlation;
@@ -104,7 +107,7 @@ final class Call {
                 ? Execution.AWAITS_ANSWER : Execution.IN_DOUBT;
     }
 
-    /** Records a reply to the newest attempt that does not say that it was executed. */
+    /** Records that the newest attempt got a reply that does not confirm its execution. */
     void onNoResult(final Outcome outcome) {
         if (execution == Execution.AWAITS_ANSWER) {
             execution = isRefusal(outcome) ? Execution.NOT_EXECUTED : Execution.IN_DOUBT;
@@ -113,7 +116,7 @@ final class Call {
 
     /**
      * Treats the next attempt as the first. Call it when earlier attempts can no longer be
-     * executed, or may be without harm.
+     * executed, or when executing them is harmless.
      */
     void forgetAttempts() {
         attempts = 0;
@@ -129,16 +132,19 @@ final class Call {
         return execution == Execution.NOT_EXECUTED;
     }
 
-    /** Whether the answer to its newest attempt can still prove that it was not executed. */
+    /**
+     * Returns whether the answer to the newest attempt can still prove that the call was not
+     * executed.
+     */
     boolean awaitsAnswer() {
         return execution == Execution.AWAITS_ANSWER;
     }
 
     /**
-     * Whether an answer proves that its attempt is never executed. These outcomes are given by a
-     * member that did not append the command and did not send it on, or by the log itself: the
-     * entry was applied and not executed. {@code INDETERMINATE} proves nothing, and neither does
-     * {@code STOPPED}, which says nothing of what the member had taken before.
+     * Returns whether an outcome proves that its attempt is never executed. Such outcomes come from
+     * a member that neither appended nor forwarded the command, or from an entry that was applied
+     * without being executed. {@code INDETERMINATE} proves nothing. Nor does {@code STOPPED}, as
+     * the member may have accepted the command before it stopped.
      */
     static boolean isRefusal(final Outcome outcome) {
         return switch (outcome) {
@@ -159,7 +165,10 @@ final class Call {
                 reply.bodyLength());
     }
 
-    /** Calls the handler. What that throws is reported, so that other calls still end. */
+    /**
+     * Ends the call and invokes its handler. An exception from the handler is reported, not thrown,
+     * so that other calls still end.
+     */
     private void end(final Outcome outcome, final long index, final int leaderId,
             final DirectBuffer reply, final int offset, final int replyLength) {
         isDone = true;
@@ -189,7 +198,10 @@ final class Call {
         reply.buffer().getBytes(ClientReply.bodyOffset(), overload);
     }
 
-    /** Ends a call that got no answer: with that outcome if it was not executed, else in doubt. */
+    /**
+     * Ends an unanswered call. If it was certainly not executed, the outcome is
+     * {@code ifNotExecuted}, or a recorded overload refusal; otherwise the call is in doubt.
+     */
     void giveUp(final Outcome ifNotExecuted) {
         if (isNotExecuted() && overload != null) {
             end(Outcome.OVERLOADED, 0, 0, new UnsafeBuffer(overload), 0, overload.length);

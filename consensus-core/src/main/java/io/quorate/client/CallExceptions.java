@@ -11,7 +11,10 @@ import io.quorate.security.Right;
  * @param target the member that was asked last
  */
 record CallExceptions(CallKind kind, Reply reply, MemberAnswerLog asked, int target) {
-    /** The exception; {@code isClosed} tells whether the client was closed before the answer. */
+    /**
+     * Creates the failed call's exception; {@code isClosed} means that the client closed before the
+     * answer.
+     */
     ClientException exception(final boolean isClosed) {
         return switch (outcome(isClosed)) {
             case NOT_LEADER -> asked.hasAnyAnswered() ? new NoLeaderException(kind, asked)
@@ -32,7 +35,8 @@ record CallExceptions(CallKind kind, Reply reply, MemberAnswerLog asked, int tar
     }
 
     /**
-     * The outcome of a failed call. One that is safe to repeat is never in doubt, only unanswered.
+     * Returns a failed call's outcome. A call that is safe to repeat is reported as unanswered,
+     * never in doubt.
      */
     private Outcome outcome(final boolean isClosed) {
         if (reply.outcome() == Outcome.INDETERMINATE && kind.remedyInDoubt() == null) {
@@ -42,7 +46,8 @@ record CallExceptions(CallKind kind, Reply reply, MemberAnswerLog asked, int tar
     }
 
     /**
-     * The exception for a refusal. If a right was lacking, the reply's index is that right's code.
+     * Creates the exception for a refusal. If a permission was missing, the reply's index holds its
+     * code.
      */
     private ClientException refused() {
         final Right missing = Right.ofCode(reply.index());

@@ -26,7 +26,10 @@ enum CallKind {
         this.label = label;
     }
 
-    /** What to do if nothing proves whether such a call was executed; null if it does no harm. */
+    /**
+     * Returns advice for a call of this kind whose outcome is unknown; null if repeating it is
+     * harmless.
+     */
     String remedyInDoubt() {
         return switch (this) {
             case COMMAND -> "read the state before you submit it again";

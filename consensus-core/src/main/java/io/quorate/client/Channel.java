@@ -36,7 +36,10 @@ public interface Channel extends Wakeable, AutoCloseable {
     /** Passes the replies that have arrived to the handler; returns the amount of work done. */
     int poll(ReplyHandler handler);
 
-    /** The longest body, in bytes, of a request with several commands; 0 if it must have one. */
+    /**
+     * Returns the longest body, in bytes, of a request with several commands; 0 if each request
+     * carries only one.
+     */
     default int runCapacity() {
         return 0;
     }
@@ -46,22 +49,25 @@ public interface Channel extends Wakeable, AutoCloseable {
         return false;
     }
 
-    /** Tells that no request to a former process of that member is waited for any more. */
+    /**
+     * Tells the channel that the client no longer waits for requests to the member's previous
+     * process.
+     */
     default void forgetRestart(final int member) {
         // nothing to forget
     }
 
     /**
-     * A member whose replies are dropped because they are of another cluster than the first reply
-     * was; 0 if there is none.
+     * Returns a member whose replies are dropped because they come from another cluster than the
+     * first reply; 0 if there is none.
      */
     default int foreignMember() {
         return 0;
     }
 
     /**
-     * The members that can be asked now, with their addresses; empty for those that the client was
-     * given. It is the same object until they change. Any thread may call it.
+     * Returns the members that can be asked now, with their addresses; an empty map means the
+     * configured members. The same object is returned until they change. Any thread may call it.
      */
     default Map<Integer, String> members() {
         return Map.of();

@@ -74,7 +74,10 @@ final class ClientAgent implements Agent {
         thread.getUncaughtExceptionHandler().uncaughtException(thread, thrown);
     }
 
-    /** Any thread: makes a call whose future fails unless it is carried out. */
+    /**
+     * Starts a call, and returns a future that fails unless the call is executed. Any thread may
+     * call this.
+     */
     CompletableFuture<Reply> future(final CallKind kind, final int level, final byte[] body) {
         final ReplyFuture<Reply> future = new ReplyFuture<>(() -> thread);
         begin(kind.code, level, body, reply -> {
@@ -87,7 +90,7 @@ final class ClientAgent implements Agent {
         return future;
     }
 
-    /** Any thread: makes a call. */
+    /** Starts a call whose reply goes to {@code onReply}. Any thread may call this. */
     void begin(final int kind, final int level, final byte[] body,
             final Consumer<Reply> onReply) {
         final Call call = new Call(kind, level, body, clock.nanoTime() + callNs,

@@ -68,9 +68,9 @@ public final class ClientBuilder {
     }
 
     /**
-     * Makes the client ask no other members than those added here, and at no other addresses. By
-     * default it learns of new and moved members from any member that answers. Use it for the
-     * status or local reads of one member, or where the log's addresses cannot be reached.
+     * Restricts the client to the members and addresses added here. By default it learns of new and
+     * moved members from any member that answers. Use it for the status or local reads of one
+     * member, or where the log's addresses cannot be reached.
      */
     public ClientBuilder onlyListedMembers() {
         isLearning = false;
@@ -83,7 +83,7 @@ public final class ClientBuilder {
         return this;
     }
 
-    /** The transport, created by that factory: to share a media driver, for example. */
+    /** Sets the transport and the factory that creates it, for example to share a media driver. */
     public ClientBuilder transport(final String name, final TransportFactory factory) {
         transport = name;
         transports = factory;
@@ -97,27 +97,31 @@ public final class ClientBuilder {
     }
 
     /**
-     * How the client notices that a member's process has ended: the members' {@code detector.link},
-     * by default {@code none}. With {@code tcp} the client leaves a member whose process ends at
-     * once. One that hangs or is cut off it leaves after {@link #responseTimeout}.
+     * Sets how the client notices that a member's process has ended. Use the members'
+     * {@code detector.link}; the default is {@code none}. With {@code tcp} the client switches
+     * members as soon as the process ends. It leaves a member that hangs or is cut off after
+     * {@link #responseTimeout}.
      */
     public ClientBuilder link(final String name) {
         link = name;
         return this;
     }
 
-    /** Chooses by a constant how the client notices that a member's process has ended. */
+    /** Sets how the client notices that a member's process has ended. */
     public ClientBuilder link(final Link kind) {
         return link(kind.label());
     }
 
-    /** Watches the members' processes by links of that factory, which several clients may share. */
+    /**
+     * Watches the members' processes with links from {@code factory}, which several clients may
+     * share.
+     */
     public ClientBuilder link(final LivenessFactory factory) {
         links = factory;
         return this;
     }
 
-    /** The client's key, and the list with the keys of the members; by default none. */
+    /** Sets the client's key and the list of the members' keys; by default there are none. */
     public ClientBuilder security(final Keyring keys) {
         keyring = keys;
         return this;
@@ -136,9 +140,9 @@ public final class ClientBuilder {
     }
 
     /**
-     * The silence after which the client asks another member; 1 s by default. It must be longer
-     * than the longest command and reply take over the network: only a whole reply ends the
-     * silence.
+     * Sets how long the client waits for a reply before it asks another member; 1 s by default. It
+     * must exceed the network time of the longest command and reply, as only a complete reply
+     * counts.
      */
     public ClientBuilder responseTimeout(final Duration timeout) {
         responseTimeout = timeout;
@@ -146,9 +150,9 @@ public final class ClientBuilder {
     }
 
     /**
-     * The delay of a retry while there is no leader or it is overloaded; 10 ms by default. While
-     * there is no leader the first sixteen delays are a sixteenth of it, as most elections are over
-     * by then.
+     * Sets the delay before a retry while there is no leader or the leader is overloaded; 10 ms by
+     * default. Without a leader, the first sixteen delays are a sixteenth of that, as most
+     * elections are over by then.
      */
     public ClientBuilder pause(final Duration duration) {
         pause = duration;
@@ -156,9 +160,10 @@ public final class ClientBuilder {
     }
 
     /**
-     * How long a member is not asked after its first failure, and at most; 1 and 30 min by default.
-     * Each failure in a row multiplies the time by the square root of 2. A member that others name
-     * as their leader is asked again after a {@link #responseTimeout}.
+     * Sets how long the client avoids a failed member: {@code min} after the first failure,
+     * {@code max} at most; 1 and 30 minutes by default. Each failure in a row multiplies the time
+     * by the square root of 2. A member that others name as their leader is asked again after a
+     * {@link #responseTimeout}.
      */
     public ClientBuilder deadTimeout(final Duration min, final Duration max) {
         deadTimeoutMin = min;
@@ -178,8 +183,8 @@ public final class ClientBuilder {
     }
 
     /**
-     * Completes the futures of calls on that executor, so that what depends on them may block. By
-     * default the client's own thread completes them, which costs no hand-over.
+     * Completes futures on {@code executor}, so that their callbacks may block. By default the
+     * client's own thread completes them, which avoids a hand-over between threads.
      */
     public ClientBuilder callbacks(final Executor executor) {
         callbacks = executor;

@@ -37,17 +37,19 @@ public final class ClientEffort {
         refusals.lazySet(outcome.ordinal(), refusals.get(outcome.ordinal()) + 1);
     }
 
-    /** Commands sent; each attempt counts. */
+    /** Returns how many commands were sent, counting each attempt. */
     public long sent() {
         return sent.get();
     }
 
-    /** Commands resent. */
+    /** Returns how many commands were resent. */
     public long repeated() {
         return repeated.get();
     }
 
-    /** How often a member was not asked for a while, as it did not answer in time or was gone. */
+    /**
+     * Returns how often the client avoided a member for a while because it timed out or was gone.
+     */
     public long rests() {
         return rests.get();
     }

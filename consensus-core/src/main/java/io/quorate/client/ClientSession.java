@@ -20,7 +20,7 @@ final class ClientSession {
     private long requestedNs;
     private long lastSentNs;
 
-    /** Records a new session; what is sent from that round on may belong to it. */
+    /** Records a new session; requests sent in round {@code inRound} or later may belong to it. */
     void open(final ClientReply reply, final long inRound, final int windowMax,
             final long nowNs) {
         lastSentNs = nowNs;
@@ -59,27 +59,32 @@ final class ClientSession {
         return id != 0 && !isEnded;
     }
 
-    /** Whether it ended longer ago than that. */
+    /** Returns whether the session ended more than {@code limitNs} ago. */
     boolean hasEndedBefore(final long nowNs, final long limitNs) {
         return isEnded && nowNs - endedNs > limitNs;
     }
 
-    /** The index of the entry that opened it; 0 if there is none. */
+    /**
+     * Returns the session's id, the index of the entry that opened it; 0 if there is no session.
+     */
     long id() {
         return id;
     }
 
-    /** The round in which it was opened; replies of earlier rounds are of earlier sessions. */
+    /**
+     * Returns the send round in which the session was opened; earlier rounds belong to earlier
+     * sessions.
+     */
     long round() {
         return round;
     }
 
-    /** Commands were sent, which keep it open. */
+    /** Records that commands were sent, which keeps the session open. */
     void onSent(final long nowNs) {
         lastSentNs = nowNs;
     }
 
-    /** A request about the session itself was sent. */
+    /** Records that a request to open, keep or close the session was sent. */
     void onRequested(final long nowNs) {
         awaitsReply = true;
         requestedNs = nowNs;
@@ -91,17 +96,17 @@ final class ClientSession {
         awaitsReply = false;
     }
 
-    /** Whether that request has waited for its reply for longer than the limit. */
+    /** Returns whether the pending session request has waited longer than {@code limitNs}. */
     boolean isOverdue(final long nowNs, final long limitNs) {
         return awaitsReply && nowNs - requestedNs > limitNs;
     }
 
-    /** Whether a session that is not open may be asked for now. */
+    /** Returns whether the client may request a session now, given that none is open. */
     boolean mayBeOpened() {
         return !isEnded && !awaitsReply;
     }
 
-    /** Whether the cluster ends it soon unless it gets a keep-alive. */
+    /** Returns whether a keep-alive is due, so that the cluster does not end the session. */
     boolean needsKeepAlive(final long nowNs) {
         return !awaitsReply && nowNs - lastSentNs > timeoutNs / 3;
     }

@@ -69,7 +69,7 @@ final class ClusterConnection {
         }
     }
 
-    /** Calls that are not yet answered. */
+    /** Returns how many calls are not yet answered. */
     int unanswered() {
         return waiting.size() + window.size() + sessionless.size();
     }
@@ -131,7 +131,7 @@ final class ClusterConnection {
         }
     }
 
-    /** Switches to the leader that a member has named after it forwarded a command there. */
+    /** Switches to the leader that a member named after forwarding a command to it. */
     private void followLeader(final int leader) {
         if (members.isWorthFollowing(leader, nowNs) && sessionless.areAllQueries()) {
             switchTo(leader);
@@ -231,8 +231,8 @@ final class ClusterConnection {
     }
 
     /**
-     * Resends what is unanswered to the same member, after a time in which this client did not run.
-     * Replies may have been lost then, and the member's silence says nothing about it.
+     * Resends unanswered calls to the same member, after this client has not run for a while.
+     * Replies may have been lost meanwhile, so the member's silence does not count against it.
      */
     void resume(final long now) {
         nowNs = now;
@@ -243,7 +243,7 @@ final class ClusterConnection {
         }
     }
 
-    /** Handles a reply that tells that the cluster has ended the session. */
+    /** Handles a reply which says that the cluster has ended the session. */
     private void onSessionEnded() {
         session.end(nowNs);
         leaveSession(false);

@@ -59,12 +59,17 @@ final class CommandSender {
         return (correlation & SESSION) != 0;
     }
 
-    /** The command's sequence number, which is less than 2^31 away from {@code near}. */
+    /**
+     * Recovers a sequence number from a correlation id; it must be less than 2^31 from
+     * {@code near}.
+     */
     static long seq(final long correlation, final long near) {
         return near + ((int) correlation - (int) near);
     }
 
-    /** The round, which is less than 2^29 before {@code newest}. */
+    /**
+     * Recovers the round from a correlation id; it must be less than 2^29 before {@code newest}.
+     */
     static long round(final long correlation, final long newest) {
         return newest - (newest - (correlation >>> SEQ_BITS) & ROUND_MASK);
     }
@@ -86,7 +91,10 @@ final class CommandSender {
         return sent;
     }
 
-    /** Sends that command and those after it that fit the message; returns 0 if none was taken. */
+    /**
+     * Sends command {@code seq} and those after it that fit one message; returns 0 if the channel
+     * accepted none.
+     */
     private int sendFrom(final long seq, final int target, final long session) {
         final int count = countFrom(seq);
         final long correlation = correlation(window.round(), seq);
@@ -102,7 +110,7 @@ final class CommandSender {
         return isTaken ? count : 0;
     }
 
-    /** How many commands from that one on go into one message; at least 1. */
+    /** Returns how many commands from {@code seq} on fit into one message; at least 1. */
     private int countFrom(final long seq) {
         int count = 0;
         int length = 0;
@@ -119,7 +127,10 @@ final class CommandSender {
         return window.call(seq).length;
     }
 
-    /** Copies and checksums the body, which is done once however often the channel refuses it. */
+    /**
+     * Copies and checksums the request's body. This is done once, however often the channel refuses
+     * it.
+     */
     private void build(final long seq, final int count) {
         if (count == 1) {
             builtLength = length(seq);

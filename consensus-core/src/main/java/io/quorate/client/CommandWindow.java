@@ -40,12 +40,12 @@ final class CommandWindow {
         next = 1;
     }
 
-    /** The round of what is sent now. */
+    /** Returns the current send round, with which requests are tagged. */
     long round() {
         return round;
     }
 
-    /** Starts a new round, so that refusals of what was sent before are ignored. */
+    /** Starts a new send round, so that refusals of earlier requests are ignored. */
     long beginRound() {
         return ++round;
     }
@@ -85,7 +85,9 @@ final class CommandWindow {
         return due < next ? due : 0;
     }
 
-    /** Whether that command is due too, so that it can go into the same message. */
+    /**
+     * Returns whether command {@code seq} is due to be sent, and so can join the current message.
+     */
     boolean isDue(final long seq) {
         return seq >= due && seq < next && !call(seq).isDone;
     }
@@ -98,8 +100,8 @@ final class CommandWindow {
     }
 
     /**
-     * Makes a refused command and those after it due again. A command that came too early was
-     * refused because an unknown one before it was not executed, so all are due again.
+     * Marks a refused command and those after it for resending. If {@code isTooEarly}, an unknown
+     * earlier command was not executed, so all commands are resent.
      */
     void refused(final long seq, final boolean isTooEarly) {
         if (seq < due) {
@@ -108,12 +110,15 @@ final class CommandWindow {
         }
     }
 
-    /** Whether a reply of that round answers the newest attempt. */
+    /**
+     * Returns whether a reply of round {@code ofRound} answers the newest attempt of command
+     * {@code seq}.
+     */
     boolean isNewest(final long seq, final long ofRound) {
         return call(seq).round == ofRound;
     }
 
-    /** Makes all commands due again, as their replies may be lost. */
+    /** Marks all commands for resending, as their replies may be lost. */
     void resendAll() {
         due = first;
         beginRound();
@@ -137,7 +142,10 @@ final class CommandWindow {
         removeAnswered();
     }
 
-    /** Fails all commands: with that outcome if they were certainly not executed, else in doubt. */
+    /**
+     * Fails all commands: with {@code ifNotExecuted} if certainly not executed, otherwise as in
+     * doubt.
+     */
     void giveUp(final Outcome ifNotExecuted) {
         for (long seq = first; seq < next; seq++) {
             giveUp(call(seq), ifNotExecuted);
@@ -150,14 +158,13 @@ final class CommandWindow {
         }
     }
 
-    /** Whether the first command has waited for its reply for longer than that. */
+    /** Returns whether the first command has waited for its reply longer than {@code limitNs}. */
     boolean isOverdue(final long nowNs, final long limitNs) {
         return due > first && nowNs - call(first).sentNs > limitNs;
     }
 
     /**
-     * After the end of the session: the lowest sequence number from which on no command was
-     * executed in it.
+     * Returns the lowest sequence number from which no command was executed in the ended session.
      *
      * <p>A session executes its commands in order. It skips a number only if the client has
      * reported it as answered, which it does only after the number has left this window. So if one
@@ -180,7 +187,10 @@ final class CommandWindow {
         return next;
     }
 
-    /** Removes all commands and passes them on with their numbers, the last first. */
+    /**
+     * Removes all commands, and passes each with its sequence number to {@code onCall}, newest
+     * first.
+     */
     void clear(final ObjLongConsumer<Call> onCall) {
         for (long seq = next - 1; seq >= first; seq--) {
             final Call call = call(seq);

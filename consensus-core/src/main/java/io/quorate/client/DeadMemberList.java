@@ -28,7 +28,7 @@ final class DeadMemberList {
         deadUntilNs = new long[ids.length];
     }
 
-    /** A list of those members, with what this one knows of them. */
+    /** Returns a new list for {@code members} that keeps the failures recorded in this one. */
     DeadMemberList of(final int[] members) {
         final DeadMemberList next = new DeadMemberList(members, minNs, maxNs);
         for (int i = 0; i < members.length; i++) {
@@ -82,7 +82,10 @@ final class DeadMemberList {
         return at >= 0 && failures[at] > 0 && nowNs - deadUntilNs[at] < 0;
     }
 
-    /** Whether it failed within that time, so that members that name it as leader may be wrong. */
+    /**
+     * Whether the member failed within the last {@code freshNs}. If so, members that name it as
+     * leader may be wrong.
+     */
     boolean hasJustFailed(final int id, final long nowNs, final long freshNs) {
         final int at = indexOf(id);
         return at >= 0 && failures[at] > 0 && nowNs - failedNs[at] < freshNs;
@@ -92,7 +95,7 @@ final class DeadMemberList {
         return indexOf(id) >= 0;
     }
 
-    /** The next member to ask after that one; after 0, the first. */
+    /** Returns the member to ask after member {@code id}; an id of 0 starts at the first. */
     int nextAfter(final int id, final long nowNs) {
         final int from = indexOf(id) + 1;
         int best = from % ids.length;
@@ -109,9 +112,10 @@ final class DeadMemberList {
     }
 
     /**
-     * The next member to ask after one that does not lead and knows no leader. If all others are
-     * dead, it is the one of them whose failure is oldest. One member alone is no majority, so the
-     * others may be healthy: they failed because they forwarded requests to a leader that did.
+     * Returns the member to ask after member {@code id}, which does not lead and knows no leader.
+     * If all others are marked dead, picks the one whose failure is oldest. They may be healthy, as
+     * one member alone is no majority: they failed only because they forwarded requests to a failed
+     * leader.
      */
     int nextAfterRefusal(final int id, final long nowNs) {
         final int next = nextAfter(id, nowNs);

@@ -21,7 +21,7 @@ final class KeyedClientTransport implements ClientTransport {
     }
 
     /**
-     * Opens a client's transport; without keys, it is the factory's own.
+     * Opens a client's transport. Without keys, returns the factory's transport unwrapped.
      *
      * @throws ConfigException if there are keys, and the transport would not use them
      */

@@ -31,7 +31,10 @@ final class KnownMember {
         return new KnownMember(id, null, address);
     }
 
-    /** Sets the log's address; returns whether requests go elsewhere from now on. */
+    /**
+     * Sets the member's address as the log records it; returns whether that changes the address in
+     * use.
+     */
     boolean recordedAt(final String next) {
         final boolean isOutdated = !address.equals(given) && !address.equals(next);
         inLog = next;
@@ -41,7 +44,7 @@ final class KnownMember {
         return isOutdated;
     }
 
-    /** A request was sent that a running member answers at once. */
+    /** Notes that a request was sent which a running member would answer at once. */
     void onAsked(final long nowNs) {
         if (!isAsked) {
             isAsked = true;
@@ -56,14 +59,14 @@ final class KnownMember {
         failedTries = 0;
     }
 
-    /** The client did not run for that long, which says nothing about the member. */
+    /** Extends the wait for an answer by {@code pauseNs}, during which the client did not run. */
     void onPause(final long pauseNs) {
         askedNs += pauseNs;
     }
 
     /**
-     * Goes on to the other address if there was no answer in time; returns whether it did. The time
-     * doubles after both were tried, as a connection may be slow to open.
+     * Switches to the member's other address if no answer came in time; returns whether it
+     * switched. The timeout doubles after both were tried, as a connection may be slow to open.
      */
     boolean tryOtherAddress(final long nowNs, final long responseNs) {
         if (!isAsked || !hasChoice()
@@ -85,7 +88,7 @@ final class KnownMember {
         return given != null && inLog != null && !inLog.isEmpty() && !given.equals(inLog);
     }
 
-    /** Whether it has two addresses, and has not answered at the one in use. */
+    /** Whether the member has two addresses and has not answered at the one in use. */
     boolean isInDoubt() {
         return !hasAnswered && hasChoice();
     }

@@ -40,8 +40,9 @@ final class KnownMembers {
     }
 
     /**
-     * Reads the answer to a request for the members. A follower's counts if it is newer than the
-     * last, a leader's if it is another: the last may have been of an entry that was truncated.
+     * Reads a reply that lists the members. A follower's list is accepted if it is newer than the
+     * last list. A leader's is accepted if its index differs, as the last list may have come from
+     * an entry that was truncated.
      */
     void onMembers(final int from, final ClientReply reply) {
         final boolean isNews = reply.index() > configurationIndex
@@ -64,7 +65,7 @@ final class KnownMembers {
         }
     }
 
-    /** Reads the leader's address from a refusal, if nothing else has told it yet. */
+    /** Reads the leader's address from a refusal, unless the cluster has already reported it. */
     void onRefusal(final ClientReply reply) {
         final KnownMember leader = find(reply.leaderId());
         if (isLearning && reply.leaderId() > 0 && reply.bodyLength() > 0
@@ -83,7 +84,10 @@ final class KnownMembers {
         }
     }
 
-    /** Lets that member try its other address if that is due; returns whether it did. */
+    /**
+     * Switches the member to its other address if its answer is overdue; returns whether it
+     * switched.
+     */
     boolean tryOtherAddress(final KnownMember member, final long nowNs, final long responseNs) {
         final boolean hasMoved = member.tryOtherAddress(nowNs, responseNs);
         hasChanged |= hasMoved;

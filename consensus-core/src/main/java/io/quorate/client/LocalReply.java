@@ -17,7 +17,7 @@ public final class LocalReply {
     public LocalReply() {
     }
 
-    /** Copies an answer, in place of the one before. */
+    /** Copies an answer into this object, replacing the previous one. */
     public LocalReply keep(final Answer answer) {
         frame(answer.outcome(), answer.correlationId(), answer.leaderId(), answer.reply(), 0,
                 answer.reply().capacity()).index(answer.index());

@@ -25,7 +25,7 @@ final class MemberAnswerLog {
         answeredNs = clock.nanoTime() - settings.callNs();
     }
 
-    /** Some member has answered a request. */
+    /** Records the time at which any member last answered a request. */
     void answered(final long nowNs) {
         answeredNs = nowNs;
     }
@@ -58,7 +58,7 @@ final class MemberAnswerLog {
         return channel.members().isEmpty() ? settings.members() : channel.members();
     }
 
-    /** A member with its address. */
+    /** Returns the member's id and address as text for error messages. */
     String name(final int member) {
         final String address = members().getOrDefault(member, "");
         return "member " + member + (address.isEmpty() ? "" : " at " + address);

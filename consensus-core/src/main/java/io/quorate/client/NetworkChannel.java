@@ -58,7 +58,10 @@ final class NetworkChannel implements Channel {
         links.wakeBy(transport::wake);
     }
 
-    /** A request that is never repeated waits until it is clear where its member is. */
+    /**
+     * Sends a request to a member. Returns false for a request that is never resent while the
+     * member's address is in doubt.
+     */
     @Override
     public boolean send(final int member, final ClientRequest request, final DirectBuffer body,
             final int offset, final int length) {
@@ -124,7 +127,10 @@ final class NetworkChannel implements Channel {
         transport.wake();
     }
 
-    /** True once after a restart, too: the requests to the former process are lost. */
+    /**
+     * Whether the member's process is gone. Also true once after it has restarted, as the requests
+     * to its former process are lost.
+     */
     @Override
     public boolean isGone(final int member) {
         if (member == foreignMember && !isForeignReported) {
@@ -183,7 +189,7 @@ final class NetworkChannel implements Channel {
         handler.onReply(reply);
     }
 
-    /** Whether the reply is of this client's cluster: the one whose reply came first. */
+    /** Whether the reply comes from this client's cluster, which is the first that replied. */
     private boolean isOwn() {
         if (!replies.isIdentityCommitted()) {
             return true;

@@ -64,14 +64,14 @@ public final class QuorateClient implements AutoCloseable {
     }
 
     /**
-     * How long the thread that runs {@link #doWork} may wait after that has returned 0, unless a
-     * message arrives or the {@linkplain #wakeBy waker} runs; in nanoseconds.
+     * Returns how long, in nanoseconds, the calling thread may wait after {@link #doWork} has
+     * returned 0. A message or the {@linkplain #wakeBy waker} must end the wait early.
      */
     public long idleNs() {
         return agent.idleNs();
     }
 
-    /** Starts to set up a client, over a network, of the cluster with that id. */
+    /** Returns a builder for a network client of the cluster with that id. */
     public static ClientBuilder builder(final long clusterId) {
         return new ClientBuilder(clusterId);
     }
@@ -158,40 +158,43 @@ public final class QuorateClient implements AutoCloseable {
         agent.begin(ClientRequest.READ, level.code(), query, onReply);
     }
 
-    /** The status of the member that this client asks: the leader, if it knows one. */
+    /** Requests the status of the member that this client talks to: the leader, if known. */
     public CompletableFuture<MemberStatus> status() {
         return future(CallKind.STATUS, 0, NOTHING)
                 .thenApply(reply -> MemberStatus.of(reply.bytes()));
     }
 
     /**
-     * What {@link RaftNode#explain} says at the member that this client asks. A member that is too
-     * old to tell gives its status and no findings.
+     * Requests the result of {@link RaftNode#explain} from the member that this client talks to. A
+     * member whose build is too old returns its status and no findings.
      */
     public CompletableFuture<Explanation> explain() {
         return future(CallKind.STATUS, ExplanationCodec.LEVEL, NOTHING)
                 .thenApply(reply -> ExplanationCodec.decode(reply.bytes()));
     }
 
-    /** The counters of the member that this client asks, by label; none if it is too old. */
+    /**
+     * Requests the counters, by label, of the member that this client talks to. The map is empty if
+     * the member's build is too old.
+     */
     public CompletableFuture<Map<String, Long>> counters() {
         return future(CallKind.STATUS, ReportCodec.COUNTERS_LEVEL, NOTHING)
                 .thenApply(reply -> ReportCodec.decodeCounters(reply.bytes()));
     }
 
-    /** What the member that this client asks says of its security. */
+    /** Requests the security status of the member that this client talks to. */
     public CompletableFuture<SecurityStatus> security() {
         return future(CallKind.STATUS, SecurityStatusCodec.LEVEL, NOTHING)
                 .thenApply(reply -> SecurityStatusCodec.decode(reply.bytes()));
     }
 
-    /** What a bug report needs of the process of the member that this client asks. */
+    /** Requests process details for a bug report from the member that this client talks to. */
     public CompletableFuture<ProcessReport> report() {
         return future(CallKind.STATUS, ReportCodec.REPORT_LEVEL, NOTHING)
                 .thenApply(reply -> ReportCodec.decode(reply.bytes()));
     }
 
-    /** The configuration of the cluster, as the member knows it that this client asks. */
+    /** Requests the cluster's configuration from the member that this client talks to. */
     public CompletableFuture<MembershipView> members() {
         return future(CallKind.MEMBERS, 0, NOTHING).thenApply(reply -> new MembershipView(
                 Configuration.decode(new UnsafeBuffer(reply.bytes()), 0, reply.bytes().length),
@@ -218,9 +221,9 @@ public final class QuorateClient implements AutoCloseable {
     }
 
     /**
-     * Has a member that answers found the cluster without the silent ones, as {@link
-     * RaftNode#found} does. <b>They must never have held data of this cluster.</b> A refusal ends
-     * the call as {@link Outcome#REFUSED}, with the reason.
+     * Asks a reachable member to found the cluster without the members that do not answer, as
+     * {@link RaftNode#found} does. <b>Those members must never have held data of this cluster.</b>
+     * A refusal ends the call as {@link Outcome#REFUSED}, with the reason.
      */
     public CompletableFuture<Reply> found() {
         // The order is never resent, so a request that is finds the member first.
@@ -242,7 +245,7 @@ public final class QuorateClient implements AutoCloseable {
     }
 
     /**
-     * Asks the member that this client is connected to for a snapshot.
+     * Asks the member that this client is connected to to take a snapshot.
      *
      * @return a reply whose index is the last entry that the snapshot will cover at least; the
      *         status tells when it is complete
@@ -287,12 +290,15 @@ public final class QuorateClient implements AutoCloseable {
         return agent.future(kind, level, body);
     }
 
-    /** The silence after which it asks another member, as the builder has set it. */
+    /**
+     * Returns how long the client waits for a reply before it asks another member, as set by the
+     * builder.
+     */
     public Duration responseTimeout() {
         return responseTimeout;
     }
 
-    /** Counts attempts, retries and refusals so far. */
+    /** Returns the counts of attempts, retries and refusals so far. */
     public ClientEffort effort() {
         return agent.effort();
     }
@@ -308,8 +314,8 @@ public final class QuorateClient implements AutoCloseable {
     }
 
     /**
-     * Waits for a message, a millisecond at most, unless {@link #doWork} has just done something.
-     * For the thread that runs it.
+     * Waits up to a millisecond for a message, unless {@link #doWork} has just done some work. Call
+     * it on the thread that runs the client.
      *
      * @param workCount what {@link #doWork} has returned
      */
@@ -318,8 +324,8 @@ public final class QuorateClient implements AutoCloseable {
     }
 
     /**
-     * Sets what ends another wait of an inline client's owner than {@link #idle}. It runs on the
-     * thread that has made a call.
+     * Sets the action that wakes an inline client's thread if that thread waits elsewhere than in
+     * {@link #idle}. The action runs on the thread that has made a call.
      */
     public void wakeBy(final Runnable next) {
         agent.wakeBy(next);

@@ -21,8 +21,8 @@ final class ReplyFuture<T> extends CompletableFuture<T> {
     }
 
     /**
-     * Completes it on that executor; on this thread if the executor refuses, as one does that was
-     * shut down.
+     * Completes this future on the executor, or on the calling thread if the executor rejects the
+     * task, as after a shutdown.
      *
      * @param failure null for a success
      */

@@ -33,7 +33,7 @@ final class ReplyTimes {
         }
     }
 
-    /** Gives the target its full time again. */
+    /** Restarts the reply timeout of the target member. */
     void restart(final long nowNs) {
         anyNs = nowNs;
     }
@@ -43,7 +43,10 @@ final class ReplyTimes {
         return nowNs - anyNs > limitNs && isAnyOverdue(nowNs);
     }
 
-    /** Whether requests of either kind have waited too long without a reply of their kind. */
+    /**
+     * Whether session requests or sessionless requests are overdue, with no recent reply to a
+     * request of the same kind.
+     */
     boolean isAnyOverdue(final long nowNs) {
         return nowNs - ofSessionNs > limitNs
                 && (session.isOverdue(nowNs, limitNs) || window.isOverdue(nowNs, limitNs))

@@ -28,7 +28,10 @@ final class RetryDelay {
         return nowNs - untilNs >= 0;
     }
 
-    /** Starts a delay after that refusal, unless one is running: a window is refused at once. */
+    /**
+     * Starts a delay after a refusal, unless one is running: all commands of a window are refused
+     * together.
+     */
     void begin(final long nowNs, final Outcome refusal) {
         if (!isOver(nowNs)) {
             return;

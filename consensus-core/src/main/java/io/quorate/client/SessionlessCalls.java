@@ -56,7 +56,9 @@ final class SessionlessCalls {
                 .allMatch(call -> call.kind == ClientRequest.READ);
     }
 
-    /** Sends the queued calls to that member until it takes no more; returns how many it sent. */
+    /**
+     * Sends queued calls to {@code target} until one is not accepted; returns how many were sent.
+     */
     int sendDue(final int target, final long nowNs) {
         int sent = 0;
         while (!due.isEmpty() && send(target, due.peek(), nowNs)) {
@@ -97,7 +99,10 @@ final class SessionlessCalls {
         return false;
     }
 
-    /** Whether to resend the call after that reply: not a change that may have happened. */
+    /**
+     * Whether to resend the call after that outcome. A change that may have taken effect is never
+     * resent.
+     */
     private static boolean isRetried(final Call call, final Outcome outcome) {
         return switch (outcome) {
             case NOT_LEADER, BACK_PRESSURED, OVERLOADED -> true;
@@ -119,7 +124,10 @@ final class SessionlessCalls {
                 || call.kind == ClientRequest.BACKUP;
     }
 
-    /** Queues again what was sent, as another member is asked now. Changes end as in doubt. */
+    /**
+     * Queues the sent calls again for a new target member. Calls that change something end with an
+     * unknown outcome instead.
+     */
     void resendAll() {
         resendRepeatable();
         if (!unanswered.isEmpty()) {
@@ -129,7 +137,7 @@ final class SessionlessCalls {
         }
     }
 
-    /** Queues again what was sent and may be executed twice. */
+    /** Queues again the sent calls that are safe to execute twice. */
     void resendRepeatable() {
         if (unanswered.isEmpty()) {
             return;                      // most often, and a failover waits for what follows
@@ -139,7 +147,10 @@ final class SessionlessCalls {
         unanswered.values().removeIf(SessionlessCalls::isRepeatable);
     }
 
-    /** Whether a read or status request waits for longer than that. Changes may take any time. */
+    /**
+     * Whether a read or status request has waited longer than {@code limitNs}. Changes have no such
+     * limit.
+     */
     boolean isOverdue(final long nowNs, final long limitNs) {
         for (final Call call : unanswered.values()) {
             if (isRepeatable(call) && nowNs - call.sentNs > limitNs) {

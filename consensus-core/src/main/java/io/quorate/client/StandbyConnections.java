@@ -52,17 +52,22 @@ final class StandbyConnections {
                 .body(NOTHING, 0, 0);
     }
 
-    /** Whether a reply answers one of these requests, and so no call. */
+    /**
+     * Whether a reply answers one of this object's requests for the members, rather than a call.
+     */
     static boolean isReply(final ClientReply reply) {
         return reply.correlation() == CORRELATION;
     }
 
-    /** Asks all members soon, though not while a failover needs the processor. */
+    /** Schedules a request to all members soon, but not while a failover needs the processor. */
     void askSoon() {
         isRoundWanted = true;
     }
 
-    /** Asks the members that are due. Call it after every poll, once the cluster is known. */
+    /**
+     * Sends the requests for the member list that are due. Call it after every poll, once the
+     * cluster is known.
+     */
     void tend(final long cluster) {
         if (++polls % POLLS_PER_LOOK != 0) {
             return;

@@ -36,7 +36,7 @@ final class TargetChooser {
         channel.forgetRestart(member);
     }
 
-    /** The target has answered. */
+    /** Records that the target has answered, which clears its failures. */
     void onAnswer() {
         dead.answered(target);
     }
@@ -55,12 +55,12 @@ final class TargetChooser {
         return dead.isMember(target) ? 0 : dead.nextAfter(0, nowNs);
     }
 
-    /** Whether to go to the leader that the target has named after it forwarded a command. */
+    /** Whether to switch to {@code leader}, which the target named after forwarding a command. */
     boolean isWorthFollowing(final int leader, final long nowNs) {
         return isOtherMember(leader) && !dead.isDead(leader, nowNs);
     }
 
-    /** Whether to go at once to the leader that the target has named in a refusal. */
+    /** Whether to switch at once to {@code leader}, which the target named in a refusal. */
     boolean isWorthTrying(final int leader, final long nowNs) {
         return isOtherMember(leader) && !dead.hasJustFailed(leader, nowNs, responseNs);
     }
@@ -74,13 +74,13 @@ final class TargetChooser {
         return dead.nextAfterRefusal(target, nowNs);
     }
 
-    /** The member to ask after the target has gone or fallen silent. */
+    /** Marks the target as failed, as it is gone or silent, and returns the member to ask next. */
     int afterFailure(final long nowNs) {
         dead.failed(target, nowNs);
         return dead.nextAfter(target, nowNs);
     }
 
-    /** Whether the target has failed lately, too, as all members have. */
+    /** Whether all members have failed lately, which is so if even the chosen target has. */
     boolean haveAllFailed(final long nowNs) {
         return dead.isDead(target, nowNs);
     }

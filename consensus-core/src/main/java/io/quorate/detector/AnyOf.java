@@ -52,7 +52,9 @@ public final class AnyOf extends DetectorBase {
         return detectors[(int) Math.floorMod(check, (long) detectors.length)];
     }
 
-    /** Asks every detector, as each call also runs its checks. */
+    /**
+     * Whether any detector suspects the peer. Asks all of them, as the call also runs their checks.
+     */
     @Override
     boolean isOverdue(final long nowNs) {
         boolean isOverdue = false;

@@ -59,7 +59,7 @@ abstract class DetectorBase implements FailureDetector {
     /** Forgets all that is known of the peer. */
     abstract void reset(long nowNs);
 
-    /** The peer has sent entries or a heartbeat. */
+    /** Records that the peer has sent entries or a heartbeat. */
     abstract void messageReceived(long nowNs);
 
     /** Whether the peer has been silent for too long, or has failed too many checks. */
@@ -68,12 +68,14 @@ abstract class DetectorBase implements FailureDetector {
     /** When to call {@link #isOverdue} next. */
     abstract long nextDueNs();
 
-    /** The peer has answered a check; false if the check is not the open one. */
+    /** Records the peer's answer to a check; returns false if that check is not the pending one. */
     boolean checkAnswered(final long check, final long nowNs) {
         return false;
     }
 
-    /** The peer has rejected a check; false if the check is not the open one. */
+    /**
+     * Records that the peer rejected a check; returns false if that check is not the pending one.
+     */
     boolean checkRejected(final long check, final long nowNs) {
         return false;
     }

@@ -27,8 +27,8 @@ public enum DetectorKind {
     }
 
     /**
-     * Reads one detector or several of which any may suspect: {@code phi}, {@code any(phi,rtt)}, or
-     * {@code any(phi+rtt)} where a comma separates values.
+     * Parses one detector, such as {@code phi}, or a combination that suspects when any of its
+     * parts does: {@code any(phi,rtt)}. Where a comma separates values, write {@code any(phi+rtt)}.
      *
      * @throws IllegalArgumentException whose message continues a sentence that starts with the text
      */

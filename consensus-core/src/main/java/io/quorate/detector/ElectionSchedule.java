@@ -9,7 +9,10 @@ import io.quorate.Internal;
  */
 @Internal
 public interface ElectionSchedule {
-    /** How long to wait after the leader is suspected, in nanoseconds. */
+    /**
+     * Returns how long to wait between suspecting the leader and starting an election, in
+     * nanoseconds.
+     */
     long standDelayNs();
 
     /**

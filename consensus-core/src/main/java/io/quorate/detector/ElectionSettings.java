@@ -51,7 +51,7 @@ public record ElectionSettings(Kind kind, long initialNs, long backOffNs, long m
         }
     }
 
-    /** The number of elections after which the limit is at its highest. */
+    /** Returns the number of elections after which the back-off reaches its maximum. */
     long roundsToMax() {
         return backOffNs == 0 ? 0 : (maxNs - initialNs + backOffNs - 1) / backOffNs;
     }

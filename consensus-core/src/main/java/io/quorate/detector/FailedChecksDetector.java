@@ -26,7 +26,7 @@ abstract class FailedChecksDetector extends DetectorBase {
         timer.restart(nowNs);
     }
 
-    /** Ignores messages: they do not prove that the peer receives, too. */
+    /** Does nothing: a message from the peer does not prove that the peer can also receive. */
     @Override
     final void messageReceived(final long nowNs) {
     }

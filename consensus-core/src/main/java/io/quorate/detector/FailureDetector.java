@@ -23,27 +23,27 @@ public interface FailureDetector {
     /** Starts to watch a peer of which nothing is known yet. */
     void restart(long nowNs);
 
-    /** The peer has sent entries or a heartbeat. */
+    /** Records that the peer has sent entries or a heartbeat. */
     void onHeard(long nowNs);
 
     /**
-     * The peer has answered a check and is healthy.
+     * Records that the peer has answered a check and is healthy.
      *
      * @return false if the check is not the open one, so that the answer is ignored
      */
     boolean onCheckAnswered(long check, long nowNs);
 
     /**
-     * The peer has answered a check, but does not lead or does not know this member.
+     * Records that the peer has rejected a check: it does not lead, or does not know this member.
      *
      * @return false if the check is not the open one, so that the answer is ignored
      */
     boolean onCheckRejected(long check, long nowNs);
 
-    /** The connection to the peer has broken, or its process has ended. */
+    /** Records that the connection to the peer has broken, or that its process has ended. */
     void onConnectionLost(long nowNs);
 
-    /** The peer reports that it is not healthy enough to lead. */
+    /** Records that the peer reports itself too unhealthy to lead. */
     void onUnhealthy(long nowNs);
 
     /**
@@ -59,7 +59,7 @@ public interface FailureDetector {
         return NO_CHECK;
     }
 
-    /** The due check has been sent. */
+    /** Records that the due check has been sent. */
     default void checkSent() {
     }
 }

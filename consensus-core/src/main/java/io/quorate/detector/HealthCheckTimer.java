@@ -50,7 +50,7 @@ final class HealthCheckTimer {
         return false;
     }
 
-    /** Ends the open check; false if the answered one is another. */
+    /** Ends the pending check if its number is {@code check}; returns whether it did. */
     boolean answered(final long check, final long nowNs) {
         final boolean isThis = isOpen && !isUnsent && check == number;
         if (isThis) {

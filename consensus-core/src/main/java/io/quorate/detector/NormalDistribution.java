@@ -10,8 +10,8 @@ final class NormalDistribution {
     }
 
     /**
-     * The number of standard deviations above the mean that are exceeded with a probability of
-     * 10^-phi; phi is 1 to 16.
+     * Returns how many standard deviations above the mean are exceeded with a probability of
+     * 10^-phi; {@code phi} is 1 to 16.
      */
     static double deviationsOf(final double phi) {
         double low = 1;
@@ -28,8 +28,8 @@ final class NormalDistribution {
     }
 
     /**
-     * The negative decimal logarithm of the probability of exceeding that many deviations, 1 or
-     * more (Laplace's approximation).
+     * Returns -log10 of the probability of exceeding the mean by {@code deviations} standard
+     * deviations, 1 or more (Laplace's approximation).
      */
     static double phi(final double deviations) {
         double fraction = deviations;

@@ -42,7 +42,9 @@ public record KeyPage(List<byte[]> keys, boolean hasMore) {
         return new KeyPage(keys, reply[1] != 0);
     }
 
-    /** Writes the first of these keys that have a prefix; returns the length of the reply. */
+    /**
+     * Writes a page of the {@code keys} that start with {@code prefix}; returns the reply's length.
+     */
     static int write(final Iterable<StoredKey> keys, final StoredKey prefix,
             final MutableDirectBuffer reply) {
         int at = HEAD_LENGTH;

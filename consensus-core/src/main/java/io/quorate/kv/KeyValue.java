@@ -104,22 +104,22 @@ public final class KeyValue {
         return command(LIST, 0, prefix, after, NOTHING);
     }
 
-    /** {@link #get(byte[])} of a text in UTF-8. */
+    /** Like {@link #get(byte[])}, with the key encoded in UTF-8. */
     public static byte[] get(final String key) {
         return get(bytes(key));
     }
 
-    /** {@link #put(byte[], byte[])} of texts in UTF-8. */
+    /** Like {@link #put(byte[], byte[])}, with key and value encoded in UTF-8. */
     public static byte[] put(final String key, final String value) {
         return put(bytes(key), bytes(value));
     }
 
-    /** {@link #cas(byte[], byte[], byte[])} of texts in UTF-8. */
+    /** Like {@link #cas(byte[], byte[], byte[])}, with key and values encoded in UTF-8. */
     public static byte[] cas(final String key, final String expected, final String value) {
         return cas(bytes(key), expected == null ? null : bytes(expected), bytes(value));
     }
 
-    /** {@link #delete(byte[])} of a text in UTF-8. */
+    /** Like {@link #delete(byte[])}, with the key encoded in UTF-8. */
     public static byte[] delete(final String key) {
         return delete(bytes(key));
     }
@@ -181,7 +181,10 @@ public final class KeyValue {
 
     // ---- the machine's side ---------------------------------------------------------------------
 
-    /** Total check, for keys below 32 KiB and no list: what follows reads nothing beyond it. */
+    /**
+     * Whether a command is well formed, so that later reads stay within it. Accepts only keys below
+     * 32 KiB, and no list query.
+     */
     static boolean isSound(final DirectBuffer command, final int at, final int length) {
         if (length < HEAD_LENGTH) {
             return false;
@@ -237,7 +240,7 @@ public final class KeyValue {
 
     // ---- the client's side ----------------------------------------------------------------------
 
-    /** What a reply says. */
+    /** Returns the status of a reply. */
     public static Status status(final byte[] reply) {
         return Status.VALUES[reply[0]];
     }

@@ -126,7 +126,7 @@ public final class KeyValueMachine implements StateMachine {
                 KeyValue.keyLength(query, offset)), reply);
     }
 
-    /** The store as it is now: a page that is written meanwhile is copied first. */
+    /** Returns a copy-on-write view of the store: a page is copied before it is changed. */
     @Override
     public SnapshotView snapshot() {
         return new KeyValueSnapshot(table);

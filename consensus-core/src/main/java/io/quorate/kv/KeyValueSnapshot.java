@@ -26,7 +26,7 @@ final class KeyValueSnapshot implements SnapshotView {
     /** Takes the entries of a record. */
     @FunctionalInterface
     interface EntryHandler {
-        /** The key begins at that offset, and its value follows it. */
+        /** Receives one entry: the key starts at offset {@code key}, and the value follows it. */
         void onEntry(DirectBuffer record, int key, int keyLength, int valueLength);
     }
 

@@ -40,10 +40,13 @@ public final class KeyValueStore
 
     /** Learns of each change that a command makes, within that command. */
     public interface Listener {
-        /** A key got a value, which follows it in the buffer. Both are valid only in the call. */
+        /**
+         * Called when a key gets a value, which follows the key in the buffer. Both are valid only
+         * during the call.
+         */
         void onPut(DirectBuffer buffer, int keyOffset, int keyLength, int valueLength);
 
-        /** A key was removed. It is valid only in the call. */
+        /** Called when a key is removed. The key's bytes are valid only during the call. */
         void onDelete(DirectBuffer buffer, int keyOffset, int keyLength);
     }
 
@@ -154,14 +157,15 @@ public final class KeyValueStore
         };
     }
 
-    /** The keys behind {@link #after}, from {@link #prefix} on. */
+    /** Returns the keys that sort after {@link #after} and not before {@link #prefix}. */
     private Iterable<StoredKey> keysFromPrefix() {
         return after.compareTo(prefix) < 0 ? table.keys().tailSet(prefix, true)
                 : table.keys().tailSet(after, false);
     }
 
     /**
-     * Shows copies of the keys that have a prefix, and of their values, in order.
+     * Passes copies of the keys that start with {@code keyPrefix} and sort after {@code afterKey},
+     * and of their values, to the visitor in order.
      *
      * @param afterKey the key to begin behind; empty to begin with the first
      * @param visitor  returns whether to go on; it must not change the store
@@ -190,7 +194,10 @@ public final class KeyValueStore
         return table.size();
     }
 
-    /** For each key its length and 160 bytes, and 128 bytes for each 124 of its value. */
+    /**
+     * Returns the bytes in use: each key counts its length plus 160, and each value 128 for every
+     * 124 bytes.
+     */
     @Override
     public long usedBytes() {
         return table.usedBytes();

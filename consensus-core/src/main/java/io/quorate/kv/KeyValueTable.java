@@ -51,7 +51,10 @@ final class KeyValueTable {
 
     // ---- to be asked ----------------------------------------------------------------------------
 
-    /** The slot of that key, or the empty one where it would go, as {@code -1 - slot}. */
+    /**
+     * Returns the key's slot. If the key is absent, returns {@code -1 - slot} for the empty slot
+     * where it would go.
+     */
     int find(final DirectBuffer key, final int offset, final int length) {
         final long mark = mark(key, offset, length);
         int slot = (int) mark & mask;
@@ -66,7 +69,7 @@ final class KeyValueTable {
         return -1 - slot;
     }
 
-    /** A word that is compared first, to tell most keys apart quickly. */
+    /** Returns the key's fingerprint, which is compared first to tell most keys apart quickly. */
     private static long mark(final DirectBuffer key, final int offset, final int length) {
         long hash = length;
         int at = 0;
@@ -161,7 +164,7 @@ final class KeyValueTable {
         page.putBytes(at(slot) + HEAD + keyLength(slot), source, offset, length);
     }
 
-    /** Empties a slot, and moves up what had to pass it by. */
+    /** Empties a slot, and moves back the later entries whose probes had passed over it. */
     void remove(final int slot) {
         int gap = slot;
         int next = slot + 1 & mask;
@@ -192,7 +195,7 @@ final class KeyValueTable {
         return (slot & (1 << pageShift) - 1) << slotShift;
     }
 
-    /** The page of that slot, as no view sees it. */
+    /** Returns the slot's page for writing, copying it first if a snapshot view shares it. */
     private UnsafeBuffer writable(final int slot) {
         final int index = slot >>> pageShift;
         final UnsafeBuffer page = pages[index];
@@ -219,7 +222,10 @@ final class KeyValueTable {
 
     // ---- for a snapshot -------------------------------------------------------------------------
 
-    /** The pages as they are now; they stay so until {@link #thaw}. One view at a time. */
+    /**
+     * Returns the current pages, which stay unchanged until {@link #thaw}. Only one view may be
+     * open.
+     */
     UnsafeBuffer[] freeze() {
         if (frozen != null) {
             throw new IllegalStateException("a view of this store is open already; close it first");
@@ -257,7 +263,7 @@ final class KeyValueTable {
         return slotBytes;
     }
 
-    /** Bytes of the key and of the value in a slot that begins there; 0 if it is empty. */
+    /** Returns the length of key plus value in the slot at offset {@code at}; 0 if it is empty. */
     static int contentLength(final DirectBuffer page, final int at) {
         final int keyLength = keyLength(page, at);
         return keyLength == 0 ? 0 : keyLength + page.getInt(at + VALUE_LENGTH);

@@ -87,7 +87,7 @@ final class SortedTable {
         return usedBytes;
     }
 
-    /** The table as it is now. One view at a time. */
+    /** Returns a snapshot view of the table as it is now. Only one view may be open. */
     SnapshotView snapshot() {
         if (view != null) {
             throw new IllegalStateException("a view of this store is open already; close it first");

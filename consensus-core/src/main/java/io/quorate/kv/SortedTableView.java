@@ -37,7 +37,10 @@ final class SortedTableView implements SnapshotView {
         last = keys.isEmpty() ? passed : keys.last();
     }
 
-    /** Takes over the value of a key that is about to change; false if the view needs none. */
+    /**
+     * Keeps the old value of a key that is about to change; returns false if the view does not need
+     * it.
+     */
     boolean keepIfUnwritten(final StoredKey key) {
         return key.epoch <= epoch && key.compareTo(passed) > 0 && kept.add(new StoredKey(key));
     }

@@ -33,7 +33,7 @@ final class StoredKey implements Comparable<StoredKey> {
         valueLength = other.valueLength;
     }
 
-    /** Makes this object another key, for a search. It must be in no collection. */
+    /** Overwrites this key with other bytes, for a lookup. The key must not be in a collection. */
     StoredKey set(final DirectBuffer source, final int offset, final int keyLength) {
         if (bytes.length < keyLength) {
             bytes = new byte[keyLength];

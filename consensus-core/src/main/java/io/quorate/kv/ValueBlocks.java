@@ -63,7 +63,10 @@ final class ValueBlocks {
         return blocksFor(length) == blocksFor(otherLength);
     }
 
-    /** Copies a value into the chain of one that {@linkplain #takeAsMuch takes as much}. */
+    /**
+     * Overwrites the chain at {@code first} with a value that
+     * {@linkplain #takeAsMuch needs the same number of blocks}.
+     */
     void overwrite(final int first, final DirectBuffer value, final int offset, final int length) {
         int block = first;
         for (int done = 0; done < length; done += DATA_BYTES) {

@@ -14,7 +14,10 @@ public final class BareMetal {
     private BareMetal() {
     }
 
-    /** Whether the host whose files are below that root is known to be no virtual machine. */
+    /**
+     * Whether the host is known not to be a virtual machine, judging by the files under
+     * {@code root}.
+     */
     public static boolean isProven(final Path root) {
         try {
             final List<String> flags = Files

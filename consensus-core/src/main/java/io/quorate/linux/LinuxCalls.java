@@ -67,8 +67,8 @@ public final class LinuxCalls {
     }
 
     /**
-     * Calls the functions that take descriptors so often that later calls load no class. All fail
-     * and change nothing: there is no descriptor -1, and no range from 1 to 0.
+     * Warms up the functions that take descriptors, so that later calls load no class. All these
+     * calls fail and change nothing: there is no descriptor -1, and no range from 1 to 0.
      */
     public void rehearse() {
         for (int i = 0; i < REHEARSALS; i++) {
@@ -106,12 +106,12 @@ public final class LinuxCalls {
         return call(read, descriptor, address, length, 0);
     }
 
-    /** Never waits. */
+    /** Reads from a socket into native memory at {@code address}, without blocking. */
     public int receive(final int socket, final long address, final int length) {
         return call(recv, socket, address, length, MSG_DONTWAIT);
     }
 
-    /** Never waits. */
+    /** Writes to a socket from native memory at {@code address}, without blocking. */
     public int send(final int socket, final long address, final int length) {
         return call(send, socket, address, length, MSG_DONTWAIT | MSG_NOSIGNAL);
     }
@@ -122,7 +122,7 @@ public final class LinuxCalls {
     }
 
     /**
-     * Gives a thread that nice value: the higher, the later it runs if others want to.
+     * Sets a thread's nice value: the higher the value, the lower its priority.
      *
      * @param thread its id; 0 for the calling thread
      */
@@ -136,8 +136,8 @@ public final class LinuxCalls {
     }
 
     /**
-     * Gives the calling thread a descriptor table of its own, a copy without the descriptors from
-     * the first on. Other threads keep theirs. If it fails, nothing is closed.
+     * Gives the calling thread a private copy of the descriptor table, with only the descriptors
+     * below {@code first}. Other threads keep theirs. If it fails, nothing is closed.
      */
     public int unshareBelow(final int first) {
         return mayCloseRange ? call(syscall, CLOSE_RANGE, first, -1, CLOSE_RANGE_UNSHARE) : -1;

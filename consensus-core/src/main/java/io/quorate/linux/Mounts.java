@@ -35,7 +35,7 @@ public final class Mounts {
                 .forEach(line -> mounts.add(new Mount(unescape(line.group(1)), line.group(2))));
     }
 
-    /** Reads the present mounts; there are none on a host that does not tell them. */
+    /** Reads the current mounts; the result is empty if the host does not list them. */
     public static Mounts read() {
         try {
             return new Mounts(new String(Files.readAllBytes(MOUNT_INFO), StandardCharsets.UTF_8));

@@ -29,7 +29,10 @@ final class ConnectionOutage {
         this.peer = peer;
     }
 
-    /** The connection has ended, by a FIN or by an error. */
+    /**
+     * Starts an outage: the connection has ended, by a FIN if {@code isEndOfStream}, else by an
+     * error.
+     */
     ConnectionOutage begin(final boolean isEndOfStream) {
         wasClosedInOrder = isEndOfStream;
         return this;
@@ -39,7 +42,9 @@ final class ConnectionOutage {
         return peer;
     }
 
-    /** A connection to that address was refused; returns whether that proves the peer's end. */
+    /**
+     * Records a refused connection; returns whether it proves that the peer's process has ended.
+     */
     boolean onRefused(final String address) {
         if (isDisproved && ++disprovedRefusals == REFUSALS_BEFORE_WARNING) {
             System.getLogger("io.quorate.node").log(Level.WARNING, "member " + peer + " is alive,"
@@ -51,8 +56,8 @@ final class ConnectionOutage {
     }
 
     /**
-     * Returns whether to report the loss in the poll of that number. Refusals that have queued up
-     * make one report, as messages may have queued up beside them.
+     * Returns whether to report the peer as lost in poll number {@code poll}. Refusals that have
+     * queued up make one report, as the peer's messages may have queued up too.
      */
     boolean report(final long poll) {
         if (isDisproved || poll == lastPoll) {
@@ -63,7 +68,10 @@ final class ConnectionOutage {
         return true;
     }
 
-    /** A message of the peer has arrived; returns whether the refusals are disproved. */
+    /**
+     * Records a message from the peer; returns whether the peer is proven alive despite the
+     * refusals.
+     */
     boolean onHeard() {
         if (reports == REPORTS_BEFORE_DISPROOF && !isDisproved) {
             isDisproved = true;

@@ -24,7 +24,10 @@ record Handshake(long clusterId, int member, int incarnation) {
         return encode(LinkNumbers.NONE, buffer());
     }
 
-    /** Writes it with that number, or as version 1 if there is none. Allocates nothing. */
+    /**
+     * Writes this handshake with {@code number}, or as version 1 if there is no number. Allocates
+     * nothing.
+     */
     ByteBuffer encode(final long number, final ByteBuffer buffer) {
         final boolean hasNumber = number != LinkNumbers.NONE;
         return buffer.clear().putLong(hasNumber ? MAGIC_WITH_NUMBER : MAGIC)
@@ -36,7 +39,10 @@ record Handshake(long clusterId, int member, int incarnation) {
         return ByteBuffer.allocate(LENGTH).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Whether a message of version 1 and that cluster is at that offset. Allocates nothing. */
+    /**
+     * Whether the buffer holds a version 1 handshake of this cluster at {@code offset}. Allocates
+     * nothing.
+     */
     static boolean isOf(final long clusterId, final ByteBuffer buffer, final int offset) {
         return buffer.getLong(offset) == MAGIC && buffer.getLong(offset + 8) == clusterId;
     }
@@ -58,7 +64,8 @@ record Handshake(long clusterId, int member, int incarnation) {
     }
 
     /**
-     * Decodes a full buffer; null unless it shows that number or, if there is none, that cluster.
+     * Decodes a full buffer; returns null unless the handshake carries {@code number} or, if no
+     * number is expected, {@code clusterId}.
      */
     static Handshake decode(final ByteBuffer full, final long clusterId, final long number) {
         final boolean isExpected = number == LinkNumbers.NONE ? isOf(clusterId, full, 0)

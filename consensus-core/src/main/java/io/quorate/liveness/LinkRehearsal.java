@@ -38,7 +38,7 @@ public final class LinkRehearsal {
     }
 
     /**
-     * Loses that many connections.
+     * Opens and loses {@code rounds} connections, to warm up the code that handles a loss.
      *
      * @return how many of them were noticed; fewer if this host is short of sockets or very busy
      */
@@ -91,7 +91,7 @@ public final class LinkRehearsal {
         return accepted != null;
     }
 
-    /** Runs the link until something is so, but not for long. */
+    /** Runs the link until {@code isSo} is true or a short timeout expires. */
     private void await(final PeerLink link, final BooleanSupplier isSo) throws IOException {
         final long deadlineNs = System.nanoTime() + WAIT_NS;
         while (!isSo.getAsBoolean() && System.nanoTime() - deadlineNs < 0) {

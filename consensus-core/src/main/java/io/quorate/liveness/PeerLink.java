@@ -95,7 +95,7 @@ final class PeerLink {
     }
 
     /**
-     * A message of the peer has arrived; see {@link ConnectionOutage#onHeard}. Any thread may call
+     * Records a message from the peer; see {@link ConnectionOutage#onHeard}. Any thread may call
      * it.
      */
     boolean onHeard() {
@@ -103,7 +103,10 @@ final class PeerLink {
         return current != null && current.onHeard();
     }
 
-    /** Connects or gives up if it is time; returns the nanoseconds until the next call. */
+    /**
+     * Starts a connection attempt or times one out, if due; returns the nanoseconds until the next
+     * call.
+     */
     long connectIfDue(final long nowNs) {
         if (state != State.UP && nowNs - dueNs >= 0) {
             if (state == State.DOWN) {
@@ -193,8 +196,9 @@ final class PeerLink {
     }
 
     /**
-     * The JDK has one exception for a refusal and for the kernel's timeout, and its text is in the
-     * user's language. The time tells them apart: the kernel waits longer than this class does.
+     * Handles a failure of the connection. The JDK throws the same exception for a refusal and for
+     * the kernel's timeout, with a localized text. The elapsed time tells them apart: the kernel
+     * waits longer than this class does.
      */
     private void failed(final Exception reason, final long nowNs) {
         final boolean isRefused = reason instanceof ConnectException && nowNs - dueNs < 0;

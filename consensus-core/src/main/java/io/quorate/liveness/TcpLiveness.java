@@ -69,14 +69,14 @@ public final class TcpLiveness implements Liveness {
         thread.setDaemon(true);
     }
 
-    /** Opens it with {@code isUnshared}. */
+    /** Opens the links of a member, with {@code isUnshared} set to true. */
     public static TcpLiveness open(final long clusterId, final int member, final int incarnation,
             final String address) {
         return open(clusterId, member, incarnation, address, true);
     }
 
     /**
-     * Listens at that address, for those who watch this process, and starts to watch peers.
+     * Listens at {@code address} for processes that watch this one, and starts to watch peers.
      *
      * @param incarnation the process incarnation; different for each start
      * @param isUnshared  whether to end these connections at once when this process is killed,
@@ -153,7 +153,10 @@ public final class TcpLiveness implements Liveness {
         return count;
     }
 
-    /** Any thread may call it. */
+    /**
+     * Records a message from the peer; returns whether the peer is proven alive despite refused
+     * connections. Any thread may call it.
+     */
     @Override
     public boolean onHeard(final int peer) {
         final PeerLink link = linkTo(peer);
@@ -176,7 +179,7 @@ public final class TcpLiveness implements Liveness {
         selector.wakeup();
     }
 
-    /** Any thread may call it. */
+    /** Whether the connection to the peer is open. Any thread may call it. */
     @Override
     public boolean isWatching(final int peer) {
         final PeerLink link = linkTo(peer);

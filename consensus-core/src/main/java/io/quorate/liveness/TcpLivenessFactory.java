@@ -35,7 +35,10 @@ public final class TcpLivenessFactory implements LivenessFactory {
                 settings.keyring(), listenAddress(address, settings), isUnshared);
     }
 
-    /** All addresses of this host, if its name means loopback here and another one elsewhere. */
+    /**
+     * Returns the address to listen at: the wildcard address if the host's name resolves to
+     * loopback here but not on other hosts.
+     */
     private static String listenAddress(final String address, final Settings settings) {
         final String host = LoopbackNames.hostOf(address);
         try {

@@ -47,7 +47,7 @@ final class WatcherConnections {
         }
     }
 
-    /** Reads the handshake; whatever comes after it ends the connection. */
+    /** Reads a watcher's handshake; any further input ends the connection. */
     void onReady(final Watcher watcher) {
         final ByteBuffer received = watcher.received();
         try {
@@ -69,7 +69,10 @@ final class WatcherConnections {
         }
     }
 
-    /** Closes what may not stay; returns the nanoseconds until the next call. */
+    /**
+     * Closes connections that were silent too long or whose key was withdrawn; returns the
+     * nanoseconds until the next call.
+     */
     long closeOverdue(final long nowNs) {
         final int waitMs = places.closeOverdue(nowNs);
         return waitMs < 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(waitMs);

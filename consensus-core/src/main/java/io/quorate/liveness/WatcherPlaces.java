@@ -46,12 +46,12 @@ final class WatcherPlaces {
         numbers.answerTo(Handshake.CLIENT, LinkNumbers.NONE);    // links the call
     }
 
-    /** The number of places ever used; all higher ones are free. */
+    /** Returns the number of slots ever used; all higher slots are free. */
     int count() {
         return count;
     }
 
-    /** Finds a place for a new connection; {@link #NONE} if all are held by watchers. */
+    /** Returns a slot for a new connection; {@link #NONE} if watchers hold all slots. */
     int take(final long nowNs) {
         int place = 0;
         while (place < count && watchers[place] != FREE) {
@@ -143,7 +143,7 @@ final class WatcherPlaces {
         return waitMs == Integer.MAX_VALUE ? NONE : waitMs;
     }
 
-    /** Closes the connection at a place, if there is one. */
+    /** Closes the connection in slot {@code place}, if there is one. */
     void close(final int place) {
         if (watchers[place] != FREE) {
             watchers[place] = FREE;

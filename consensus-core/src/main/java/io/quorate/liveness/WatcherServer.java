@@ -115,10 +115,10 @@ final class WatcherServer {
     }
 
     /**
-     * Starts threads that only wait for the server's end. The last thread of a killed process frees
-     * its memory. These have a lower priority than the server's, so it is seldom the last: of 25
-     * kills it was in 4 without them and in none with them. With a nice value of 19 a process was
-     * gone after 500 ms on a busy host, and with 5 after 25.
+     * Starts idle threads that wait for the server's end, so that the server's thread is seldom the
+     * last of a killed process, which has to free the memory. They have a lower priority than the
+     * server. In 25 kills the server's thread was last 4 times without them, and never with them.
+     * On a busy host a process took 500 ms to end with a nice value of 19, and 25 ms with 5.
      */
     private void startLastThreads() {
         for (int i = 0; i < LAST_THREADS; i++) {
@@ -203,7 +203,7 @@ final class WatcherServer {
         }
     }
 
-    /** Returns false if accepting failed, for example as this process has too many open files. */
+    /** Accepts one connection; returns false if that failed, as with too many open files. */
     private boolean accept() {
         final int descriptor = linux.accept(descriptor(LISTENER));
         if (descriptor < 0) {
@@ -220,7 +220,7 @@ final class WatcherServer {
         return true;
     }
 
-    /** Reads the handshake; whatever comes after it ends the connection. */
+    /** Reads a watcher's handshake; any further input ends the connection. */
     private void onReady(final int watcher) {
         final int socket = descriptor(FIRST + watcher);
         final int offset = watcher * Handshake.LENGTH;

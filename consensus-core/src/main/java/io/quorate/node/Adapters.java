@@ -45,8 +45,9 @@ public final class Adapters {
     }
 
     /**
-     * Searches with the class loader of Quorate, then with the context class loader of the thread.
-     * The latter may know adapters of the application, or may not know Quorate at all.
+     * Finds the provider of {@code service} with that name, first with Quorate's class loader, then
+     * with the thread's context class loader. The latter may know adapters of the application, or
+     * may not know Quorate at all.
      */
     private static <F> F find(final Class<F> service, final Function<F, List<String>> names,
             final String key, final String name) {

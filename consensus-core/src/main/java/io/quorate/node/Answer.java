@@ -29,7 +29,7 @@ public final class Answer {
         return ring.wrapBytes(answers, at, reply);
     }
 
-    /** Makes this the answer of a node that has stopped. */
+    /** Sets this answer to an unknown outcome, for a request whose node has stopped. */
     void indeterminate(final int ofSlot) {
         slot = ofSlot;
         leaderId = 0;

@@ -28,7 +28,7 @@ public enum Breaker {
         this.trips = trips;
     }
 
-    /** Its name in the setting {@code breaker.NAME}. */
+    /** Returns the breaker's name in the setting {@code breaker.NAME}. */
     public String label() {
         return label;
     }
@@ -43,7 +43,7 @@ public enum Breaker {
         return trips;
     }
 
-    /** Its number in records, from 1 on. */
+    /** Returns the breaker's number in encoded records, starting at 1. */
     @SuppressWarnings("EnumOrdinal")
     int code() {
         return ordinal() + 1;

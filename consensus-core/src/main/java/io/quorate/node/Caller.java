@@ -34,8 +34,7 @@ public final class Caller implements AutoCloseable {
     }
 
     /**
-     * Asks the state machine and waits. Tries again while the node refuses the read for lack of
-     * room.
+     * Runs a query and waits for the reply. Retries while the node refuses it for lack of room.
      *
      * @param level   how current the answer must be
      * @param timeout after it the outcome is {@link Outcome#INDETERMINATE}: there was no answer

@@ -116,13 +116,16 @@ public final class ClusterConfig {
         return new ClusterConfig(copy);
     }
 
-    /** Begins the configuration of one member. Add what is its own, such as its directory. */
+    /**
+     * Returns a builder for member {@code id}. Add the member's own settings, such as its
+     * directory.
+     */
     public NodeConfigBuilder node(final int id) {
         return settings.copy().self(id);
     }
 
     /**
-     * What a client must know, in the form that {@code ShardedClient.connect} takes.
+     * Returns the client's settings, in the form that {@code ShardedClient.connect} takes.
      *
      * @throws ConfigException naming key and remedy
      */

@@ -29,7 +29,7 @@ public enum ClusterHealth {
         return raft.troubles().isDegraded() ? YELLOW : GREEN;
     }
 
-    /** Its meaning in words. */
+    /** Returns a sentence that explains this health state. */
     public String sentence() {
         return sentence;
     }

@@ -40,9 +40,9 @@ public record HealthLimits(long diskNs, long applyNs, long loopNs, long delayNs,
     }
 
     /**
-     * Limits that fit these election timeouts. Disk and state machine may be as slow as the longest
-     * one, as a longer delay costs more than an election. The duty cycle may be as late as the
-     * shortest one, after which other members would start an election anyway.
+     * Returns limits derived from the election timeouts. Disk and state machine may take up to the
+     * longest timeout, as a longer delay costs more than an election. The duty cycle may be late by
+     * up to the shortest timeout, after which other members would start an election anyway.
      */
     public static HealthLimits of(final long electionTimeoutNsMin,
             final long electionTimeoutNsMax) {

@@ -37,7 +37,10 @@ public final class HeapGauge {
                 : (long) (maxBytes / 100.0 * percent);
     }
 
-    /** A gauge of this JVM's heap, of which that many percent may be in use; 100 for all. */
+    /**
+     * Creates a gauge of this JVM's heap that allows {@code percent} of it to be used; 100 allows
+     * all.
+     */
     public static HeapGauge ofJvm(final int percent) {
         final Runtime jvm = Runtime.getRuntime();
         return new HeapGauge(() -> jvm.totalMemory() - jvm.freeMemory(), jvm.maxMemory(),

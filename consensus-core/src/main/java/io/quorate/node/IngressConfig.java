@@ -117,7 +117,10 @@ public record IngressConfig(int maxCommandLength, int maxReplyLength, int ringBy
                 stalenessNs, isForwarding, admission, entries, oldMaxReply);
     }
 
-    /** A copy with another longest reply to a command until the cluster is upgraded. */
+    /**
+     * Returns a copy that limits replies to commands to {@code bytes} until the cluster is
+     * upgraded.
+     */
     public IngressConfig withOldMaxReply(final int bytes) {
         return new IngressConfig(maxCommandLength, maxReplyLength, ringBytes, sessions,
                 stalenessNs, isForwarding, admission, held, bytes);
@@ -128,7 +131,7 @@ public record IngressConfig(int maxCommandLength, int maxReplyLength, int ringBy
         return isUpgraded ? maxReplyLength : oldMaxReply;
     }
 
-    /** Bytes of the longest payload of an entry that a request becomes. */
+    /** Returns the length in bytes of the longest entry payload that a request can produce. */
     int entryCapacity() {
         return Math.max(maxCommandLength + SessionEntry.HEAD_LENGTH, SessionEntry.OPEN_LENGTH);
     }

@@ -6,8 +6,8 @@ package io.quorate.node;
  */
 public interface LaunchListener {
     /**
-     * The node runs. Called once, by the thread that launched it, so other calls of the state
-     * machine may run at the same time.
+     * Called once the node runs, on the thread that launched it. Other calls of the state machine
+     * may therefore run at the same time.
      */
     void onLaunched(RaftNode node);
 }

@@ -67,7 +67,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Asks the state machine of the first member that runs.
+     * Runs a query on the first member that is running.
      *
      * @param level how current the answer must be
      * @return its outcome; that of the last attempt when the time is up
@@ -95,7 +95,10 @@ public final class LocalCluster implements AutoCloseable {
         return reply;
     }
 
-    /** The position of the next member that runs, from there on; any if none does. */
+    /**
+     * Returns the position of the first running member from {@code place} on, wrapping around; 0 if
+     * none runs.
+     */
     private int runningAt(final int place) {
         for (int i = 0; i < nodes.size(); i++) {
             final int next = (place + i) % nodes.size();

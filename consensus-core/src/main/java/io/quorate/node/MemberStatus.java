@@ -119,7 +119,7 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
         NodeCounter.DURABLE_INDEX, NodeCounter.COMMIT_INDEX, NodeCounter.APPLIED_INDEX,
         NodeCounter.SNAPSHOT_INDEX, NodeCounter.CONFIGURATION_INDEX};
 
-    /** Writes the status that a member tells. */
+    /** Encodes a member's status into {@code target}. */
     @SuppressWarnings("EnumOrdinal")
     @Internal
     public static void write(final MutableDirectBuffer target, final int id,

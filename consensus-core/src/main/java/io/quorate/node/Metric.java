@@ -47,7 +47,7 @@ public final class Metric {
         return name;
     }
 
-    /** Its unit, such as {@code bytes}; empty for a plain number. */
+    /** Returns the metric's unit, such as {@code bytes}; empty for a plain number. */
     public String unit() {
         return unit;
     }
@@ -57,7 +57,10 @@ public final class Metric {
         return description;
     }
 
-    /** What tells it from other metrics of this name and member: at most one entry. */
+    /**
+     * Returns the tag, if any, that distinguishes this metric from the member's others of the same
+     * name.
+     */
     public Map<String, String> tags() {
         return tags;
     }

@@ -88,23 +88,29 @@ public final class NodeAgent implements Agent {
         cycle.health.watchDisk(probe);
     }
 
-    /** Sets what watches the processes of the peers. Call it before the first cycle. */
+    /** Sets the links that watch the peers' processes. Call it before the first cycle. */
     public void watchProcesses(final Liveness links) {
         cycle.liveness = links;
         cycle.peerAddresses.watchProcesses(links);
     }
 
-    /** Sets the logger for what the duty cycle reports in words. It must not block. */
+    /** Sets the logger for the duty cycle's messages. The logger must not block. */
     public void reportTo(final BiConsumer<System.Logger.Level, String> logger) {
         cycle.apply.notices.sendTo(logger);
     }
 
-    /** Sets the heap whose use is limited. Call it before the first cycle; without it none is. */
+    /**
+     * Sets the gauge that limits heap use. Call it before the first cycle; without it there is no
+     * limit.
+     */
     public void watchHeap(final HeapGauge gauge) {
         cycle.pipeline.admission.watch(gauge);
     }
 
-    /** Checks the rights of requests from the first cycle on; the node closes the argument. */
+    /**
+     * Turns on the checks of access rights from the first cycle on. The node closes
+     * {@code security}.
+     */
     public void secure(final MemberSecurity security) {
         cycle.pipeline.guard.turnOn(security);
     }
@@ -138,12 +144,15 @@ public final class NodeAgent implements Agent {
         return cycle.explain();
     }
 
-    /** Any other thread: asks the node's thread; null if the node has stopped. */
+    /**
+     * Asks the node's thread for an explanation and waits; returns null if the node has stopped.
+     * For any other thread.
+     */
     Explanation askForExplanation() {
         return cycle.admin.explain().join();
     }
 
-    /** Stops for good with that reason, unless there is an earlier one. */
+    /** Stops the node permanently, and records {@code reason} unless it has failed before. */
     public void fail(final Throwable reason) {
         failure = failure == null ? reason : failure;
         stop();
@@ -230,12 +239,15 @@ public final class NodeAgent implements Agent {
         return cycle.idleWait.lengthNs();
     }
 
-    /** Sets what wakes the owner of an inline node. Call it before the first submitter is made. */
+    /**
+     * Sets the action that wakes the thread running an inline node. Call it before the first
+     * submitter is made.
+     */
     void wakeBy(final Runnable waker) {
         cycle.idleWait.wakeBy(waker, cycle.liveness);
     }
 
-    /** When the node has something to do even if no message comes, by its own clock. */
+    /** Returns the time, on the node's clock, at which work is due even if no message arrives. */
     public long nextDeadlineNs() {
         return cycle.nextDeadlineNs();
     }
@@ -245,7 +257,7 @@ public final class NodeAgent implements Agent {
         return cycle.raft;
     }
 
-    /** Any thread: what measures the node for its metrics. */
+    /** Returns the sampler that measures the node's metrics. Any thread may call it. */
     MetricsSampler sampler() {
         return cycle.apply.sampler;
     }

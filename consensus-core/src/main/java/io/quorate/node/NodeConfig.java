@@ -248,8 +248,8 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
     }
 
     /**
-     * Reads what a client must know of a cluster, from a node's file or from one without the keys
-     * of a node. Settings that concern a node alone are ignored.
+     * Reads a client's settings from a node's file, or from a file without node-specific keys.
+     * Settings that concern only a node are ignored.
      *
      * @throws ConfigException naming file, key and remedy
      */

@@ -185,7 +185,9 @@ public final class NodeConfigBuilder {
         return set(Settings.THREADING, threading.label());
     }
 
-    /** Sets keys and modes, in place of {@code security} and the keys below it. */
+    /**
+     * Sets the keyring and its modes, replacing the setting {@code security} and its sub-settings.
+     */
     public NodeConfigBuilder security(final Keyring keys) {
         keyring = keys;
         return this;

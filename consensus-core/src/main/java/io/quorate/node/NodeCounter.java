@@ -172,7 +172,7 @@ public enum NodeCounter {
         return label;
     }
 
-    /** Its position in this process. Other processes find it by its label. */
+    /** Returns the counter's position in this process. Other processes find it by its label. */
     @SuppressWarnings("EnumOrdinal")
     int id() {
         return ordinal();

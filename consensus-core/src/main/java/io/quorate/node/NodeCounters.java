@@ -55,7 +55,8 @@ public final class NodeCounters implements AutoCloseable {
     }
 
     /**
-     * Creates counters where storage may be in memory and has not locked the directory.
+     * Creates counters in that directory. Pass {@code isLockNeeded} to lock the directory if the
+     * storage has not, as when it is in memory.
      *
      * @throws io.quorate.port.StorageException if another member uses the directory
      */
@@ -125,7 +126,7 @@ public final class NodeCounters implements AutoCloseable {
         return values;
     }
 
-    /** The node's thread, once in a cycle: lets any thread see what has changed. */
+    /** Makes the changed values visible to all threads. The node's thread calls it once a cycle. */
     @Internal
     public void publish() {
         if (isFileDue) {

@@ -27,7 +27,10 @@ public final class NodeMetrics {
         fixed = MetricCatalog.of(counters, sampler);
     }
 
-    /** What tells this member from others in a process: {@code group}, then {@code member}. */
+    /**
+     * Returns the tags that identify this member within a process: {@code group}, then
+     * {@code member}.
+     */
     public Map<String, String> tags() {
         final Map<String, String> tags = new LinkedHashMap<>();
         tags.put("group", group);
@@ -35,7 +38,10 @@ public final class NodeMetrics {
         return tags;
     }
 
-    /** All metrics. Each stays the same object, and only those of followers come and go. */
+    /**
+     * Returns all metrics. The objects stay the same between calls; only the metrics of followers
+     * are added and removed.
+     */
     public List<Metric> list() {
         final List<Metric> all = new ArrayList<>(fixed);
         for (final int follower : sampler.others()) {

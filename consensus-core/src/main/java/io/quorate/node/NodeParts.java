@@ -35,34 +35,37 @@ public final class NodeParts {
         this.group = group;
     }
 
-    /** What the configuration names, the machine's clocks, and a new thread for the node. */
+    /**
+     * Returns the default parts: the configured adapters, the system clocks, and a new thread for
+     * the node.
+     */
     public static NodeParts standard() {
         return STANDARD;
     }
 
-    /** Opens the node's transport with this factory. */
+    /** Returns a copy that opens the node's transport with {@code factory}. */
     public NodeParts transport(final TransportFactory factory) {
         return new NodeParts(factory, storage, liveness, clocks, threads, group);
     }
 
-    /** Opens the node's storage with this factory. */
+    /** Returns a copy that opens the node's storage with {@code factory}. */
     public NodeParts storage(final StorageFactory factory) {
         return new NodeParts(transport, factory, liveness, clocks, threads, group);
     }
 
-    /** Watches the processes of the other members by links of this factory. */
+    /** Returns a copy that watches the other members' processes with links from {@code factory}. */
     public NodeParts liveness(final LivenessFactory factory) {
         return new NodeParts(transport, storage, factory, clocks, threads, group);
     }
 
-    /** Reads these clocks. */
+    /** Returns a copy in which the node reads the given clocks. */
     public NodeParts clocks(final Clocks replacement) {
         return new NodeParts(transport, storage, liveness, replacement, threads, group);
     }
 
     /**
-     * Runs the node on a thread of this factory. The node names the thread; nobody may interrupt it
-     * to end it: {@link RaftNode#close} does that.
+     * Returns a copy that runs the node on a thread from {@code factory}. The node names the
+     * thread. Do not interrupt it to end it; call {@link RaftNode#close}.
      */
     public NodeParts threads(final ThreadFactory factory) {
         return new NodeParts(transport, storage, liveness, clocks, factory, group);
@@ -88,7 +91,9 @@ public final class NodeParts {
         return storage != null ? storage : Adapters.storage(config.disk().storage());
     }
 
-    /** Returns null if the node watches no processes. */
+    /**
+     * Returns the factory of the links that watch other processes; null if the node watches none.
+     */
     @Internal
     public LivenessFactory livenessOf(final NodeConfig config) {
         return liveness != null ? liveness

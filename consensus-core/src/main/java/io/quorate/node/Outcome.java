@@ -64,7 +64,7 @@ public enum Outcome {
         return this == COMMITTED || this == ANSWERED || this == ANSWER_TOO_LONG;
     }
 
-    /** Its number in records and on the wire, from 1 on. */
+    /** Returns the outcome's number in records and on the wire, starting at 1. */
     public int code() {
         return code;
     }

@@ -29,7 +29,7 @@ public record Overload(Breaker breaker, long used, long asked, long limit) {
     private static final int ASKED = 16;
     private static final int LIMIT = 24;
 
-    /** Writes a body. */
+    /** Encodes the body of an answer that reports a tripped circuit breaker. */
     public static void write(final MutableDirectBuffer target, final Breaker breaker,
             final long used, final long asked, final long limit) {
         target.putInt(BREAKER, breaker.code(), LITTLE_ENDIAN);
@@ -48,7 +48,7 @@ public record Overload(Breaker breaker, long used, long asked, long limit) {
                         body.getLong(ASKED, LITTLE_ENDIAN), body.getLong(LIMIT, LITTLE_ENDIAN));
     }
 
-    /** Such as {@code breaker.in-flight: 1000 bytes used, 48 asked, limit 1024}. */
+    /** Returns a text such as {@code breaker.in-flight: 1000 bytes used, 48 asked, limit 1024}. */
     @Override
     public String toString() {
         return Settings.BREAKER + breaker.label() + ": " + used + " bytes used, " + asked

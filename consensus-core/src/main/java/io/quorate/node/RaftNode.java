@@ -128,9 +128,9 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * Sets what ends such a wait. It runs on any thread, after a command was submitted, a sync of
-     * the log has finished or a peer's process has ended. Call it before the first submitter is
-     * created.
+     * Sets the action that wakes the idle thread of an inline node. It runs on any thread, after a
+     * command was submitted, a sync of the log has finished or a peer's process has ended. Call it
+     * before the first submitter is created.
      */
     public void wakeBy(final Runnable waker) {
         agent.wakeBy(waker);
@@ -190,9 +190,9 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * Founds a new cluster without the listed members that do not answer. Empty members do it by
-     * themselves once all have answered; with this call a majority of the listed voters is enough,
-     * and a log that they have only heard of earlier no longer counts. <b>The silent members must
+     * Founds a new cluster without the listed members that do not answer. Normally, members with
+     * empty logs found it once all have answered. After this call a majority of the listed voters
+     * is enough, and earlier reports of an existing log are ignored. <b>The silent members must
      * never have held data of this cluster</b>: if one has, there are two clusters.
      *
      * @return completed by the node's thread once the first entry is committed; or exceptionally,
@@ -253,8 +253,8 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * The node's metrics, with names, units and descriptions. Times, bytes and the lag of followers
-     * are measured from the first call on, which costs two readings of the clock for each batch.
+     * Returns the node's metrics, with names, units and descriptions. The first call starts the
+     * measuring of times, bytes and follower lag, which costs two clock readings for each batch.
      */
     public NodeMetrics metrics() {
         agent.sampler().turnOn();

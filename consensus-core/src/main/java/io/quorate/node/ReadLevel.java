@@ -33,7 +33,7 @@ public enum ReadLevel {
         this.code = code;
     }
 
-    /** Its number in records and on the wire, from 1 on. */
+    /** Returns the level's number in records and on the wire, starting at 1. */
     public int code() {
         return code;
     }

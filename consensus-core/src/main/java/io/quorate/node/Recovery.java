@@ -17,9 +17,9 @@ public final class Recovery {
     }
 
     /**
-     * Makes the survivors the only voters, in the log of one of them, which must be stopped.
-     * docs/OPERATIONS.md tells what that may cost, and when to do it. Losses in
-     * that log are accepted, as by {@link #acceptLoss}.
+     * Rewrites the log of one survivor, which must be stopped, so that the survivors are the only
+     * voters. docs/OPERATIONS.md tells what that may cost, and when to do it. Losses in that log
+     * are accepted, as by {@link #acceptLoss}.
      *
      * @return the new configuration
      * @throws ConfigException                  naming an id that is no member, or the storage

@@ -21,7 +21,7 @@ public final class Reply {
         this.bytes = bytes;
     }
 
-    /** Creates a reply of the caller itself, as the node has not answered. */
+    /** Creates a reply from its fields. */
     public static Reply of(final Outcome outcome, final long index, final int leaderId,
             final byte[] bytes) {
         return new Reply(outcome, index, leaderId, bytes);
@@ -34,7 +34,7 @@ public final class Reply {
         return new Reply(answer.outcome(), answer.index(), answer.leaderId(), bytes);
     }
 
-    /** Without the node's answer. */
+    /** Creates a reply with only an outcome, for a request that the node has not answered. */
     static Reply of(final Outcome outcome) {
         return new Reply(outcome, 0, 0, NOTHING);
     }
@@ -44,7 +44,10 @@ public final class Reply {
         return outcome;
     }
 
-    /** The command's index if it is committed; else 0. */
+    /**
+     * Returns the entry's index if the command was executed; the last applied index if a read was
+     * answered; else 0.
+     */
     public long index() {
         return index;
     }
@@ -63,7 +66,10 @@ public final class Reply {
                 ? Overload.read(new UnsafeBuffer(bytes), bytes.length) : null;
     }
 
-    /** The state machine's reply if the command is committed; else empty. */
+    /**
+     * Returns the state machine's reply if the command was committed or the read answered; the
+     * reason as text if the request was refused.
+     */
     public byte[] bytes() {
         return bytes;
     }

@@ -24,7 +24,7 @@ public final class SettingsText {
     }
 
     /**
-     * The text without a byte-order mark.
+     * Reads the file's text, without its byte-order mark.
      *
      * @throws ConfigException naming the file, what is wrong with it, and the remedy
      */
@@ -63,7 +63,10 @@ public final class SettingsText {
         return (text.substring(0, place) + '.').lines().count();
     }
 
-    /** As the byte-order mark says; without one, as zero bytes beside the first letter do. */
+    /**
+     * Detects the charset from the byte-order mark or, without one, from zero bytes next to the
+     * first character.
+     */
     private static Charset charset(final byte[] bytes) {
         final int first = at(bytes, 0) << 8 | at(bytes, 1);
         final int second = at(bytes, 2) << 8 | at(bytes, 3);

@@ -51,12 +51,18 @@ public record SnapshotPolicy(long entries, long bytes, long intervalNs, long kee
         this(entries, bytes, intervalNs, keep, Scaling.NONE);
     }
 
-    /** Whether a snapshot of a small state is due, that much after the newest one. */
+    /**
+     * Whether a snapshot of a small state is due, given the entries, bytes and time since the
+     * newest one.
+     */
     public boolean isDue(final long entriesSince, final long bytesSince, final long nsSince) {
         return isDue(entriesSince, bytesSince, nsSince, 0);
     }
 
-    /** Whether a snapshot is due, that much after the newest one, which has that many bytes. */
+    /**
+     * Whether a snapshot is due, given the entries, bytes and time since the newest one, whose size
+     * is {@code snapshotBytes}.
+     */
     public boolean isDue(final long entriesSince, final long bytesSince, final long nsSince,
             final long snapshotBytes) {
         final boolean isByEntries = entries > 0 && entriesSince >= entries
@@ -67,7 +73,10 @@ public record SnapshotPolicy(long entries, long bytes, long intervalNs, long kee
                 && (isByEntries || isByBytes || intervalNs > 0 && nsSince >= intervalNs);
     }
 
-    /** How many entries of that mean size stay before a snapshot that has that many bytes. */
+    /**
+     * Returns how many entries, of mean size {@code entryBytes}, the log keeps before a snapshot of
+     * size {@code snapshotBytes}.
+     */
     public long keep(final long entryBytes, final long snapshotBytes) {
         final long keptBytes = Math.max(AUTO.bytes, snapshotBytes) / KEEP_SHARE;
         return scaling.keep ? Math.min(keep, keptBytes / Math.max(1, entryBytes)) : keep;

@@ -121,7 +121,7 @@ public final class Submitter implements AutoCloseable {
         return at;
     }
 
-    /** Hands what {@link #write} has written to the node, or tells why it was refused. */
+    /** Publishes the request from {@link #write} to the node, or returns why it was refused. */
     private Outcome commit(final int at, final int length) {
         if (at < 0) {
             return length > maxCommandLength ? Outcome.TOO_LARGE
@@ -152,8 +152,8 @@ public final class Submitter implements AutoCloseable {
     }
 
     /**
-     * Hands over the answers that have come. Once the node has stopped, unanswered commands are
-     * {@link Outcome#INDETERMINATE}.
+     * Passes the answers that have arrived to the handler. Once the node has stopped, unanswered
+     * commands are {@link Outcome#INDETERMINATE}.
      *
      * @param limit the largest number of answers
      * @return how many there were
@@ -177,8 +177,8 @@ public final class Submitter implements AutoCloseable {
     }
 
     /**
-     * Hands over the answers of a record. The limit may be reached in the middle of it; the next
-     * poll continues there.
+     * Passes the answers in one ring record to the handler. If the limit is reached within the
+     * record, the next poll continues there.
      */
     private Action onAnswers(final int type, final MutableDirectBuffer buffer, final int offset,
             final int length) {
@@ -237,7 +237,10 @@ public final class Submitter implements AutoCloseable {
         return number;
     }
 
-    /** Whether it is closed and has received all its answers, which this drops. */
+    /**
+     * Whether this submitter is closed and no answer is outstanding. If closed, discards the
+     * answers that have arrived.
+     */
     private boolean isAbandoned() {
         if (!isClosed) {
             return false;

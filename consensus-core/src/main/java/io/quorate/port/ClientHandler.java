@@ -6,7 +6,7 @@ import org.agrona.DirectBuffer;
 @FunctionalInterface
 public interface ClientHandler {
     /**
-     * Called for each frame, which is unchecked.
+     * Called for each frame from a client. The frame has not been validated.
      *
      * @param client the transport's number for the client, 1 or more; replies are addressed to it
      */

@@ -20,7 +20,7 @@ public interface ClientTransport extends Wakeable, AutoCloseable {
     int frameCapacity();
 
     /**
-     * Passes on frames from members, unchecked.
+     * Passes the frames received from members to the handler, without validating them.
      *
      * @param limit the maximum number of frames
      * @return the amount of work done; 0 if there was none, and the caller may idle
@@ -28,8 +28,9 @@ public interface ClientTransport extends Wakeable, AutoCloseable {
     int poll(Transport.FrameHandler handler, int limit);
 
     /**
-     * Sends now what was accepted since the last {@link #poll}. Without this call, some transports
-     * send it only with the next poll. It does nothing where that costs less.
+     * Sends the messages accepted since the last {@link #poll} now. Without this call, some
+     * transports send them only with the next poll. A transport may do nothing here if waiting is
+     * cheaper.
      */
     default void flush() {
     }

@@ -33,8 +33,9 @@ public abstract class ForwardingLog implements LogStorage {
     }
 
     /**
-     * Passes the waker on, and has the owner poll all the same: a subclass may let
-     * {@link #durableIndex} rise at other moments. One that does not can return the log's answer.
+     * Passes the waker to the wrapped log, but returns false so that the caller still polls: a
+     * subclass may raise {@link #durableIndex} at other moments. A subclass that does not can
+     * return the wrapped log's result.
      */
     @Override
     public boolean wakeBy(final Runnable waker) {

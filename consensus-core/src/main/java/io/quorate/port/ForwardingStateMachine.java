@@ -44,8 +44,9 @@ public abstract class ForwardingStateMachine implements StateMachine {
     }
 
     /**
-     * An optional interface: of this object if it implements it, which then has to pass on its
-     * calls itself; otherwise of the other state machine.
+     * Returns this object if it implements the optional interface {@code type}, else asks the
+     * wrapped state machine. A subclass that implements the interface must forward its calls
+     * itself.
      */
     @Override
     public <T> T ability(final Class<T> type) {

@@ -18,10 +18,13 @@ public interface GrowingStateMachine {
     /** The bytes that the state takes. */
     long usedBytes();
 
-    /** The most bytes that a command adds, whatever the state is then; 0 if it adds none. */
+    /** Returns the most bytes that a command can add to any state; 0 if it adds none. */
     long addedBytes(DirectBuffer command, int offset, int length);
 
-    /** The bytes of the present state that a command frees if it adds any, as by overwriting. */
+    /**
+     * Returns the bytes of the current state that a command frees when it adds bytes, as by
+     * overwriting a value.
+     */
     default long replacedBytes(final DirectBuffer command, final int offset, final int length) {
         return 0;
     }

@@ -7,7 +7,7 @@ package io.quorate.port;
  */
 public interface HistoryListener {
     /**
-     * A new history begins. All members call it at the same place between the same commands, so it
+     * Called when a new history begins. All members call it between the same two commands, so it
      * may change state and timers.
      */
     void onNewHistory();

@@ -23,8 +23,8 @@ public interface LeadershipListener {
     }
 
     /**
-     * This member follows another one. Also called after a state was restored, with a leader that
-     * the state machine may know already.
+     * Called when this member follows another member. Also called after a state was restored, with
+     * a leader that the state machine may know already.
      *
      * @param leaderId the leader; 0 while none is known
      * @param term     the newest term that this member knows

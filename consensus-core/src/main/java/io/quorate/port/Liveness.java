@@ -11,7 +11,7 @@ public interface Liveness extends AutoCloseable {
     /** Watches no peers. */
     Liveness NONE = new Liveness() {
         /**
-         * Reports what has become known since the last call. Never waits and allocates nothing.
+         * Reports the peers lost since the last call. Never waits and allocates nothing.
          *
          * @return the number of ended processes
          */
@@ -44,16 +44,16 @@ public interface Liveness extends AutoCloseable {
     }
 
     /**
-     * Hands over what has become known since the last call. Never waits, allocates nothing.
+     * Passes the peers lost since the last call to the handler. Never waits, allocates nothing.
      *
      * @return how many losses there were
      */
     int poll(LostHandler handler);
 
     /**
-     * Tells that a message of a peer has arrived. A peer that is reported as lost again and again
-     * while it sends is alive, as behind a firewall, and is no longer reported. Never waits and
-     * allocates nothing.
+     * Records that a message from the peer has arrived. A peer that keeps sending while it is
+     * repeatedly reported as lost, as behind a firewall, counts as alive and is no longer reported.
+     * Never waits and allocates nothing.
      *
      * @return whether the reports of this peer's loss have turned out to be false
      */
@@ -69,8 +69,8 @@ public interface Liveness extends AutoCloseable {
     }
 
     /**
-     * The time of the last end of a connection to a peer, as {@code System.nanoTime} has it; 0 if
-     * there was none. A connection can end while the process lives.
+     * Returns when a connection to a peer last ended, by {@code System.nanoTime}; 0 if none has. A
+     * connection can end while the process lives.
      */
     default long endedNs() {
         return 0;
@@ -81,10 +81,10 @@ public interface Liveness extends AutoCloseable {
         return false;
     }
 
-    /** Watches these from now on, and no others. */
+    /** Sets the peers to watch, in place of the earlier ones. */
     void peers(List<TransportFactory.Peer> peers);
 
-    /** Lets go of everything. Idempotent. */
+    /** Closes all connections and frees all resources. Idempotent. */
     @Override
     void close();
 }

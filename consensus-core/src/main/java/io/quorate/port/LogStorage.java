@@ -25,15 +25,16 @@ public interface LogStorage extends AutoCloseable {
     long lastIndex();
 
     /**
-     * The highest index that would survive what the chosen durability must survive. Never higher
-     * than {@link #endBatch} published. Falls at once if {@link #truncateFrom} removes durable
-     * entries.
+     * Returns the highest index that is durable at the configured durability level. It never
+     * exceeds what {@link #endBatch} has published. It falls at once if {@link #truncateFrom}
+     * removes durable entries.
      */
     long durableIndex();
 
     /**
-     * Sets what wakes the log's thread. Another thread runs it whenever {@link #durableIndex} has
-     * risen in the background, or has begun to throw. It must not block.
+     * Sets the action that wakes the thread using this log. Another thread runs it whenever
+     * {@link #durableIndex} has risen in the background, or has begun to throw. The action must not
+     * block.
      *
      * @return false if this log does not always run it; its owner must then poll while entries
      *         are not durable

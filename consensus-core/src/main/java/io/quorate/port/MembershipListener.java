@@ -19,7 +19,7 @@ public interface MembershipListener {
     }
 
     /**
-     * The members have changed. The first call comes soon after the cluster has begun. Also called
+     * Called when the members have changed, first soon after the cluster is founded. Also called
      * after a state was restored, with members that the state machine may know already.
      *
      * @param members in the order of their numbers

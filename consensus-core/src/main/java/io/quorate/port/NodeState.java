@@ -9,6 +9,6 @@ import org.agrona.MutableDirectBuffer;
  */
 @FunctionalInterface
 public interface NodeState {
-    /** Writes it, and returns its length in bytes. The buffer must be able to grow. */
+    /** Writes the node's state and returns its length in bytes. The buffer must be able to grow. */
     int write(MutableDirectBuffer target, int offset);
 }

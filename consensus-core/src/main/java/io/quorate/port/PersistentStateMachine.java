@@ -22,8 +22,8 @@ public interface PersistentStateMachine {
     DirectBuffer committedState();
 
     /**
-     * The store may be committed here, after a batch of commands. It need not: the fewer commits,
-     * the more is replayed after a restart, from the log of this member.
+     * Called after a batch of commands, at a point where the store may commit. Committing is
+     * optional: the fewer commits, the more of this member's log is replayed after a restart.
      *
      * @param index the last entry that was applied
      * @param state to be committed with it; valid only during the call

@@ -10,10 +10,10 @@ import org.agrona.MutableDirectBuffer;
  * meanwhile, and its bytes are deleted when no reader needs them.
  */
 public interface Snapshot {
-    /** The last entry that it covers. */
+    /** Returns the index of the last entry that the snapshot covers. */
     long lastIndex();
 
-    /** The term of that entry. */
+    /** Returns the term of the last entry that the snapshot covers. */
     long lastTerm();
 
     /** The length in bytes. */

@@ -7,7 +7,10 @@ import org.agrona.DirectBuffer;
  * the state machine.
  */
 public interface SnapshotView extends AutoCloseable {
-    /** A state that is one record, of any length. The record must not change any more. */
+    /**
+     * Creates a view that consists of one record of any length. The record must not change
+     * afterwards.
+     */
     static SnapshotView of(final DirectBuffer record) {
         return new SnapshotView() {
             @Override

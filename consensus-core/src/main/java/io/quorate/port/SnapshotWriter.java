@@ -17,10 +17,10 @@ public interface SnapshotWriter {
         DAMAGED
     }
 
-    /** The last entry that it will cover. */
+    /** Returns the index of the last entry that the snapshot will cover. */
     long lastIndex();
 
-    /** The term of that entry. */
+    /** Returns the term of the last entry that the snapshot will cover. */
     long lastTerm();
 
     /**
@@ -35,8 +35,8 @@ public interface SnapshotWriter {
     long written();
 
     /**
-     * Tells that all bytes were offered and accepted. The snapshot then becomes durable, and the
-     * newest.
+     * Signals that all bytes were offered and accepted. The snapshot then becomes durable, and is
+     * the newest one.
      */
     void finish();
 

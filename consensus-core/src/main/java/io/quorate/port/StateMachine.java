@@ -68,9 +68,9 @@ public interface StateMachine extends SnapshotPart {
     }
 
     /**
-     * This state machine as one of the optional interfaces; null if it does not implement it. The
-     * node asks once, when it starts. A wrapper around another state machine must pass the question
-     * on, as {@link ForwardingStateMachine} does.
+     * Returns this state machine as the optional interface {@code type}; null if it does not
+     * implement it. The node asks once, when it starts. A wrapper around another state machine must
+     * forward the call, as {@link ForwardingStateMachine} does.
      */
     default <T> T ability(final Class<T> type) {
         return type.isInstance(this) ? type.cast(this) : null;

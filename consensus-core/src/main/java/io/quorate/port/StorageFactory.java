@@ -27,8 +27,8 @@ public interface StorageFactory {
     }
 
     /**
-     * The name of the kind of storage that a directory holds, which may be another one than this.
-     * Changes nothing.
+     * Returns the name of the storage kind found in the directory, which may differ from this
+     * factory's. Changes nothing.
      *
      * @return null if this factory cannot tell
      */
@@ -76,7 +76,7 @@ public interface StorageFactory {
                     maxPayloadLength, false);
         }
 
-        /** With segments of 64 MiB and payloads of up to 1 MiB. */
+        /** Creates settings with segments of 64 MiB and payloads of up to 1 MiB. */
         public static Settings of(final Path directory, final long clusterId, final int memberId,
                 final Durability durability, final boolean isBootstrap) {
             return new Settings(directory, clusterId, memberId, durability, isBootstrap, 64 << 20,

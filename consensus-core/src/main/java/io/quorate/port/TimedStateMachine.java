@@ -8,8 +8,8 @@ package io.quorate.port;
  */
 public interface TimedStateMachine {
     /**
-     * The log's date has moved. Called before the command that it belongs to, and after a snapshot
-     * was restored. Commands of a log that was written before the state machine implemented this
+     * Called when the log's date has changed: before the command with that date, and after a
+     * snapshot was restored. Commands logged before the state machine implemented this interface
      * may come without a time.
      *
      * @param timeMs milliseconds since the epoch

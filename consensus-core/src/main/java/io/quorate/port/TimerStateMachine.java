@@ -7,12 +7,15 @@ package io.quorate.port;
  * that wait for one.
  */
 public interface TimerStateMachine {
-    /** Called once, before anything else. Keep the timers; they are part of snapshots. */
+    /**
+     * Hands the state machine its timers, once, before any other call. Keep the reference; the
+     * timers are saved in snapshots.
+     */
     void useTimers(Timers timers);
 
     /**
-     * A timer has expired. It is gone, and may be scheduled again. As in {@link
-     * StateMachine#apply}, whatever this throws stops the member.
+     * Called when a timer has expired. The timer is removed, and may be scheduled again. As in
+     * {@link StateMachine#apply}, whatever this throws stops the member.
      *
      * @param id its number
      */

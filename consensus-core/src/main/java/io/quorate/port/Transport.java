@@ -16,7 +16,7 @@ public interface Transport extends Outbound, Wakeable, AutoCloseable {
     /** Receives frames from other members. The arguments are valid only during the call. */
     @FunctionalInterface
     interface FrameHandler {
-        /** Called for each frame, which is unchecked. */
+        /** Called for each received frame. The frame has not been validated. */
         void onFrame(DirectBuffer buffer, int offset, int length);
     }
 
@@ -51,8 +51,9 @@ public interface Transport extends Outbound, Wakeable, AutoCloseable {
     }
 
     /**
-     * Sends now what was accepted since the last {@link #poll}. Without this call, some transports
-     * send it only with the next poll. It does nothing where that costs less.
+     * Sends the messages accepted since the last {@link #poll} now. Without this call, some
+     * transports send them only with the next poll. A transport may do nothing here if waiting is
+     * cheaper.
      */
     default void flush() {
     }

@@ -7,8 +7,9 @@ package io.quorate.port;
  */
 public interface UpgradeListener {
     /**
-     * The cluster is upgraded. Called once in each process, before any command after the upgrade
-     * is applied. Earlier commands may still follow, so compare each command's index.
+     * Called once in each process when the cluster is upgraded, before any command after the
+     * upgrade is applied. Earlier commands may still follow, so compare each command's index with
+     * {@code index}.
      *
      * @param index commands with a higher index come after the upgrade. If the log begins behind
      *              the upgrade, it is an index before all commands that follow

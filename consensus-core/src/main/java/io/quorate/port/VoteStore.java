@@ -39,9 +39,9 @@ public interface VoteStore extends AutoCloseable {
     }
 
     /**
-     * Stores the member whose log this one has heard of while its own was empty, or {@link
-     * #NOBODY}. Such a member founds no cluster. A store that keeps the default forgets this at a
-     * restart. Like {@link #store}, it never waits for the disk.
+     * Stores the id of a member known to have a log while this member's log was empty, or
+     * {@link #NOBODY}. While an id is stored, this member founds no cluster. The default stores
+     * nothing, so a restart forgets the id. Like {@link #store}, it never waits for the disk.
      */
     default void storeLogHolder(final int memberId) {
         // remembered by the running node alone
@@ -59,7 +59,7 @@ public interface VoteStore extends AutoCloseable {
         return true;
     }
 
-    /** Whether everything stored so far would survive what the chosen durability must survive. */
+    /** Whether everything stored so far is durable at the configured durability level. */
     boolean isDurable();
 
     /** Makes durable what was stored and closes the file. Idempotent. */

@@ -21,7 +21,8 @@ public interface WaitingStateMachine {
     }
 
     /**
-     * Called once, before anything else.
+     * Hands the state machine the waker that ends the waits on a topic. Called once, before
+     * anything else.
      *
      * @param waker ends the waits for a topic; call it on the node's thread, as entries are applied
      */

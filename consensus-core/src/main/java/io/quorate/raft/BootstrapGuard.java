@@ -53,7 +53,10 @@ final class BootstrapGuard {
         Arrays.fill(answers, Answer.SILENT);
     }
 
-    /** Covers ids and roles. Addresses may differ from file to file. */
+    /**
+     * Returns a hash of the members' ids and roles. It omits addresses, which may differ between
+     * configuration files.
+     */
     private static long digest(final Configuration listed) {
         long digest = 0;
         for (final Configuration.Member member : listed.members()) {
@@ -71,7 +74,7 @@ final class BootstrapGuard {
 
     // ---- questions ------------------------------------------------------------------------------
 
-    /** Starts to ask, unless that has happened before. */
+    /** Starts asking the other members whether they have a log, unless that has begun already. */
     void begin() {
         if (!isBegun) {
             isBegun = true;
@@ -99,7 +102,10 @@ final class BootstrapGuard {
                 && state.configuration().member(state.id()) != null;
     }
 
-    /** Asks each member once a heartbeat, except voters that this candidate is asking anyway. */
+    /**
+     * Sends an inquiry to each member once a heartbeat, except to voters that this candidate is
+     * asking for votes.
+     */
     int emit(final Outbound outbound) {
         if (!isAsking()) {
             return 0;
@@ -125,7 +131,10 @@ final class BootstrapGuard {
                 .identity(state.identity());
     }
 
-    /** How long a candidate that has not heard from all waits before it asks for a vote again. */
+    /**
+     * Returns how long a candidate waits before it repeats a vote request while answers are
+     * missing.
+     */
     long quickRetryNs() {
         return retryNs / RETRIES_PER_HEARTBEAT;
     }
@@ -157,7 +166,10 @@ final class BootstrapGuard {
         }
     }
 
-    /** Tells a member with an empty log what speaks against founding a cluster. */
+    /**
+     * Answers the inquiry of a member with an empty log: returns the reason, if any, not to found a
+     * cluster.
+     */
     VoteRefusal answerInquiry(final RequestVote request) {
         if (state.lastIndex() > 0) {
             return VoteRefusal.LOG_BEHIND;
@@ -169,7 +181,9 @@ final class BootstrapGuard {
                 : VoteRefusal.ONLY_ASKED;
     }
 
-    /** Builds that send no digest are taken to list the same members. */
+    /**
+     * Classifies a vote reply. A build that sends no digest is assumed to list the same members.
+     */
     private Answer answerIn(final VoteReply reply) {
         if (reply.hasLog()) {
             return Answer.HAS_LOG;
@@ -216,7 +230,10 @@ final class BootstrapGuard {
 
     // ---- decisions ------------------------------------------------------------------------------
 
-    /** The member whose log this one has heard of, while its own log names no members; else 0. */
+    /**
+     * Returns the id of a member known to have a log, while this member's log names no members;
+     * else 0.
+     */
     int logHolder() {
         return state.membership().index() == 0 ? state.logHolder() : VoteStore.NOBODY;
     }
@@ -227,8 +244,8 @@ final class BootstrapGuard {
     }
 
     /**
-     * Whether this member knows of a log, so that it refuses an empty candidate. Against an
-     * operator's order only a member counts that still answers.
+     * Whether this member knows of an existing log, and so refuses a candidate with an empty log.
+     * If an operator has ordered the founding, only the log of a member that still answers counts.
      */
     boolean knowsLog(final boolean isFoundingOrdered) {
         for (final Configuration.Member member : state.configuration().members()) {
@@ -239,7 +256,10 @@ final class BootstrapGuard {
         return !isFoundingOrdered && logHolder() != VoteStore.NOBODY;
     }
 
-    /** Whether the answers let this empty candidate go on, once a quorum has granted its votes. */
+    /**
+     * Whether the members' answers allow this candidate, whose log is empty, to found the cluster
+     * once a quorum has voted for it.
+     */
     boolean mayFound() {
         for (final Configuration.Member member : state.configuration().members()) {
             if (member.id() != state.id() && !isEmptyInElection[slotOf(member.id())]
@@ -252,7 +272,10 @@ final class BootstrapGuard {
 
     // ---- an operator's order --------------------------------------------------------------------
 
-    /** Lets this member found the cluster without the silent, for a few election timeouts. */
+    /**
+     * Allows this member, for a few election timeouts, to found the cluster without the members
+     * that do not answer.
+     */
     void order() {
         hasOrder = true;
         orderedNs = state.nowNs();
@@ -266,7 +289,7 @@ final class BootstrapGuard {
         return hasOrder && state.lastIndex() == 0 && state.nowNs() - orderedNs < orderNs;
     }
 
-    /** Whether every member has had time to object to the order. */
+    /** Whether every member has had time to object to the operator's order to found the cluster. */
     boolean hasWaitedForSilent() {
         return isOrdered() && state.nowNs() - orderedNs >= silenceNs;
     }

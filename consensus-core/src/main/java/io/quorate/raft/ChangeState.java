@@ -18,7 +18,7 @@ public enum ChangeState {
      */
     LOST;
 
-    /** Whether the change goes on. */
+    /** Whether the membership change is still in progress. */
     public boolean isUnderWay() {
         return this == CATCHING_UP || this == JOINT;
     }

@@ -26,7 +26,7 @@ public final class ClusterFounding {
         /** It waits to be added to a cluster. */
         JOINS;
 
-        /** Whether it prevents a founding, also one that an operator orders. */
+        /** Whether this answer prevents founding a cluster, even on an operator's order. */
         public boolean isObjection() {
             return this != SILENT && this != EMPTY;
         }
@@ -56,15 +56,18 @@ public final class ClusterFounding {
         return answers;
     }
 
-    /** The member whose log this one has heard of, while its own log names no members; else 0. */
+    /**
+     * Returns the id of a member known to have a log, while this member's log names no members;
+     * else 0.
+     */
     public int logHolder() {
         return guard.logHolder();
     }
 
     /**
-     * Starts an election that a majority of the listed voters decides, unless a member objects
-     * within the shortest election timeout. Logs that were only heard of earlier do not count in
-     * it. Call it after {@link Raft#onTime}.
+     * Starts an election to found the cluster with a majority of the listed voters, unless a member
+     * objects within the shortest election timeout. Earlier reports of an existing log are ignored.
+     * Call it after {@link Raft#onTime}.
      *
      * @return false if this member has a log, follows a leader or is no voter
      */
@@ -79,7 +82,10 @@ public final class ClusterFounding {
         return true;
     }
 
-    /** Whether the order can still succeed: it is recent, none objects, and a majority answers. */
+    /**
+     * Whether the order to found the cluster can still succeed: it is recent, no member objects,
+     * and a majority answers.
+     */
     public boolean isOrderOpen() {
         if (!guard.hasWaitedForSilent()) {
             return guard.isOrdered();
@@ -93,7 +99,7 @@ public final class ClusterFounding {
                 && state.membership().quorum().reached(isEmpty) == 1;
     }
 
-    /** Ends the order: from now on all listed members are needed again. */
+    /** Withdraws the order to found the cluster, so that all listed members are needed again. */
     public void withdrawOrder() {
         guard.withdrawOrder();
     }

@@ -37,7 +37,9 @@ public final class ClusterIdentity {
         update(state.commitIndex());                     // before the first message arrives
     }
 
-    /** Keeps a reused message up to date: from now on it always names this cluster. */
+    /**
+     * Writes the cluster's identity into a reused message, now and whenever the identity changes.
+     */
     public <M extends Message> M stamp(final M message) {
         message.cluster(identity, isCommitted);
         stamped.add(message);

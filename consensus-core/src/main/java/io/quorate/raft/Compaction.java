@@ -46,7 +46,10 @@ public final class Compaction {
         return encoded;
     }
 
-    /** The index of the entry with that configuration; 0 if it is the one from the start. */
+    /**
+     * Returns the index of the configuration entry in effect at {@code index}; 0 for the initial
+     * configuration.
+     */
     public long configurationIndexAsOf(final long index) {
         return state.membership().indexAsOf(index);
     }
@@ -61,7 +64,10 @@ public final class Compaction {
         return follower.snapshots.reception();
     }
 
-    /** Sets what tells the leader whether this member's state machine has a snapshot to restore. */
+    /**
+     * Sets the check of whether this member's state machine has a snapshot to restore. The result
+     * is reported to the leader.
+     */
     public void watchRestore(final BooleanSupplier isRestoring) {
         follower.watchRestore(isRestoring);
     }
@@ -76,8 +82,8 @@ public final class Compaction {
     }
 
     /**
-     * The lowest last entry of the snapshots that this leader is sending: later entries must stay
-     * in the log. {@link Long#MAX_VALUE} if there is none.
+     * Returns the lowest last index of the snapshots that this leader is sending;
+     * {@link Long#MAX_VALUE} if it sends none. Later entries must stay in the log.
      */
     public long lowestIndexInTransfer() {
         long lowest = Long.MAX_VALUE;

@@ -248,7 +248,7 @@ public final class Configuration {
         return new Configuration(members, isForced, identity, isCommitted);
     }
 
-    /** The random number of the cluster; 0 in older logs. */
+    /** Returns the random number that identifies the cluster; 0 in older logs. */
     long clusterIdentity() {
         return clusterIdentity;
     }
@@ -278,7 +278,7 @@ public final class Configuration {
         return isJoint;
     }
 
-    /** Whether an operator has forced it after a quorum was lost. */
+    /** Whether an operator has forced this configuration after a quorum was lost. */
     public boolean isForced() {
         return isForced;
     }
@@ -289,7 +289,7 @@ public final class Configuration {
                 member.isVoter() ? 0 : member.before == MemberRole.LEARNER ? 1 : 2));
     }
 
-    /** The configuration after the change that this one is part of. */
+    /** Returns the configuration that results when the current membership change completes. */
     Configuration afterChange() {
         return of(members.stream().filter(member -> member.after != MemberRole.NONE)
                 .map(member -> member.withRoles(member.after, member.after)).toList());

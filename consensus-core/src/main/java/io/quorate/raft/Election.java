@@ -54,14 +54,16 @@ final class Election {
 
     // ---- a follower waits for its leader --------------------------------------------------------
 
-    /** The leader of this term has sent entries, a heartbeat or a part of a snapshot. */
+    /** Handles entries, a heartbeat or a snapshot part from the leader of this term. */
     void onHeartbeat(final Message message, final long promiseNs) {
         timer.onHeartbeat();
         stickiness.onPromiseRequested(promiseNs);
         bootstrap.onLeaderMessage(message);
     }
 
-    /** Lets the heartbeats of this cycle count from now on, and checks for a silent leader. */
+    /**
+     * Credits this cycle's heartbeats at the current time, and checks whether the leader is silent.
+     */
     void runTimer() {
         stickiness.onTime(timer.hasHeartbeat());
         timer.onTime();
@@ -113,7 +115,10 @@ final class Election {
         countVotes();
     }
 
-    /** Asks for votes at once, whatever was promised, as the leader wishes (thesis §3.10). */
+    /**
+     * Starts an election at once for a leadership transfer, despite any lease promise (thesis
+     * §3.10).
+     */
     void startForTransfer() {
         timer.restart();
         becomeCandidate(Role.CANDIDATE);
@@ -214,11 +219,11 @@ final class Election {
     }
 
     /**
-     * Ends this member's own pre-vote in favour of a preferred candidate, when both know at the
-     * same time that their leader's process has ended. If both went on to a real election, neither
-     * would get the other's vote. The other's log holds all that this one's does, or its pre-vote
-     * would have been refused. It happens only once until a leader is known: the other may be able
-     * to send but not to receive, and then never wins.
+     * Abandons this member's pre-vote in favour of a preferred candidate, when both have learned at
+     * once that their leader's process has ended. Otherwise they would split the vote. The other's
+     * log is at least as complete, or its pre-vote would have been refused. This member yields only
+     * once until a leader is known, as the other may be able to send but not receive, and would
+     * never win.
      */
     private void yieldIfPreferred(final int otherId) {
         if (state.role() == Role.PRE_CANDIDATE && timer.isLeaderGone()

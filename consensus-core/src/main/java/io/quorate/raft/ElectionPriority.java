@@ -12,8 +12,9 @@ final class ElectionPriority {
     }
 
     /**
-     * How much longer than its election timeout a member waits: one whole range of timeouts for
-     * each voter above it, so that those start first whatever timeouts they draw.
+     * Returns how much longer than its election timeout a member waits: one whole range of timeouts
+     * for each voter of higher priority. Those voters thus start first, whatever timeouts they
+     * draw.
      */
     static long delayNs(final Configuration configuration, final int id, final long rangeNs) {
         return rangeNs * votersAbove(configuration, id);
@@ -32,7 +33,8 @@ final class ElectionPriority {
     }
 
     /**
-     * How many voters start before that one when the process of leader {@code goneId} has ended.
+     * Returns how many voters start an election before member {@code id} when the process of leader
+     * {@code goneId} has ended.
      */
     static int rank(final Configuration configuration, final int id, final int goneId) {
         int rank = 0;
@@ -44,7 +46,10 @@ final class ElectionPriority {
         return rank;
     }
 
-    /** Whether one member starts before another: the higher priority first, then the lower id. */
+    /**
+     * Whether member {@code oneId} starts an election before {@code otherId}: the higher priority
+     * goes first, then the lower id.
+     */
     static boolean isPreferred(final Configuration configuration, final int oneId,
             final int otherId) {
         final int one = priority(configuration, oneId);

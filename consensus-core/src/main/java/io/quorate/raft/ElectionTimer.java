@@ -53,7 +53,7 @@ final class ElectionTimer {
         waitForLeader();
     }
 
-    /** The leader of this term has sent entries, a heartbeat or a part of a snapshot. */
+    /** Records that this term's leader has sent entries, a heartbeat or part of a snapshot. */
     void onHeartbeat() {
         hasHeartbeat = true;
         hasLeaderMessage = true;
@@ -64,12 +64,15 @@ final class ElectionTimer {
         return hasHeartbeat;
     }
 
-    /** The leader of this term has sent a message that does not count as a heartbeat. */
+    /** Records a message of this term's leader that does not count as a heartbeat. */
     void onLeaderMessage() {
         hasLeaderMessage = true;
     }
 
-    /** The cycle in which the newest message from any leader arrived; 0 before the first. */
+    /**
+     * Returns the time of the duty cycle that received the newest message from any leader; 0 before
+     * the first.
+     */
     long lastLeaderMessageNs() {
         return lastLeaderMessageNs;
     }
@@ -79,17 +82,20 @@ final class ElectionTimer {
         return state.nowNs() - leaderKnownNs;
     }
 
-    /** The process of this term's leader has ended, as its host reports. */
+    /** Records that the process of this term's leader has ended, as its host reports. */
     void onConnectionLost() {
         isConnectionLost = true;
     }
 
-    /** The leader of this term has answered a health check. */
+    /** Passes the leader's answer to a health check on to the failure detector. */
     void onCheckReply(final CheckReply reply) {
         PeerHealthChecks.report(detector, reply, state.nowNs());
     }
 
-    /** A newer term has begun: waits for its leader, no longer than it would have for the old. */
+    /**
+     * Stops watching the old leader when a newer term begins. Waits for the new leader no longer
+     * than it would have waited for the old one.
+     */
     void forgetLeader() {
         hasHeartbeat = false;
         if (isWatchingLeader && !isLeaderSuspected) {
@@ -100,7 +106,7 @@ final class ElectionTimer {
         isWatchingLeader = false;
     }
 
-    /** Waits for a leader anew, from the next {@link #onTime} on. */
+    /** Restarts the wait for a leader at the next {@link #onTime}. */
     void restart() {
         isRestartDue = true;
     }
@@ -132,12 +138,15 @@ final class ElectionTimer {
         }
     }
 
-    /** Whether this member may still yield to a preferred one: once until there is a leader. */
+    /**
+     * Whether this member may still yield its election to a preferred member. It may do so only
+     * once until there is a leader.
+     */
     boolean mayYield() {
         return !hasYielded;
     }
 
-    /** Gives a preferred member's election time to end. */
+    /** Restarts the election timeout, so that a preferred member can finish its election. */
     void yieldElection() {
         hasYielded = true;
         startElectionRound();
@@ -239,7 +248,7 @@ final class ElectionTimer {
         return isLeaderSuspected() && state.nowNs() - electionAtNs >= 0;
     }
 
-    /** When the state of this timer changes if no message arrives. */
+    /** Returns the time at which this timer changes its state if no message arrives. */
     long deadlineNs() {
         return isWatchingLeader && !isLeaderSuspected ? detector.deadlineNs() : electionAtNs;
     }

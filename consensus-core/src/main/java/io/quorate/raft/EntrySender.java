@@ -72,7 +72,10 @@ final class EntrySender {
         return true;
     }
 
-    /** Sends it with an empty body, so that it travels behind the entries and not ahead of them. */
+    /**
+     * Sends an append without entries, to learn whether the entries in flight were lost. It has an
+     * empty body, so that it travels behind those entries and not ahead of them.
+     */
     private boolean sendLossCheck(final ReplicationProgress peer, final Outbound outbound) {
         final long prev = peer.lastSentIndex();
         if (prev < state.log().firstIndex() - 1) {

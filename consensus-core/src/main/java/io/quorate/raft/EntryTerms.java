@@ -22,7 +22,10 @@ final class EntryTerms {
         push(beforeIndex, beforeTerm);
     }
 
-    /** Adds an entry; entries without a call of their own have the term of the one before. */
+    /**
+     * Records the term of a new entry. An entry that is not recorded has the term of the entry
+     * before it.
+     */
     void append(final long index, final long term) {
         if (term != terms[size - 1]) {
             push(index, term);
@@ -36,7 +39,9 @@ final class EntryTerms {
         }
     }
 
-    /** Removes all entries: the log now follows an entry of that index and term. */
+    /**
+     * Removes all entries. The log then starts after the entry with {@code index} and {@code term}.
+     */
     void resetTo(final long index, final long term) {
         size = 0;
         push(index, term);

@@ -116,7 +116,7 @@ final class Follower {
         return true;
     }
 
-    /** Sets what tells whether the state machine has a snapshot to restore. */
+    /** Sets the supplier that tells whether the state machine has a snapshot to restore. */
     void watchRestore(final BooleanSupplier restoring) {
         isRestoring = restoring;
     }
@@ -162,7 +162,10 @@ final class Follower {
         state.commitTo(index);                    // only up to there, as later entries may differ
     }
 
-    /** Messages ignored as their entries were damaged, out of order or of an impossible term. */
+    /**
+     * Returns how many messages were ignored because their entries were damaged, out of order or of
+     * an impossible term.
+     */
     long malformed() {
         return malformed;
     }

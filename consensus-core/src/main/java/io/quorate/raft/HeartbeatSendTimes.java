@@ -61,7 +61,9 @@ final class HeartbeatSendTimes {
         return round > 0 && round >= firsts[slot(Math.max(0, milestones - MILESTONES))];
     }
 
-    /** A time no later than the sending of a remembered round. */
+    /**
+     * Returns a time no later than the sending of {@code round}, which must still be remembered.
+     */
     long sentNs(final long round) {
         long low = Math.max(0, milestones - MILESTONES);
         long high = milestones - 1;

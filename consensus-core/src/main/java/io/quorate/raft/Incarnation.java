@@ -20,7 +20,7 @@ public final class Incarnation {
         number = 1 + random.nextInt(Integer.MAX_VALUE);
     }
 
-    /** The number that is part of every message; more than 0. */
+    /** Returns the number of this incarnation, which every message carries; more than 0. */
     public int number() {
         return number;
     }

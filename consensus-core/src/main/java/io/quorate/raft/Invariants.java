@@ -13,7 +13,7 @@ final class Invariants {
     private long commitTerm;
     private long lastIndex;
 
-    /** Compares the member with its state at the last call. */
+    /** Checks the member's invariants, also against its state at the last call. */
     void check(final RaftState state) {
         final long lastNow = state.log().lastIndex();
         require(state.durableIndex() <= lastNow, "durable beyond the log", state);
@@ -61,7 +61,10 @@ final class Invariants {
         lastIndex = lastNow;
     }
 
-    /** A rule that must be right for anything else to be: its breach stops the node. */
+    /**
+     * Throws an error that stops the node unless {@code holds} is true; {@code breach} describes
+     * the broken rule.
+     */
     static void require(final boolean holds, final String breach, final RaftState state) {
         if (!holds) {
             throw new InvariantViolation(breach + ": " + state);

@@ -20,9 +20,9 @@ public final class LastResort {
     }
 
     /**
-     * The first step: starts a term above all that this member knows. Close the storage before the
-     * second step, so that the term is durable: an entry whose term was lost in a crash would keep
-     * the member from starting. This step alone changes nothing else.
+     * Starts a term above all that this member knows, as the first of the two recovery steps. Close
+     * the storage before the second step, so that the term is durable: an entry whose term was lost
+     * in a crash would keep the member from starting. This step alone changes nothing else.
      *
      * @param disk the opened storage of that member
      * @throws IllegalArgumentException naming a survivor that is no member
@@ -49,10 +49,10 @@ public final class LastResort {
     }
 
     /**
-     * The second step: appends a configuration with the survivors as the only voters to the log of
-     * a stopped member, in the term of the first step. The other survivors follow it once it runs
-     * again. If all of them have priority 0, they get the default priority, as no other member is
-     * left to lead.
+     * Appends a configuration with the survivors as the only voters to the log of a stopped member.
+     * This is the second recovery step, and uses the term of the first. The other survivors follow
+     * this member once it runs again. If all survivors have priority 0, they get the default
+     * priority, as no other member is left to lead.
      *
      * @param disk      the opened storage of that member; closing it makes the entry durable
      * @param survivors the ids of the members that go on as voters, with this one among them

@@ -80,7 +80,7 @@ final class Leader {
         }
     }
 
-    /** A follower reports how far its log agrees with this leader's, or that it does not. */
+    /** Handles a follower's reply, which tells how far the logs agree or rejects an append. */
     void onAppendReply(final AppendReply reply, final int slot) {
         final ReplicationProgress peer = tracker.progress(slot, reply.from());
         if (peer == null || isImpossible(reply)) {
@@ -106,7 +106,10 @@ final class Leader {
         }
     }
 
-    /** A follower reports how much of a snapshot it has written, which also counts as contact. */
+    /**
+     * Handles a follower's report of how much of a snapshot it has written. The report also counts
+     * as contact.
+     */
     void onSnapshotReply(final SnapshotReply reply, final int slot) {
         final ReplicationProgress peer = tracker.progress(slot, reply.from());
         if (peer == null || reply.round() > lease.rounds().newest()) {
@@ -124,8 +127,8 @@ final class Leader {
     }
 
     /**
-     * Whether a reply tells of the storage that the peer has open now. If the peer has restarted,
-     * the next round asks it at once how far its log goes.
+     * Whether a reply comes from the peer's current incarnation. If the peer has restarted,
+     * requests a heartbeat round that asks it at once how far its log goes.
      */
     private boolean isFromCurrentStorage(final ReplicationProgress peer, final Message reply,
             final long round) {
@@ -138,7 +141,9 @@ final class Leader {
         return isCurrent;
     }
 
-    /** Replies ignored because their sender has opened its storage again since. */
+    /**
+     * Returns how many replies were ignored because their sender has since reopened its storage.
+     */
     long staleReplies() {
         return staleReplies;
     }
@@ -157,14 +162,14 @@ final class Leader {
                 || reply.round() > lease.rounds().newest();
     }
 
-    /** A follower asks for a read index. */
+    /** Records a follower's request for a read index. */
     void onReadRequest(final ReadRequest request, final int slot) {
         if (tracker.progress(slot, request.from()) != null) {
             readRequests.onReadRequest(request, slot, lease.readIndex(state.commitIndex()));
         }
     }
 
-    /** Starts to transfer leadership to that member, or to the best one if {@code id} is 0. */
+    /** Starts to transfer leadership to member {@code id}, or to the best voter if that is 0. */
     long transfer(final int id) {
         return transfer.begin(id, tracker.peers());
     }
@@ -241,7 +246,7 @@ final class Leader {
         }
     }
 
-    /** When the newest round was sent that a quorum has acknowledged. */
+    /** Returns the send time of the newest heartbeat round that a quorum has acknowledged. */
     private long quorumContactNs(final long nowNs) {
         for (final ReplicationProgress peer : tracker.peers()) {
             positions[peer.slot] = peer.contactNs() - nowNs;   // differences, as nanoTime may wrap
@@ -250,7 +255,9 @@ final class Leader {
         return nowNs + state.membership().quorum().reached(positions);
     }
 
-    /** How many entries may be proposed now, in a frame with a payload of that length. */
+    /**
+     * Returns how many entries may be proposed now in a frame with {@code length} payload bytes.
+     */
     int room(final int length) {
         final RaftLog log = state.log();
         final long uncommitted = log.lastIndex() - state.commitIndex();
@@ -259,7 +266,9 @@ final class Leader {
                         : (int) Math.max(0, config.maxUncommitted() - uncommitted);
     }
 
-    /** Sends heartbeats, entries, then snapshots, so that these delay nobody's entries. */
+    /**
+     * Sends heartbeats and entries first and snapshots last, so that snapshots delay no entries.
+     */
     int emit(final Outbound outbound) {
         int sent = entries.emit(tracker.peers(), outbound);
         for (final ReplicationProgress peer : tracker.peers()) {
@@ -272,7 +281,7 @@ final class Leader {
         return heartbeatDueNs;
     }
 
-    /** Ends what only a leader does: a change of members, and snapshots being sent. */
+    /** Ends the change of members and the snapshot transfers when this leader steps down. */
     void onSteppedDown() {
         reconfiguration.onSteppedDown();
         for (final ReplicationProgress peer : tracker.peers()) {

@@ -40,7 +40,7 @@ final class LeaderLease {
         this.leaseNs = leaseNs;
     }
 
-    /** Starts a term, whose first entry has that index. */
+    /** Resets the rounds and the lease for a new term, whose first entry is at {@code index}. */
     void begin(final long index) {
         firstIndex = index;
         rounds.clear();
@@ -51,7 +51,10 @@ final class LeaderLease {
         isLeaseGivenUp = false;
     }
 
-    /** The entry that a read must wait for: it covers all commits of earlier leaders, too (§8). */
+    /**
+     * Returns the index that a read must wait for. It also covers all commits of earlier leaders
+     * (§8).
+     */
     long readIndex(final long commitIndex) {
         return Math.max(commitIndex, firstIndex);
     }
@@ -60,15 +63,13 @@ final class LeaderLease {
         return rounds;
     }
 
-    /**
-     * A read has arrived: returns the heartbeat round that will confirm it, which is not sent yet.
-     */
+    /** Requests a heartbeat round, not yet sent, to confirm a new read; returns its number. */
     long requestRound() {
         requestedRound = rounds.newest() + 1;
         return requestedRound;
     }
 
-    /** Whether reads wait for a round and it may begin now. */
+    /** Whether reads are waiting for a new heartbeat round, and that round may begin now. */
     boolean isRoundDue(final long nowNs) {
         final long underWay = rounds.newest() - confirmedRound;
         return requestedRound > rounds.newest() && (underWay == 0 || underWay < ROUNDS_IN_FLIGHT_MAX
@@ -76,7 +77,7 @@ final class LeaderLease {
     }
 
     /**
-     * A quorum has acknowledged all rounds up to that one.
+     * Records that a quorum has acknowledged all heartbeat rounds up to {@code round}.
      *
      * @param isSettled whether the newest configuration is committed; if not, another quorum may
      *                  elect a leader, so there is no lease
@@ -94,7 +95,10 @@ final class LeaderLease {
         return confirmedRound;
     }
 
-    /** Whether no other member can lead at that time, by this leader's clock. */
+    /**
+     * Whether the lease holds at {@code nowNs} by this leader's clock, so that no other member can
+     * lead.
+     */
     boolean holdsLease(final long nowNs) {
         return !isLeaseGivenUp && leaseRound >= firstLeaseRound && rounds.isRemembered(leaseRound)
                 && nowNs - rounds.sentNs(leaseRound) < leaseNs;

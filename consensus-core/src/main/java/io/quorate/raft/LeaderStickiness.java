@@ -25,7 +25,7 @@ final class LeaderStickiness {
         stickyUntilNs = state.nowNs();
     }
 
-    /** A message of the leader asks for a promise of that length. */
+    /** Records that the leader asks for a lease promise of {@code promiseNs} nanoseconds. */
     void onPromiseRequested(final long promiseNs) {
         requestedPromiseNs = Math.max(requestedPromiseNs, promiseNs);
     }
@@ -42,17 +42,23 @@ final class LeaderStickiness {
         requestedPromiseNs = 0;
     }
 
-    /** Ends the stickiness, so that others may have this member's vote. The promise stays. */
+    /** Ends leader stickiness, so that this member may vote again. A lease promise still holds. */
     void end() {
         stickyUntilNs = state.nowNs();
     }
 
-    /** How long a promise still keeps this member from starting an election; 0 or less if none. */
+    /**
+     * Returns how long the lease promise still keeps this member from starting an election; 0 or
+     * less if there is none.
+     */
     long promiseLeftNs() {
         return promisedUntilNs - state.nowNs();
     }
 
-    /** How long this member still refuses every candidate, whatever its log; 0 if it does not. */
+    /**
+     * Returns how long this member still refuses every candidate, whatever the candidate's log; 0
+     * if it does not.
+     */
     long remainingNs() {
         if (state.role() == Role.LEADER) {
             return state.config().electionTimeoutNsMin();    // a leader has contact with a quorum

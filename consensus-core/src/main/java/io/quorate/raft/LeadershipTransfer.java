@@ -47,7 +47,7 @@ final class LeadershipTransfer {
     }
 
     /**
-     * Starts a transfer.
+     * Starts to transfer leadership to member {@code id}, or to the best voter if that is 0.
      *
      * @param id the member that is to lead; 0 for the best one
      * @return the number of the attempt, from 1 on, or a {@link Refusal}
@@ -104,7 +104,8 @@ final class LeadershipTransfer {
     }
 
     /**
-     * Prefers a peer that is not silent, then the longer log, which takes less time to complete.
+     * Whether {@code peer} is a better target than {@code than}. A peer that is not silent wins;
+     * then the longer log, which takes less time to complete.
      */
     private boolean isBetter(final ReplicationProgress peer, final ReplicationProgress than) {
         return isSilent(peer) == isSilent(than) ? peer.matchIndex() > than.matchIndex()
@@ -167,9 +168,9 @@ final class LeadershipTransfer {
     }
 
     /**
-     * After this member has lost its leadership: the transfer is done when the target leads, and
-     * lost when another member does or nobody does in time. If the caller named no target, any
-     * other leader will do, as a replaced target may still win.
+     * Decides the transfer's outcome after this member has stepped down. It is done when the target
+     * leads, and lost when another member leads or none does in time. If the caller named no
+     * target, any other leader counts, as a replaced target may still win.
      */
     private void awaitSuccessor(final long nowNs) {
         if (!hasSteppedDown) {
@@ -200,7 +201,10 @@ final class LeadershipTransfer {
         return 1;
     }
 
-    /** When to call {@link #onTime} next, at the latest at {@code otherwiseNs}. */
+    /**
+     * Returns when to call {@link #onTime} next: the transfer's deadline or {@code otherwiseNs},
+     * whichever is earlier.
+     */
     long nextDueNs(final long otherwiseNs) {
         return outcome == TransferOutcome.UNDER_WAY && isTimerStarted && endsNs - otherwiseNs < 0
                 ? endsNs : otherwiseNs;

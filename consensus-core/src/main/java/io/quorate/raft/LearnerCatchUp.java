@@ -70,7 +70,7 @@ final class LearnerCatchUp {
         roundBeganNs = nowNs;
     }
 
-    /** Whether the member is alive and its last round was fast. */
+    /** Whether the learner is alive, its last catch-up round was fast, and its storage is known. */
     boolean isReady(final long nowNs) {
         return wasFast && isHeard(nowNs) && member.identity() != Configuration.UNBOUND;
     }

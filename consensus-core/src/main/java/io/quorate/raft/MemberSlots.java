@@ -20,7 +20,7 @@ final class MemberSlots {
         ids[SELF] = self;
     }
 
-    /** Slots from here on are unused. */
+    /** Returns the number of slots in use; all slots from that number on are unused. */
     int limit() {
         return limit;
     }
@@ -40,8 +40,8 @@ final class MemberSlots {
     }
 
     /**
-     * The slot of a member. A new one gets a free slot, or that of a member that is no longer
-     * needed; -1 if there is none.
+     * Returns the slot of member {@code id}. A new member gets a free slot, or the slot of a member
+     * that {@code isNeeded} rejects; -1 if there is none.
      */
     int assign(final int id, final IntPredicate isNeeded) {
         final int held = slotOf(id);

@@ -42,7 +42,7 @@ public final class Membership {
         return entries.getFirst().configuration();
     }
 
-    /** The index of that configuration's entry; 0 for the one from the settings. */
+    /** Returns the log index of the configuration in effect; 0 if it comes from the settings. */
     long index() {
         return entries.getFirst().index();
     }
@@ -106,7 +106,10 @@ public final class Membership {
         put(index, next);
     }
 
-    /** Voters change only by a joint configuration: into it and out of it (§6). */
+    /**
+     * Checks that {@code next} may follow the current configuration. Voters may change only by
+     * entering and then leaving a joint configuration (§6).
+     */
     private void requireSuccessor(final Configuration next) {
         final boolean isEntry = voters(next, Configuration.Member::before)
                 .equals(voters(current(), Configuration.Member::before)) && !current().isJoint();
@@ -131,8 +134,8 @@ public final class Membership {
     }
 
     /**
-     * Whether the members are the same as in that entry, except for the identities of their
-     * storages, which leaders add on their own.
+     * Whether the members are the same as in the configuration entry at {@code index}. Ignores the
+     * identities of their storages, which leaders add on their own.
      */
     boolean isUnchangedSince(final long index) {
         return entries.stream().filter(entry -> entry.index() == index).findFirst()
@@ -146,12 +149,12 @@ public final class Membership {
                 member.address())).toList();
     }
 
-    /** The configuration that was in effect at an entry. */
+    /** Returns the configuration that was in effect at log index {@code index}. */
     public Configuration asOf(final long index) {
         return entryAsOf(index).configuration();
     }
 
-    /** The index of that configuration's entry. */
+    /** Returns the log index of the configuration that was in effect at {@code index}. */
     long indexAsOf(final long index) {
         return entryAsOf(index).index();
     }
@@ -198,8 +201,9 @@ public final class Membership {
     }
 
     /**
-     * The slot of a message's sender. It need not be a member by this log, which may be behind.
-     * Returns -1, and counts the message as refused, if the sender has this member's own id.
+     * Returns the slot of a message's sender. The sender need not be a member according to this
+     * log, which may be behind. Returns -1, and counts the message as refused, if the sender has
+     * this member's own id.
      */
     int senderSlot(final Message message) {
         final int slot = slots.assign(message.from(), isNamed);
@@ -207,8 +211,8 @@ public final class Membership {
     }
 
     /**
-     * The slot of a sender, if its storage is the one that the configuration names; else -1. A
-     * member that has lost its disk can thus not vote twice.
+     * Returns the sender's slot if {@code identity} is the storage that the configuration names for
+     * it; else -1. A member that has lost its disk thus cannot vote twice.
      */
     int senderSlot(final Message message, final long identity) {
         final int slot = senderSlot(message);
@@ -220,7 +224,10 @@ public final class Membership {
         return isAccepted ? slot : countRefused();
     }
 
-    /** Whether that member's last reply came from another storage than the log names. */
+    /**
+     * Whether the last reply of member {@code id} came from a storage other than the one that the
+     * log names.
+     */
     boolean hasOtherStorage(final int slot, final int id) {
         return displacedIds[slot] == id && current().member(id) != null;
     }

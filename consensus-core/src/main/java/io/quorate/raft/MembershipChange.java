@@ -54,7 +54,10 @@ public record MembershipChange(long configurationIndex, List<Wanted> members) {
         }
     }
 
-    /** An empty change, based on that configuration. */
+    /**
+     * Returns an empty change, based on the configuration {@code now} at
+     * {@code configurationIndex}.
+     */
     public static MembershipChange of(final Configuration now, final long configurationIndex) {
         return new MembershipChange(configurationIndex, now.members().stream()
                 .filter(m -> m.after() != MemberRole.NONE)
@@ -158,8 +161,8 @@ public record MembershipChange(long configurationIndex, List<Wanted> members) {
     }
 
     /**
-     * The first step of the change, which leaves the voters as they are: adds future voters as
-     * learners, and applies all changes that do not concern voters.
+     * Returns the configuration for the first step of the change, which leaves the voters as they
+     * are. It adds future voters as learners, and has all changes that do not concern voters.
      */
     Configuration withLearners(final Configuration now) {
         final List<Configuration.Member> next = new ArrayList<>();
@@ -184,7 +187,10 @@ public record MembershipChange(long configurationIndex, List<Wanted> members) {
         return wanted.role == MemberRole.VOTER ? MemberRole.LEARNER : wanted.role;
     }
 
-    /** The second step: the joint configuration, from the one of the first step. */
+    /**
+     * Returns the joint configuration, the second step of the change; {@code introduced} is the
+     * configuration of the first step.
+     */
     Configuration joint(final Configuration introduced) {
         return Configuration.of(introduced.members().stream()
                 .map(member -> member.withRoles(member.before(), isWanted(member.id())

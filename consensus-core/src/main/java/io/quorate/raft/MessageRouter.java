@@ -37,7 +37,10 @@ final class MessageRouter {
         notice = state.fromSelf(AppendReply.allocated());
     }
 
-    /** Ignores messages of other clusters, which may share an address or a {@code cluster.id}. */
+    /**
+     * Passes a message to its handler. Ignores messages of other clusters, which may share an
+     * address or a {@code cluster.id}.
+     */
     void route(final Message message) {
         if (!state.cluster().isOwn(message)) {
             membership.countRefused();
@@ -64,8 +67,9 @@ final class MessageRouter {
     }
 
     /**
-     * Leaves the term to the {@link Election}, which adopts it only if this member may vote.
-     * The candidate need not be a member by this configuration, which may be older than its own.
+     * Passes a vote request to the {@link Election}, which adopts its term only if this member may
+     * vote. The candidate need not be in this member's configuration, which may be older than the
+     * candidate's.
      */
     private void onRequestVote(final RequestVote request) {
         final int slot = membership.senderSlot(request);
@@ -95,7 +99,10 @@ final class MessageRouter {
         }
     }
 
-    /** Follows the sender if it leads the newest term; a leader of an older one is told of it. */
+    /**
+     * Whether the sender leads the newest term; if so, this member follows it. A leader of an older
+     * term is told the newer term.
+     */
     private boolean isFromLeader(final Message message, final long promiseNs) {
         final int slot = membership.senderSlot(message);
         if (slot < 0) {
@@ -154,7 +161,10 @@ final class MessageRouter {
         }
     }
 
-    /** Answers checks of older terms, too, so that their senders learn of this one. */
+    /**
+     * Handles a health check. Checks of older terms are answered too, so that their senders learn
+     * the current term.
+     */
     private void onCheck(final Check check) {
         final int slot = membership.senderSlot(check);
         if (slot >= 0 && check.term() > state.term()) {
@@ -195,7 +205,7 @@ final class MessageRouter {
         }
     }
 
-    /** Tells the leaders of older terms that have sent messages of this newer one. */
+    /** Sends the current term to leaders of older terms from which messages have arrived. */
     int emitToStaleLeaders(final Outbound outbound) {
         int sent = 0;
         for (int slot = 0; slot < membership.slots().limit(); slot++) {

@@ -49,7 +49,10 @@ final class PeerHealthChecks {
         isOfFollower[slot] = message.isOfFollower();
     }
 
-    /** Passes a reply to the check that asked: of a follower by its leader, or of the leader. */
+    /**
+     * Passes the reply to a health check on: to that follower's check on a leader, or to the
+     * election timer on a follower.
+     */
     void onCheckReply(final CheckReply message, final int slot) {
         if (message.isOfFollower() && state.role() == Role.LEADER && ids[slot] == message.from()) {
             report(checks[slot], message, state.nowNs());
@@ -103,14 +106,20 @@ final class PeerHealthChecks {
         return sent;
     }
 
-    /** Whether this member is what the sender takes it for: its leader, or its follower. */
+    /**
+     * Whether this member has the role that the check's sender expects: its leader, or its
+     * follower, in the same term.
+     */
     private boolean isGood(final int slot) {
         final boolean doesItsPart = isOfFollower[slot] ? state.leaderId() == replyTo[slot]
                 : state.role() == Role.LEADER;
         return terms[slot] == state.term() && doesItsPart;
     }
 
-    /** A member's process has ended: a leader is suspected, a follower is inactive. */
+    /**
+     * Handles the end of member {@code id}'s process: a follower suspects that leader, and a leader
+     * counts that follower as inactive.
+     */
     void onConnectionLost(final int id) {
         final int slot = state.membership().slots().slotOf(id);
         if (state.role() == Role.FOLLOWER && state.leaderId() == id) {
@@ -143,7 +152,9 @@ final class PeerHealthChecks {
         return sent;
     }
 
-    /** The check of a follower; starts again in a new term or for another member. */
+    /**
+     * Returns a follower's health check, restarted if the term or the slot's member has changed.
+     */
     private FollowerCheck checkOf(final ReplicationProgress peer) {
         if (checks[peer.slot] == null) {
             checks[peer.slot] = settings.followerCheck(state.nowNs());
@@ -154,7 +165,9 @@ final class PeerHealthChecks {
         return checks[peer.slot];
     }
 
-    /** Followers that fail their checks in this term; 0 unless this member leads. */
+    /**
+     * Returns how many followers fail their health checks in this term; 0 unless this member leads.
+     */
     int inactive() {
         return state.role() == Role.LEADER && term == state.term() ? inactive : 0;
     }

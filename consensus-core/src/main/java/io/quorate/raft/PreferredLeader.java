@@ -46,12 +46,14 @@ final class PreferredLeader {
         isInterim = isElectedAsLastResort && nowNs - mayTransferNs >= 0;
     }
 
-    /** Whether this leader accepts no commands yet, as a better one may take over at once. */
+    /** Whether this leader accepts no commands yet, as a better leader may take over at once. */
     boolean isInterim() {
         return isInterim;
     }
 
-    /** At a heartbeat: the member to transfer leadership to now; 0 for none. */
+    /**
+     * Returns the member to transfer leadership to now, or 0 for none. Called at each heartbeat.
+     */
     int transferTarget(final long nowNs, final ReplicationProgress[] peers) {
         isInterim &= nowNs - sinceNs < silenceNsMax;
         final ReplicationProgress next = isInterim ? bestSuccessor(peers)

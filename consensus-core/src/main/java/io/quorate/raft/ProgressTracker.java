@@ -105,8 +105,8 @@ final class ProgressTracker {
     }
 
     /**
-     * At the start of a heartbeat round: checks whether a voter has been silent for the shortest
-     * election timeout, or lacks entries that were committed that long ago.
+     * Checks whether a voter has been silent for the shortest election timeout, or lacks entries
+     * that were committed that long ago. Called at the start of a heartbeat round.
      */
     void updateDegraded(final long nowNs) {
         final long spanNs = config.electionTimeoutNsMin();
@@ -135,7 +135,7 @@ final class ProgressTracker {
         return isVoter && peer.matchIndex() < earlierCommit ? Trouble.BEHIND : Trouble.NONE;
     }
 
-    /** Puts the next troubled member into the message, which has room for one at a time. */
+    /** Puts the next troubled member into the leader's message, which has room for only one. */
     private void nameNextTroubled() {
         for (int step = 1; step <= peers.length; step++) {
             final ReplicationProgress peer = peers[(named + step) % peers.length];
@@ -164,8 +164,8 @@ final class ProgressTracker {
     }
 
     /**
-     * At the start of a heartbeat round: stops replicating to removed members, once they have had
-     * an election timeout to receive the committed entry that removes them.
+     * Stops replicating to removed members, once they have had an election timeout to receive the
+     * committed entry that removes them. Called at the start of a heartbeat round.
      */
     void dropRemoved(final long nowNs) {
         if (!state.isConfigurationCommitted()) {

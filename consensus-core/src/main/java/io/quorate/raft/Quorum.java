@@ -22,7 +22,10 @@ final class Quorum {
         ranked = new long[Math.max(before.length, after.length) / 2 + 1];
     }
 
-    /** The highest position that a majority of each half has reached; positions are by slot. */
+    /**
+     * Returns the highest position that a majority of the voters has reached, or both majorities in
+     * a joint configuration. {@code positions} is indexed by slot.
+     */
     long reached(final long[] positions) {
         final long reached = reached(before, positions);
         return before == after ? reached : Math.min(reached, reached(after, positions));

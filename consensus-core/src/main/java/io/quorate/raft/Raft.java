@@ -57,17 +57,19 @@ public final class Raft {
         follower.begin();
     }
 
-    /** Receives a message from another member: intact, and of any type but those of clients. */
+    /** Handles a message from another member. It must be intact, and not of a client's type. */
     public void hear(final Message message) {
         router.route(message);
     }
 
-    /** Linearizable reads: which of them are confirmed, and up to where to apply before. */
+    /** Returns the state of linearizable reads: which are confirmed, and their read index. */
     public Reads reads() {
         return reads;
     }
 
-    /** How many entries can be proposed now in one frame with a payload of that length. */
+    /**
+     * Returns how many entries can be proposed now in one frame with {@code payloadLength} bytes.
+     */
     public int room(final int payloadLength) {
         return state.role() == Role.LEADER ? leader.room(payloadLength) : 0;
     }
@@ -125,7 +127,10 @@ public final class Raft {
         return state.role() == Role.LEADER ? leader.transfer(toId) : NOT_LEADER;
     }
 
-    /** Starts the timeout of a transfer that has just begun at this time, not in the next cycle. */
+    /**
+     * Starts the timeout of a new leadership transfer at {@code nowNs}, without waiting for the
+     * next duty cycle.
+     */
     public void startTransferTimer(final long nowNs) {
         leader.transfer.onTime(nowNs);
     }
@@ -135,17 +140,23 @@ public final class Raft {
         return leader.transfer.outcome();
     }
 
-    /** What keeps a member with an empty log from founding a cluster, and the order to do it. */
+    /**
+     * Returns the part that tells why a member with an empty log cannot found a cluster yet, and
+     * takes an operator's order to found it.
+     */
     public ClusterFounding founding() {
         return founding;
     }
 
-    /** Where in the log the new formats begin, and which members run an old build. */
+    /**
+     * Returns the part that knows where in the log the new formats begin, and which members run an
+     * old build.
+     */
     public Upgrade upgrade() {
         return state.upgrade();
     }
 
-    /** How many bytes the members' state machines may hold. */
+    /** Returns the limits on how many bytes each member's state machine may hold. */
     public StateSizeLimits stateLimits() {
         return state.stateLimits();
     }
@@ -155,7 +166,7 @@ public final class Raft {
         return troubles;
     }
 
-    /** What counters, metrics and explanations show of this member. */
+    /** Returns the read-only view of this member for counters, metrics and explanations. */
     public RaftStatus status() {
         return status;
     }
@@ -166,7 +177,9 @@ public final class Raft {
         return new Condition(this);
     }
 
-    /** Sets whether this member is healthy enough to lead. That alone ends no leadership. */
+    /**
+     * Sets whether this member is healthy enough to lead. This call alone never ends leadership.
+     */
     public void onFitness(final Fitness judged) {
         state.fitness(judged);
     }
@@ -180,7 +193,7 @@ public final class Raft {
     }
 
     /**
-     * Ends the batch of entries that this cycle appended, and reads how far the disk has come.
+     * Ends the batch of entries that this cycle appended, and reads how far the log is durable.
      *
      * @return 0 if nothing has changed
      */
@@ -251,7 +264,7 @@ public final class Raft {
         };
     }
 
-    /** Whether this member follows, leads or is a candidate. */
+    /** Returns this member's role: follower, pre-candidate, candidate or leader. */
     public Role role() {
         return state.role();
     }
@@ -271,12 +284,12 @@ public final class Raft {
         return state.leaderId();
     }
 
-    /** The last entry in the log. */
+    /** Returns the index of the last entry in the log. */
     public long lastIndex() {
         return state.lastIndex();
     }
 
-    /** The last entry that this member's disk has kept, as of {@link #onDurable}. */
+    /** Returns the index of the last entry on this member's disk, as of {@link #onDurable}. */
     public long durableIndex() {
         return state.durableIndex();
     }
@@ -286,7 +299,10 @@ public final class Raft {
         return state.commitIndex();
     }
 
-    /** Before the first cycle: commits the log's entries that the state machine's store has. */
+    /**
+     * Marks entries up to {@code index} as committed, as the state machine's store has them. Call
+     * it before the first duty cycle.
+     */
     public void alreadyCommitted(final long index) {
         state.commitTo(index);
         state.cluster().update(state.commitIndex());
@@ -297,7 +313,7 @@ public final class Raft {
         return state.configuration();
     }
 
-    /** The index of that configuration's entry; 0 for the configuration from the start. */
+    /** Returns the log index of the newest configuration; 0 for the initial configuration. */
     public long configurationIndex() {
         return state.membership().index();
     }
@@ -307,22 +323,27 @@ public final class Raft {
         return leader.clocks;
     }
 
-    /** What the node needs to take snapshots and drop entries. */
+    /** Returns the part through which the node takes snapshots and drops log entries. */
     public Compaction compaction() {
         return compaction;
     }
 
-    /** Whether the cluster knows this member by another storage, so that it may not vote. */
+    /**
+     * Whether the configuration names a different storage for this member, which then may not vote.
+     */
     public boolean isDisplaced() {
         return state.isDisplaced();
     }
 
-    /** Messages refused, as they were from no member or from one whose storage is another. */
+    /**
+     * Returns how many messages were refused as they came from a non-member, or from a member with
+     * the wrong storage.
+     */
     public long refused() {
         return state.membership().refused();
     }
 
-    /** Messages ignored, as their entries were damaged or out of order. */
+    /** Returns how many messages were ignored as their entries were damaged or out of order. */
     public long malformed() {
         return follower.malformed() + follower.snapshots.malformed();
     }
@@ -332,7 +353,7 @@ public final class Raft {
         return state.cluster();
     }
 
-    /** The number of this process's opening of the storage. */
+    /** Returns this member's incarnation, which identifies this opening of its storage. */
     public Incarnation incarnation() {
         return state.incarnation();
     }

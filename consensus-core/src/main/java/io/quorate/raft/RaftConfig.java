@@ -65,7 +65,7 @@ public record RaftConfig(long clusterId, int self, Configuration configuration,
         require(preferenceHoldNs > 0, "preferenceHoldNs must be more than 0");
     }
 
-    /** The same settings with another failure detector or schedule of elections. */
+    /** Returns a copy with another failure detector or election schedule. */
     public RaftConfig with(final Detection other) {
         return new RaftConfig(clusterId, self, configuration, heartbeatNs, electionTimeoutNsMin,
                 electionTimeoutNsMax, promiseNs, windowMessages, windowBytes, maxUncommitted, seed,
@@ -92,7 +92,9 @@ public record RaftConfig(long clusterId, int self, Configuration configuration,
                 electionTimeoutNsMin, electionTimeoutNsMax, seed);
     }
 
-    /** The same settings with another promise, and so with a lease if it is more than 0. */
+    /**
+     * Returns a copy with a lease promise of {@code ns} nanoseconds; more than 0 turns leases on.
+     */
     public RaftConfig withPromise(final long ns) {
         return new RaftConfig(clusterId, self, configuration, heartbeatNs, electionTimeoutNsMin,
                 electionTimeoutNsMax, ns, windowMessages, windowBytes, maxUncommitted, seed,
@@ -100,8 +102,8 @@ public record RaftConfig(long clusterId, int self, Configuration configuration,
     }
 
     /**
-     * The same settings with other limits for entries in flight to one peer, and for uncommitted
-     * ones.
+     * Returns a copy with other limits: {@code messages} and {@code bytes} in flight to one peer,
+     * and {@code uncommitted} entries.
      */
     public RaftConfig withLimits(final int messages, final int bytes, final int uncommitted) {
         return new RaftConfig(clusterId, self, configuration, heartbeatNs, electionTimeoutNsMin,
@@ -109,7 +111,10 @@ public record RaftConfig(long clusterId, int self, Configuration configuration,
                 preferenceHoldNs, detection);
     }
 
-    /** The same settings with another share of the promise as lease, and another hold time. */
+    /**
+     * Returns a copy whose lease is {@code percent} of the promise, and whose hold time for a
+     * preferred leader is {@code holdNs}.
+     */
     public RaftConfig withLeading(final int percent, final long holdNs) {
         return new RaftConfig(clusterId, self, configuration, heartbeatNs, electionTimeoutNsMin,
                 electionTimeoutNsMax, promiseNs, windowMessages, windowBytes, maxUncommitted, seed,
@@ -128,7 +133,8 @@ public record RaftConfig(long clusterId, int self, Configuration configuration,
     }
 
     /**
-     * A time in which an election surely ends if all members know at once that the leader is gone.
+     * Returns a duration within which an election surely ends, if all members learn at once that
+     * the leader is gone.
      */
     long electionSlotNs() {
         return Math.min(ELECTION_SLOT_NS_MAX, electionTimeoutNsMin / ELECTION_SLOTS);

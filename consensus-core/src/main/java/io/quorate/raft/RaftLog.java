@@ -39,8 +39,9 @@ final class RaftLog {
     }
 
     /**
-     * Opens the log of a stopped member. A log that does not reach its newest snapshot is replaced
-     * by it, as a crash between the two steps of installing one leaves such a log.
+     * Opens the log of a stopped member. If the log does not reach its newest snapshot, the
+     * snapshot replaces it. A crash between the two steps of installing a snapshot leaves such a
+     * log.
      */
     static RaftLog open(final Storage disk, final Membership membership) {
         final Snapshot newest = disk.snapshots().newest();
@@ -58,7 +59,7 @@ final class RaftLog {
     }
 
     /**
-     * Whether a log holds that entry, or starts just after it.
+     * Whether a log holds the entry with {@code index} and {@code term}, or starts just after it.
      *
      * @throws IllegalStateException if it starts later: entries are missing
      */
@@ -85,7 +86,9 @@ final class RaftLog {
         noteUpgradeIn(snapshot);
     }
 
-    /** Sets {@link #upgradeIndex} for a log that does not hold the upgrade's entry. */
+    /**
+     * Sets {@link #upgradeIndex} from a snapshot, for a log that does not hold the upgrade entry.
+     */
     private void noteUpgradeIn(final Snapshot snapshot) {
         upgradeIndex = SnapshotBlockReader.isUpgraded(snapshot) ? firstIndex() - 1 : NOT_UPGRADED;
     }
@@ -98,8 +101,8 @@ final class RaftLog {
     }
 
     /**
-     * The index of the {@link UpgradeEntry}. If only a snapshot tells of it, an index before the
-     * first of this log; {@link Long#MAX_VALUE} if there is none.
+     * Returns the index of the {@link UpgradeEntry}; {@link Long#MAX_VALUE} if there is none. If
+     * only a snapshot covers that entry, returns an index before this log's first.
      */
     long upgradeIndex() {
         return upgradeIndex;
@@ -218,16 +221,19 @@ final class RaftLog {
         return index >= storage.firstIndex() - 1 && index <= lastIndex() && termAt(index) == term;
     }
 
-    /** The last entry with at most that index and term: where two logs may still agree. */
+    /**
+     * Returns the last index, up to {@code index}, whose term is at most {@code term}. Two logs may
+     * still agree there.
+     */
     long newestAtMost(final long index, final long term) {
         final long known = Math.max(firstIndex() - 1, Math.min(index, lastIndex()));
         return terms.newestAtMost(known, term);
     }
 
     /**
-     * The last entry on which this log may agree with one that has no newer entry than that index
-     * and term. Logs agree on whole frames, so it is the last of its frame. An index two or more
-     * before {@link #firstIndex} means that this log no longer knows.
+     * Returns the last index at which this log may agree with another log, whose entries go no
+     * further than {@code index} and {@code term}. Logs agree on whole frames, so the result ends a
+     * frame. A result two or more before {@link #firstIndex} means that this log no longer knows.
      */
     long agreementAtMost(final long index, final long term) {
         if (index < firstIndex() - 1) {

@@ -60,7 +60,10 @@ final class RaftState {
         return cluster;
     }
 
-    /** Makes this member the sender of a message that is reused for all of its type. */
+    /**
+     * Sets this member as the sender of {@code message}, an object that is reused for all messages
+     * of its type.
+     */
     <M extends Message> M fromSelf(final M message) {
         message.speaker(config.clusterId(), id, incarnation.number());
         return cluster.stamp(message);
@@ -102,7 +105,7 @@ final class RaftState {
         return votedFor;
     }
 
-    /** Starts a newer term with a vote for that member, or for {@link VoteStore#NOBODY}. */
+    /** Starts a newer term with a vote for member {@code vote}, or for {@link VoteStore#NOBODY}. */
     void startTerm(final long newTerm, final int vote) {
         term = newTerm;
         voteFor(vote);
@@ -114,7 +117,9 @@ final class RaftState {
         votes.store(term, votedFor, promiseNs);
     }
 
-    /** The longest promise to a leader that this member has ever given. */
+    /**
+     * Returns the longest lease promise that this member has ever given a leader, in nanoseconds.
+     */
     long promiseNs() {
         return promiseNs;
     }
@@ -125,12 +130,15 @@ final class RaftState {
         votes.store(term, votedFor, promiseNs);
     }
 
-    /** The member whose log this one has heard of: see {@link BootstrapGuard}. */
+    /** Returns a member that this member knows to have a log; see {@link BootstrapGuard}. */
     int logHolder() {
         return logHolder;
     }
 
-    /** Stores that member, or {@link VoteStore#NOBODY}. No message leaves until it is durable. */
+    /**
+     * Stores which member is known to have a log, or {@link VoteStore#NOBODY}. No message is sent
+     * until that is durable.
+     */
     void storeLogHolder(final int memberId) {
         logHolder = memberId;
         votes.storeLogHolder(memberId);
@@ -169,7 +177,7 @@ final class RaftState {
         return log.lastIndex();
     }
 
-    /** The last entry that this member's disk has kept, as of {@link #pollDurable}. */
+    /** Returns the index of the last entry on this member's disk, as of {@link #pollDurable}. */
     long durableIndex() {
         return Math.min(durableIndex, log.storage().durableIndex());
     }
@@ -215,7 +223,10 @@ final class RaftState {
         return membership.index() <= commitIndex;
     }
 
-    /** Whether the cluster knows this member by another storage: it may not vote or lead then. */
+    /**
+     * Whether the configuration names a different storage for this member, which then may not vote
+     * or lead.
+     */
     boolean isDisplaced() {
         return !membership.current().acceptsIdentity(id, votes.identity());
     }

@@ -32,7 +32,10 @@ public class RaftStatus {
         return 0;
     }
 
-    /** Followers that fail this leader's health checks; 0 on a follower, or without checks. */
+    /**
+     * Returns how many followers fail this leader's health checks; 0 on a follower, or without
+     * checks.
+     */
     public int inactivePeers() {
         return raft.checks.inactive();
     }
@@ -50,7 +53,10 @@ public class RaftStatus {
         return raft.leader.transfer.attempts();
     }
 
-    /** Replies that this leader ignored, as their sender has opened its storage again since. */
+    /**
+     * Returns how many replies this leader ignored because their sender has since reopened its
+     * storage.
+     */
     public long staleReplies() {
         return raft.leader.staleReplies();
     }

@@ -33,7 +33,7 @@ final class ReadIndexRequester {
         next = answered;
     }
 
-    /** Drops all requests: they went to another leader, or in another term. */
+    /** Drops all requests, because they were sent to another leader or in another term. */
     void cancel() {
         sent = Math.max(sent, next);
         next = sent;
@@ -41,7 +41,9 @@ final class ReadIndexRequester {
         lastWithoutLease = answered;
     }
 
-    /** A read has arrived: returns the number of the request that will cover it. */
+    /**
+     * Registers a new read, and returns the number of the read index request that will cover it.
+     */
     long join(final boolean byLease) {
         next = sent + 1;
         lastWithoutLease = byLease ? lastWithoutLease : next;
@@ -55,7 +57,7 @@ final class ReadIndexRequester {
         return isAnswered;
     }
 
-    /** When the request that was answered last was first sent. */
+    /** Returns the time at which the most recently answered request was first sent. */
     long sentNs() {
         return sentNs;
     }
@@ -80,7 +82,7 @@ final class ReadIndexRequester {
         return 1;
     }
 
-    /** When to send an unanswered request again, at the latest at {@code otherwiseNs}. */
+    /** Returns when to resend an unanswered request, or {@code otherwiseNs} if that is earlier. */
     long nextDueNs(final long otherwiseNs) {
         return isInFlight() && retryAtNs - otherwiseNs < 0 ? retryAtNs : otherwiseNs;
     }

@@ -31,7 +31,10 @@ final class ReadIndexResponder {
         reply = state.fromSelf(ReadReply.allocated());
     }
 
-    /** Starts a term: followers repeat requests that an earlier leader did not answer. */
+    /**
+     * Forgets all requests at the start of a term. Followers repeat those that an earlier leader
+     * did not answer.
+     */
     void begin() {
         Arrays.fill(requesters, 0);
     }

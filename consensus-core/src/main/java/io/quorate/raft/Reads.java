@@ -28,7 +28,10 @@ public final class Reads {
         requester = new ReadIndexRequester(state);
     }
 
-    /** Term, role or leader have changed: waiting reads will not be confirmed any more. */
+    /**
+     * Starts a new epoch after term, role or leader have changed. Waiting reads are never
+     * confirmed.
+     */
     void onLeadershipChange() {
         epoch++;
         confirmed = 0;
@@ -51,7 +54,8 @@ public final class Reads {
     }
 
     /**
-     * A read has arrived.
+     * Registers a new read, which is confirmed once {@code confirmed()} reaches the returned
+     * number.
      *
      * @param byLease whether the leader may answer by its lease; matters only on a follower
      * @return the number that the read joins, or {@link Raft#NOT_LEADER} while no leader is known
@@ -65,14 +69,14 @@ public final class Reads {
     }
 
     /**
-     * The highest confirmed number: all reads with it or a lower one are confirmed. 0 before the
-     * first.
+     * Returns the highest confirmed read number; 0 before the first. All reads with that number or
+     * a lower one are confirmed.
      */
     public long confirmed() {
         return confirmed;
     }
 
-    /** The entry to apply before confirmed reads are answered. */
+    /** Returns the index that must be applied before confirmed reads are answered. */
     public long readIndex() {
         return readIndex;
     }
@@ -86,8 +90,8 @@ public final class Reads {
     }
 
     /**
-     * The leader has counted acknowledged rounds; {@code index} covers all entries committed so
-     * far.
+     * Confirms the reads whose heartbeat rounds a quorum has acknowledged. {@code index} becomes
+     * their read index, and covers all entries committed so far.
      */
     void onRounds(final long index) {
         if (lease.confirmedRound() > confirmed) {
@@ -97,7 +101,7 @@ public final class Reads {
         }
     }
 
-    /** The leader has answered; true if that confirms the request in flight. */
+    /** Handles the leader's reply with a read index; true if it confirms the request in flight. */
     boolean onReadReply(final ReadReply reply) {
         final boolean isAnswered = requester.onReply(reply.number());
         if (isAnswered) {
@@ -119,13 +123,14 @@ public final class Reads {
     }
 
     /**
-     * The clock has stood still: invalidates the lease until a new heartbeat round is acknowledged.
+     * Invalidates the lease until a new heartbeat round is acknowledged, as the clock has stood
+     * still.
      */
     public void distrustClock() {
         lease.distrustClock();
     }
 
-    /** The entry to apply before a read is answered by lease. */
+    /** Returns the index that must be applied before a read is answered by lease. */
     public long leaseIndex() {
         return lease.readIndex(state.commitIndex());
     }

@@ -18,7 +18,9 @@ final class ReceivedEntries {
     private long lastTerm;
     private boolean hasRaftEntry;
 
-    /** Checks all entries; if it returns false, none may be used. */
+    /**
+     * Checks the received entries, and returns whether they are valid. If not, none may be used.
+     */
     boolean check(final DirectBuffer frames, final int from, final int bytes, final long prevIndex,
             final long prevTerm, final long leaderTerm) {
         buffer = frames;

@@ -54,7 +54,10 @@ final class Reconfiguration {
         }
     }
 
-    /** A member has reported its storage's identity, which {@code isNew} to this leader or not. */
+    /**
+     * Records that a member has reported its storage's identity. If it {@code isNew} to this
+     * leader, it is due to be written to the log.
+     */
     void onIdentity(final boolean isNew) {
         isBindingDue |= isNew;
     }
@@ -196,7 +199,10 @@ final class Reconfiguration {
         }
     }
 
-    /** Whether the log names the storage of each new voter, so that no other can vote for it. */
+    /**
+     * Whether the log names the storage of each new voter, so that no other storage can vote as
+     * that member.
+     */
     private boolean areNewVotersBound(final Configuration current) {
         return current.members().stream()
                 .filter(m -> requested.newVoters(current).contains(m.id()))

@@ -125,15 +125,15 @@ final class ReplicationProgress {
     }
 
     /**
-     * The entry that a heartbeat names as its predecessor: one that the peer is known to have, so
-     * that the heartbeat fits even if it overtakes entries. If there are no entries to probe with,
+     * Returns the previous index for a heartbeat: an entry that the peer is known to have, so that
+     * the heartbeat matches even if it overtakes entries. If there are no entries to probe with,
      * the heartbeat is the probe.
      */
     long heartbeatPrev(final long lastIndex) {
         return state == State.PROBE && nextIndex > lastIndex ? nextIndex - 1 : matchIndex;
     }
 
-    /** A message with entries up to {@code lastIndex} has been sent. */
+    /** Records that a message with entries up to {@code lastIndex} has been sent. */
     void sent(final long lastIndex, final int bytes) {
         if (state == State.PROBE) {
             isProbing = true;
@@ -145,7 +145,8 @@ final class ReplicationProgress {
     }
 
     /**
-     * The peer has accepted entries.
+     * Records that the peer has accepted entries: its log agrees up to {@code agreed}, and is
+     * durable up to {@code match}. A successful probe starts replication.
      *
      * @param match  the last entry on its disk
      * @param agreed the last entry that it has at all
@@ -157,7 +158,9 @@ final class ReplicationProgress {
         }
     }
 
-    /** The peer's log agrees up to {@code agreed}, and up to {@code match} on disk. */
+    /**
+     * Records that the peer's log agrees up to {@code agreed}, and is durable up to {@code match}.
+     */
     void matched(final long match, final long agreed) {
         if (agreed > agreedIndex || match > matchIndex) {
             idleRounds = 0;
@@ -172,10 +175,10 @@ final class ReplicationProgress {
     }
 
     /**
-     * Whether a reply tells of the storage that the peer has open now. When the peer has restarted,
-     * it may have lost entries that it had acknowledged (by a power failure, or an old copy of its
-     * disk). All that was known of its log is then void, and replies count again from the next
-     * round on.
+     * Whether a reply with incarnation {@code its} comes from the storage that the peer has open
+     * now. A peer that has restarted may have lost entries that it had acknowledged (by a power
+     * failure, or an old copy of its disk). All that was known of its log is then forgotten, and
+     * replies count again from {@code nextRound} on.
      *
      * @param its       the incarnation that the reply names
      * @param round     the heartbeat round that it acknowledges
@@ -200,9 +203,9 @@ final class ReplicationProgress {
     }
 
     /**
-     * The peer does not have the entry {@code rejectedPrev}; the logs may agree up to {@code
-     * probeAt}. Messages that are still in flight will be rejected, too. So replication resumes
-     * only when the probe has arrived behind them, and not at the next heartbeat's reply.
+     * Handles a rejection: the peer lacks the entry {@code rejectedPrev}, and the logs may agree up
+     * to {@code probeAt}. Messages that are still in flight will be rejected, too. So replication
+     * resumes only when the probe has arrived behind them, and not at the next heartbeat's reply.
      */
     void rejected(final long rejectedPrev, final long probeAt) {
         final boolean isStale = rejectedPrev <= matchIndex || state == State.SNAPSHOT
@@ -215,7 +218,7 @@ final class ReplicationProgress {
         }
     }
 
-    /** A heartbeat round begins: a heartbeat is due, and a loss check if replies are overdue. */
+    /** Makes a heartbeat due at the start of a round, and a loss check if replies are overdue. */
     void onHeartbeatRound() {
         isHeartbeatDue = true;
         snapshotTransfer.onHeartbeatRound();
@@ -235,7 +238,9 @@ final class ReplicationProgress {
         return isProbing ? probeEnd : nextIndex - 1;
     }
 
-    /** Whether entries in flight have been without a reply for so long that they are checked. */
+    /**
+     * Whether entries in flight have been unacknowledged for so long that a loss check is needed.
+     */
     boolean isOverdue() {
         return !window.isEmpty() && idleRounds > IDLE_ROUNDS_MAX;
     }
@@ -244,12 +249,15 @@ final class ReplicationProgress {
         isLossCheckDue = false;
     }
 
-    /** Takes the entries in flight for lost, as the log no longer has what a check would name. */
+    /**
+     * Treats the entries in flight as lost and probes again, as the log no longer has the entry
+     * that a loss check would name.
+     */
     void giveUpInFlight() {
         becomeProbe(state == State.PROBE ? nextIndex : agreedIndex + 1);
     }
 
-    /** A round begins that only serves reads: a heartbeat is due, nothing else. */
+    /** Makes a heartbeat due, and nothing else, for a round that only confirms reads. */
     void requestHeartbeat() {
         isHeartbeatDue = true;
     }
@@ -262,7 +270,7 @@ final class ReplicationProgress {
         isHeartbeatDue = false;
     }
 
-    /** The peer has acknowledged a round, which was sent at {@code sentNs}. */
+    /** Records that the peer has acknowledged {@code round}, which was sent at {@code sentNs}. */
     void acknowledged(final long round, final long sentNs) {
         acknowledgedRound = Math.max(acknowledgedRound, round);
         if (sentNs - contactNs > 0) {
@@ -279,7 +287,7 @@ final class ReplicationProgress {
         return contactNs;
     }
 
-    /** Records the identity of the peer's storage; true if it is another than before. */
+    /** Records the identity of the peer's storage; true if it has changed. */
     boolean updateIdentity(final long itsIdentity) {
         final boolean isNews = identity != itsIdentity;
         identity = itsIdentity;
@@ -299,7 +307,10 @@ final class ReplicationProgress {
         return isUnhealthy || isRestoring;
     }
 
-    /** Records what a reply says of a restore, unless it is from before the snapshot came. */
+    /**
+     * Records whether the peer says that it is restoring a snapshot. Ignores a reply that was sent
+     * before the snapshot arrived.
+     */
     void onRestoring(final boolean saysSo, final long agreed) {
         isRestoring = agreed >= agreedIndex ? saysSo : isRestoring;
     }

@@ -41,7 +41,10 @@ public final class RestoredStart {
         return encoded;
     }
 
-    /** Begins the empty log of a storage behind its snapshot. Closing it makes that durable. */
+    /**
+     * Starts a storage's empty log after its snapshot, with the forced configuration entry. Closing
+     * the storage makes that durable.
+     */
     public void beginLog(final Storage disk) {
         final Snapshot snapshot = disk.snapshots().newest();
         final long term = snapshot.lastTerm() + 1;

@@ -51,7 +51,7 @@ public class SnapshotBlockReader {
                 + " was sound and is damaged now at byte " + position);
     }
 
-    /** The bytes of the snapshot up to the end of this block. */
+    /** Returns the offset in the snapshot at which this block ends. */
     public long position() {
         return position;
     }
@@ -71,7 +71,7 @@ public class SnapshotBlockReader {
         return SnapshotBlock.HEADER_LENGTH;
     }
 
-    /** Bytes of the body. */
+    /** Returns the length of this block's body in bytes. */
     public int length() {
         return SnapshotBlock.bodyLength(block, 0);
     }

@@ -167,7 +167,7 @@ final class SnapshotReceiver {
                 : new Compaction.Reception(writer.lastIndex(), writer.written(), length);
     }
 
-    /** Chunks and snapshots ignored as they were damaged or impossible. */
+    /** Returns how many chunks and snapshots were ignored as damaged or impossible. */
     long malformed() {
         return malformed;
     }

@@ -38,8 +38,8 @@ final class SnapshotSender {
     }
 
     /**
-     * A heartbeat round begins: stops sending to a peer that is dead, so that the snapshot and the
-     * log after it need not be kept for it.
+     * Cancels the transfer to a dead peer at the start of a heartbeat round, so that the snapshot
+     * and the log after it need not be kept for that peer.
      */
     void onHeartbeatRound(final ReplicationProgress peer) {
         if (!isAlive(peer)) {

@@ -58,7 +58,7 @@ final class SnapshotTransfer {
                 && (sent == written || sent - written < windowBytes || isLossCheckDue);
     }
 
-    /** The length of the next chunk, where there is room for that many bytes. */
+    /** Returns the length of the next chunk, at most {@code room} bytes. */
     int nextLength(final int room) {
         return isLossCheckDue ? 1 : (int) Math.min(room, snapshot.length() - sent);
     }
@@ -69,7 +69,8 @@ final class SnapshotTransfer {
     }
 
     /**
-     * The peer has written all bytes before {@code offset}; {@code isGap} if later ones were lost.
+     * Records that the peer has written all bytes before {@code offset}; {@code isGap} says that
+     * later bytes were lost.
      */
     void onReply(final long offset, final boolean isGap) {
         if (offset > snapshot.length() || offset < written && !isGap) {
@@ -88,8 +89,8 @@ final class SnapshotTransfer {
     }
 
     /**
-     * A heartbeat round begins: after some without progress, sends the newest byte again. The peer
-     * then reports a gap if earlier ones were lost, and not just slow.
+     * Counts a heartbeat round. After several rounds without progress, the newest byte is sent
+     * again. The peer then reports a gap if earlier bytes were lost rather than slow.
      */
     void onHeartbeatRound() {
         if (snapshot != null && ++idleRounds > IDLE_ROUNDS_MAX) {

@@ -56,7 +56,7 @@ public final class StateSizeLimits {
         return lowest;
     }
 
-    /** The voter whose limit {@link #lowest} has returned last. */
+    /** Returns the id of the voter whose limit {@link #lowest} returned last. */
     public int lowestMember() {
         return lowestMember;
     }

@@ -45,7 +45,7 @@ public final class TroubledMembers {
         return state.role() == Role.LEADER ? tracker.isDegraded() : isLeaderDegraded;
     }
 
-    /** What is wrong with that member, as far as this one knows. */
+    /** Returns what is wrong with member {@code id}, as far as this member knows. */
     public Trouble of(final int id) {
         if (id == state.id() && state.isDisplaced()) {
             return Trouble.DISPLACED;

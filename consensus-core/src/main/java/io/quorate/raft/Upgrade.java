@@ -72,14 +72,16 @@ public final class Upgrade {
                 .map(Configuration.Member::id).filter(this::isOldBuild).toList();
     }
 
-    /** A member as messages name it: with its address, if it has one. */
+    /** Returns a member's name for error messages: its id, and its address if it has one. */
     public String name(final int memberId) {
         final Configuration.Member member = membership.current().member(memberId);
         return "member " + memberId
                 + (member == null || member.address().isEmpty() ? "" : " at " + member.address());
     }
 
-    /** For tests: a cluster that this member founds is not upgraded. Call it before any cycle. */
+    /**
+     * Makes this member found clusters that are not upgraded. For tests; call it before any cycle.
+     */
     public void foundWithoutUpgrade() {
         foundsUpgraded = false;
     }
@@ -104,7 +106,10 @@ public final class Upgrade {
         };
     }
 
-    /** Whether what a leader has sent may be stored now. If not, the leader sends it again. */
+    /**
+     * Whether a leader's message may be stored now: one of an upgraded cluster only after the
+     * storage's upgrade mark is durable. If not, the leader sends it again.
+     */
     boolean mayStore(final Message message) {
         return !message.isUpgraded() || markStorage();
     }
@@ -123,8 +128,8 @@ public final class Upgrade {
     }
 
     /**
-     * Stores a founder's upgrade mark with its vote, so that its first entry need not wait for the
-     * disk.
+     * Stores the upgrade mark together with the vote if this candidate founds a cluster. Its first
+     * entry then need not wait for the disk.
      */
     void onElection() {
         if (isFounding()) {
@@ -132,7 +137,9 @@ public final class Upgrade {
         }
     }
 
-    /** A candidate asks for a vote. If it is a founder, the mark goes to the disk with the vote. */
+    /**
+     * Stores the upgrade mark together with the vote if the candidate founds an upgraded cluster.
+     */
     void onRequestVote(final Message request) {
         if (request.isUpgraded() && log.lastIndex() == 0) {
             markStorage();

@@ -43,7 +43,10 @@ final class VoteReplyQueue {
         }
     }
 
-    /** When the candidate should ask again; 0 if that is of no use in this election. */
+    /**
+     * Returns how long a refused candidate should wait before it asks again; 0 if asking again is
+     * of no use in this election.
+     */
     private long retryAfterNs(final VoteRefusal refusal) {
         if (refusal == VoteRefusal.ASKS_FIRST) {
             return bootstrap.quickRetryNs();

@@ -51,7 +51,8 @@ final class VoteTally {
     }
 
     /**
-     * Records a voter's answer. A voter that refuses only for a while is asked again after it.
+     * Records a voter's answer. A voter that refuses only for a while is asked again after that
+     * time.
      *
      * @param isLeaderGone whether the voter is about to learn that its leader's process has ended;
      *                     it is then asked again sooner
@@ -72,7 +73,7 @@ final class VoteTally {
         }
     }
 
-    /** Whether a reply belongs to another election, or comes from a voter that has granted. */
+    /** Whether a reply belongs to another election, or its voter has already granted its vote. */
     private boolean isStale(final VoteReply reply, final int slot) {
         return reply.electionNumber() != electionNumber
                 || reply.isPreVote() != (state.role() == Role.PRE_CANDIDATE)
@@ -140,7 +141,10 @@ final class VoteTally {
         return sent;
     }
 
-    /** When the next request is due, at the latest when this election times out. */
+    /**
+     * Returns when the next vote request is due, or {@code timeoutNs}, the election's end, if that
+     * is earlier.
+     */
     long nextDueNs(final long timeoutNs) {
         long due = bootstrap.nextDueNs(timeoutNs);
         for (int slot = 0; slot < state.membership().slots().limit(); slot++) {

@@ -35,32 +35,35 @@ public final class VoterWallClocks {
         validNs = 2 * config.electionTimeoutNsMax();
     }
 
-    /** Sets this member's wall clock. Without one it tells its leaders no time. */
+    /** Sets this member's wall clock. Without a clock, the member reports no time to leaders. */
     public void readFrom(final LongSupplier epochMs) {
         wallMs = epochMs;
     }
 
-    /** Adds this member's reading to a reply that accepts entries. */
+    /** Adds this member's wall clock reading to a reply that accepts entries. */
     void addTo(final AppendReply reply) {
         if (wallMs != null) {
             reply.wallClock(wallMs.getAsLong());
         }
     }
 
-    /** Starts a term as leader, without any reading. */
+    /** Forgets all wall clock readings at the start of a term as leader. */
     void begin() {
         Arrays.fill(readingsMs, UNKNOWN);
         Arrays.fill(arrivedMs, UNKNOWN);
     }
 
-    /** A peer's reading has arrived, in reply to a round that was sent at {@code sentNs}. */
+    /** Records a peer's wall clock reading, from its reply to a round sent at {@code sentNs}. */
     void onReading(final int slot, final long readingMs, final long sentNs) {
         arrivedMs[slot] = readingMs;
         askedNs[slot] = sentNs;
         hasArrivals = true;
     }
 
-    /** Dates the readings that have arrived, now that the time after their receipt is known. */
+    /**
+     * Gives the newly arrived readings {@code nowNs} as their time of receipt, which is known only
+     * now.
+     */
     void onTime(final long nowNs) {
         if (!hasArrivals) {
             return;
@@ -76,8 +79,9 @@ public final class VoterWallClocks {
     }
 
     /**
-     * The latest date that a majority of agreeing clocks has reached, in both halves of a joint
-     * configuration; {@link #UNKNOWN} if no majority agrees. Call it on a leader.
+     * Returns the latest wall clock time that a majority of agreeing clocks has reached, in both
+     * halves of a joint configuration; {@link #UNKNOWN} if no majority agrees. {@code ownMs} is
+     * this member's reading. Call it on a leader.
      *
      * @param ownMs this member's reading
      * @param nowNs the monotonic time of that reading

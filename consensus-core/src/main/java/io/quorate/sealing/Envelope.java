@@ -50,18 +50,24 @@ public final class Envelope {
     private Envelope() {
     }
 
-    /** Whether a frame has no envelope. It may be a message in clear text, or anything else. */
+    /**
+     * Whether a frame lacks the header of a sealed connection. Such a frame may be a message in
+     * clear text, or anything else.
+     */
     public static boolean isClear(final DirectBuffer frame, final int offset, final int length) {
         return length < LENGTH || (frame.getByte(offset + TYPE) & ~3) != HELLO;
     }
 
-    /** Whether a frame is an answer to a HELLO, or a notice: it is for an {@link Initiator}. */
+    /** Whether a frame is meant for an {@link Initiator}: an answer to a HELLO, or a notice. */
     public static boolean isResponse(final DirectBuffer frame, final int offset, final int length) {
         final int type = typeOf(frame, offset, length);
         return type == ANSWER || type == NOTICE;
     }
 
-    /** The type; {@link #INVALID} unless version, length and detail are possible for it. */
+    /**
+     * Returns a frame's type; {@link #INVALID} if its version, length or detail do not fit that
+     * type.
+     */
     static int typeOf(final DirectBuffer frame, final int offset, final int length) {
         if (isClear(frame, offset, length)
                 || frame.getByte(offset + VERSION_AT) != Message.NEWEST_VERSION) {
@@ -94,7 +100,7 @@ public final class Envelope {
         return body;
     }
 
-    /** Sixteen bits of a public key, by which a responder skips a HELLO for another key. */
+    /** Returns sixteen bits of a public key. They let a responder skip a HELLO for another key. */
     static int hintOf(final byte[] publicKey) {
         return (publicKey[0] & 0xff) | (publicKey[1] & 0xff) << Byte.SIZE;
     }
@@ -107,7 +113,7 @@ public final class Envelope {
         frame.putShort(DETAIL, (short) detail, LITTLE_ENDIAN);
     }
 
-    /** A new frame. */
+    /** Creates a frame from the header's fields and a body. */
     static DirectBuffer of(final int type, final int keyId, final int detail, final byte[] body) {
         final UnsafeBuffer frame = new UnsafeBuffer(new byte[LENGTH + body.length]);
         write(frame, type, keyId, detail);

@@ -46,7 +46,10 @@ final class FrameCipher {
         return keyId;
     }
 
-    /** Seals a head and a body as one frame in the output; returns the frame's length. */
+    /**
+     * Encrypts a head and a body as one frame into the output of {@code buffers}; returns the
+     * frame's length.
+     */
     int seal(final DirectBuffer head, final int headLength, final DirectBuffer body,
             final int offset, final int length, final Buffers buffers) {
         final long number = nextNumber++;
@@ -69,7 +72,7 @@ final class FrameCipher {
     }
 
     /**
-     * Opens a frame of the type {@link Envelope#SEALED}.
+     * Decrypts and authenticates a frame of the type {@link Envelope#SEALED}.
      *
      * @return the length of its message in the output, or {@link #REJECTED}
      */

@@ -23,7 +23,10 @@ public record HandshakeParties(long clusterId, int from, int to, int lane, int s
         return from == CLIENT;
     }
 
-    /** What a handshake binds: the wire version, this route, and the id of its keys. */
+    /**
+     * Returns the Noise prologue, which binds a handshake to the wire version, these parties and
+     * {@code keyId}.
+     */
     byte[] prologue(final int keyId) {
         return ByteBuffer.allocate(PRODUCT.length + 1 + Long.BYTES + 5 * Integer.BYTES)
                 .put(PRODUCT).put(Message.NEWEST_VERSION).putLong(clusterId).putInt(from).putInt(to)

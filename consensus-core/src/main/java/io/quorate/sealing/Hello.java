@@ -44,7 +44,10 @@ final class Hello {
         return frame;
     }
 
-    /** Computes the keys from an answer; null if that is not the responder's. */
+    /**
+     * Derives the session keys from the answer to this HELLO; null if the answer is not the
+     * responder's.
+     */
     Outcome finish(final byte[] answer) {
         try {
             final NoiseHandshake finished = handshake.copy();

@@ -63,7 +63,7 @@ public final class Initiator {
     }
 
     /**
-     * Does the next steps of a handshake. Call it some times a second.
+     * Runs the next steps of a handshake. Call it several times a second.
      *
      * @return whether it should be called again at once, as a handshake is about to end
      */
@@ -107,7 +107,9 @@ public final class Initiator {
         beginAtNs = nowNs;
     }
 
-    /** Stops repeating, as the responder seems to have no key and would count each HELLO. */
+    /**
+     * Stops repeating HELLOs, as the responder seems to have no key and would count each of them.
+     */
     public void keepQuiet() {
         isQuiet = true;
     }
@@ -149,7 +151,8 @@ public final class Initiator {
     }
 
     /**
-     * Takes a frame that {@linkplain Envelope#isResponse is a response}, if it is for this stream.
+     * Handles a frame that {@linkplain Envelope#isResponse is a response}, if it is for this
+     * stream.
      *
      * @return whether it is an answer, which {@link #tend} will soon have checked
      */
@@ -206,13 +209,19 @@ public final class Initiator {
         sent = 0;
     }
 
-    /** Seals a message into {@link Sealing#sealed}; returns its length. Only if it is sealed. */
+    /**
+     * Encrypts a message into {@link Sealing#sealed}; returns the frame's length. Call it only once
+     * the stream has keys.
+     */
     public int seal(final DirectBuffer head, final int headLength, final DirectBuffer body,
             final int offset, final int length) {
         return keys.sending.seal(head, headLength, body, offset, length, sealing.outgoing);
     }
 
-    /** Opens a reply into {@link Sealing#opened}; returns its length, negative if it is none. */
+    /**
+     * Decrypts a reply into {@link Sealing#opened}; returns its length, or a negative value if the
+     * frame is rejected.
+     */
     public int open(final DirectBuffer frame, final int offset, final int length) {
         if (Envelope.typeOf(frame, offset, length) != Envelope.SEALED) {
             return FrameCipher.REJECTED;
@@ -224,7 +233,10 @@ public final class Initiator {
                 : FrameCipher.REJECTED;
     }
 
-    /** The key that the responder has proved; null while there is none, and nothing is sealed. */
+    /**
+     * Returns the responder's authenticated key; null while there is none and the stream is not
+     * sealed.
+     */
     public TrustedKey peer() {
         return keys == null ? null : keys.peer();
     }

@@ -69,7 +69,7 @@ final class NoiseHandshake {
         mixHash(remote);
     }
 
-    /** The state of an initiator that has written the first message. */
+    /** Returns a copy of the state of an initiator that has written the first message. */
     NoiseHandshake copy() {
         final NoiseHandshake copy = new NoiseHandshake(own);
         copy.ephemeral = ephemeral;
@@ -88,7 +88,10 @@ final class NoiseHandshake {
         return message.put(encryptAndHash(payload)).array();
     }
 
-    /** Returns the payload; {@link #remote} is the initiator's key from then on. */
+    /**
+     * Reads the first handshake message and returns its payload. From then on {@link #remote} is
+     * the initiator's key.
+     */
     byte[] readFirst(final byte[] message) throws GeneralSecurityException {
         final int payloadAt = FIRST_LENGTH - TAG_LENGTH;
         readEphemeral(message, FIRST_LENGTH);
@@ -106,7 +109,7 @@ final class NoiseHandshake {
         return message.put(encryptAndHash(payload)).array();
     }
 
-    /** Returns the payload. */
+    /** Reads the second handshake message and returns its payload. */
     byte[] readSecond(final byte[] message) throws GeneralSecurityException {
         readEphemeral(message, SECOND_LENGTH);
         mixKey(ephemeral, remoteEphemeral);

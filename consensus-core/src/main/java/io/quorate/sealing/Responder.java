@@ -44,7 +44,7 @@ public final class Responder {
     }
 
     /**
-     * Opens a frame under the present or the new keys.
+     * Decrypts a frame with the current session keys, or with those of a new handshake.
      *
      * @return the length of its message in {@link Sealing#opened}, which may be 0; negative if it
      *         is no such frame: pass it to {@link #onOther} then
@@ -67,7 +67,9 @@ public final class Responder {
         return opened;
     }
 
-    /** Takes a HELLO, and counts any other frame. {@link #tend} should follow soon. */
+    /**
+     * Handles a HELLO, and counts any other frame as rejected. Call {@link #tend} soon afterwards.
+     */
     public void onOther(final DirectBuffer frame, final int offset, final int length,
             final long nowNs) {
         final int type = Envelope.typeOf(frame, offset, length);
@@ -115,7 +117,10 @@ public final class Responder {
         notices.add(frame);
     }
 
-    /** Takes a computed answer, drops keys that are no longer listed, and sends notices. */
+    /**
+     * Collects a computed handshake answer, drops keys that are no longer listed, and sends
+     * notices.
+     */
     public void tend(final long nowNs, final FrameSink toInitiator) {
         if (computing != null && computing.isDone()) {
             final HandshakeAnswer answer = computing.join();
@@ -171,18 +176,24 @@ public final class Responder {
                 + " security.key and security.keys at both ends");
     }
 
-    /** Seals a reply into {@link Sealing#sealed}; returns its length. Only if it is sealed. */
+    /**
+     * Encrypts a reply into {@link Sealing#sealed}; returns the frame's length. Call it only once
+     * the stream has keys.
+     */
     public int seal(final DirectBuffer head, final int headLength, final DirectBuffer body,
             final int offset, final int length) {
         return keys.sending.seal(head, headLength, body, offset, length, sealing.outgoing);
     }
 
-    /** What the initiator has sealed into a HELLO that waits for its answer; else null. */
+    /** Returns the payload of the HELLO that waits for its answer; null if none waits. */
     public byte[] unanswered() {
         return isAnswerDue ? pending.payload : null;
     }
 
-    /** Whether that HELLO was answered before: the first answer has not arrived. */
+    /**
+     * Whether the waiting HELLO was answered before, which means that the first answer has not
+     * arrived.
+     */
     public boolean isAnswerRepeated() {
         return isAnswerRepeated;
     }
@@ -212,7 +223,7 @@ public final class Responder {
         return computing != null || pending != null;
     }
 
-    /** The key that the initiator has proved; null while there is none. */
+    /** Returns the initiator's authenticated key; null while there is none. */
     public TrustedKey peer() {
         return keys == null ? null : keys.peer();
     }

@@ -74,8 +74,9 @@ public final class Sealing {
     }
 
     /**
-     * Notices a new list of keys, and a suspension of this machine: the monotonic clock stops then,
-     * and the wall clock goes on. Call it some times a second, before the connections are tended.
+     * Detects a new list of keys, and a suspension of this machine, in which the monotonic clock
+     * stops and the wall clock goes on. Call it several times a second, before {@code tend} of the
+     * connections.
      *
      * @return whether there was one of these
      */
@@ -97,17 +98,23 @@ public final class Sealing {
         return keyring;
     }
 
-    /** The frame that was sealed last, from 0 on. */
+    /** Returns the buffer with the frame that was encrypted last, at offset 0. */
     public DirectBuffer sealed() {
         return outgoing.output;
     }
 
-    /** The message that was opened last, from 0 on. Sealing leaves it alone. */
+    /**
+     * Returns the buffer with the message that was decrypted last, at offset 0. Encrypting does not
+     * overwrite it.
+     */
     public DirectBuffer opened() {
         return incoming.output;
     }
 
-    /** Whether a message names the sender that its connection has; counts it if not. */
+    /**
+     * Whether a message names {@code sender}, the peer of its connection. If not, counts it as
+     * rejected.
+     */
     public boolean isFrom(final int sender, final DirectBuffer message, final int offset,
             final int length) {
         if (length >= Message.HEADER_LENGTH && Message.senderOf(message, offset) == sender) {
@@ -131,7 +138,7 @@ public final class Sealing {
         }
     }
 
-    /** The list as of the last {@link #tend}. */
+    /** Returns the list of trusted keys as of the last {@link #tend}. */
     KeyList list() {
         return list;
     }

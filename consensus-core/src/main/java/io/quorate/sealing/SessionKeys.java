@@ -22,12 +22,15 @@ final class SessionKeys {
         this.peerId = peerId;
     }
 
-    /** Whether those keys exist and have that id. */
+    /** Whether {@code keys} is not null and has the id {@code keyId}. */
     static boolean match(final SessionKeys keys, final int keyId) {
         return keys != null && keys.id() == keyId;
     }
 
-    /** The keys with their peer's line of that list; null if the list does not allow them. */
+    /**
+     * Returns {@code keys} with their peer's entry from {@code list}; null if the list does not
+     * allow that peer.
+     */
     static SessionKeys ifListed(final SessionKeys keys, final KeyList list) {
         final TrustedKey listed = keys == null ? null : list.find(keys.peer.key());
         if (listed == null || keys.peerId != HandshakeParties.CLIENT

@@ -60,7 +60,7 @@ final class CurrentKeyList {
         return refusals;
     }
 
-    /** Puts a list in force that a program has made. */
+    /** Replaces the list of keys by one from the program; throws if the list comes from a file. */
     synchronized void replace(final KeyList next) {
         if (file != null) {
             throw new IllegalStateException("this list comes from " + file + "; change that file");
@@ -93,7 +93,10 @@ final class CurrentKeyList {
         return names.isEmpty() ? "none" : names;
     }
 
-    /** Adds a user. The first one reads the file at once, as it may have changed meanwhile. */
+    /**
+     * Registers the guard of a member or client that uses the list. The first one makes this read
+     * the file at once, as it may have changed meanwhile.
+     */
     synchronized void addUser(final ListGuard guard) {
         if (file != null && reader == null) {
             read(true);
@@ -104,7 +107,7 @@ final class CurrentKeyList {
         guards.add(guard);
     }
 
-    /** Removes a user. The thread ends with the last one. */
+    /** Unregisters a user's guard. The thread that reads the file ends with the last user. */
     void removeUser(final ListGuard guard) {
         final Thread ending;
         synchronized (this) {
@@ -126,7 +129,10 @@ final class CurrentKeyList {
         }
     }
 
-    /** Reads the file once. A refused text is tried again each time: an objection may pass. */
+    /**
+     * Reads the file once. A refused text is tried again at each call, as a guard may drop its
+     * objection.
+     */
     synchronized void read(final boolean isAtOnce) {
         try {
             final String text = KeyFiles.readList(file);

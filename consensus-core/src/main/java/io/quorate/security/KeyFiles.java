@@ -60,7 +60,10 @@ final class KeyFiles {
         }
     }
 
-    /** Creates the file with its permissions, so that nobody else can open it in between. */
+    /**
+     * Writes a secret to a new file that has owner-only permissions from its creation, so that
+     * nobody else can ever open it.
+     */
     static void writeSecret(final Path file, final String text) {
         final FileAttribute<?>[] ownerOnly = !hasPermissions(file) ? new FileAttribute<?>[0]
                 : new FileAttribute<?>[] {

@@ -97,7 +97,7 @@ public final class KeyList {
         }
     }
 
-    /** The line of a public key; null if the key is not listed. */
+    /** Returns the list's entry for a public key; null if the key is not listed. */
     public TrustedKey find(final PeerKey key) {
         return byKey.get(key);
     }
@@ -113,13 +113,13 @@ public final class KeyList {
         return keys == null ? List.of() : keys;
     }
 
-    /** The right of a name; null if the name is not listed. */
+    /** Returns the access right of the key holder {@code name}; null if the name is not listed. */
     public Right rightOf(final String name) {
         final TrustedKey key = byName.get(name);
         return key == null ? null : key.right();
     }
 
-    /** All lines, in their order. */
+    /** Returns all trusted keys, in the order of the list. */
     public List<TrustedKey> keys() {
         return List.copyOf(byKey.values());
     }

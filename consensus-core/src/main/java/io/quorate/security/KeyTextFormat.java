@@ -15,7 +15,7 @@ final class KeyTextFormat {
         return kind + Base64.getUrlEncoder().withoutPadding().encodeToString(key);
     }
 
-    /** The bytes of a key of that kind; null if the text is anything else. */
+    /** Returns the bytes of a key whose text starts with {@code kind}; null for any other text. */
     static byte[] parse(final String kind, final String text) {
         if (!text.matches(kind + "[A-Za-z0-9_-]{43}")) {
             return null;

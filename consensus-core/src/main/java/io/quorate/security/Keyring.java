@@ -43,8 +43,8 @@ public final class Keyring {
     }
 
     /**
-     * A keyring from the files of {@code security.key} and {@code security.keys}. While a member or
-     * a client uses it, a change of the list's file is in force within a second.
+     * Loads a keyring from the files of {@code security.key} and {@code security.keys}. While a
+     * member or a client uses it, a change of the list's file takes effect within a second.
      *
      * @throws KeyException naming the file that cannot be used
      */
@@ -75,7 +75,9 @@ public final class Keyring {
         return members != SecurityMode.OFF;
     }
 
-    /** The mode of connections to members: those between members, and those of this client. */
+    /**
+     * Returns the security mode of connections to members, from other members or from this client.
+     */
     public SecurityMode members() {
         return members;
     }
@@ -86,7 +88,7 @@ public final class Keyring {
     }
 
     /**
-     * The own key.
+     * Returns the private key of this member or client.
      *
      * @throws IllegalStateException if security is off
      */
@@ -95,13 +97,17 @@ public final class Keyring {
         return own;
     }
 
-    /** The list in force; another object after each change, and empty if security is off. */
+    /**
+     * Returns the current list of trusted keys: a new object after each change, and empty if
+     * security is off.
+     */
     public KeyList list() {
         return current == null ? KeyList.EMPTY : current.list();
     }
 
     /**
-     * Puts another list in force. Connections of keys that it lacks end within a second.
+     * Replaces the list of trusted keys. Connections whose keys are not in {@code next} end within
+     * a second.
      *
      * @throws KeyException          if it would cost a member that uses this keyring its majority;
      *                               the old list stays
@@ -118,7 +124,7 @@ public final class Keyring {
         }
     }
 
-    /** Why the list in the file is not in force; empty if it is. */
+    /** Returns why the list in the file was refused; empty if that list is in use. */
     public Optional<String> refusal() {
         return Optional.ofNullable(current == null ? null : current.refusal());
     }
@@ -147,7 +153,10 @@ public final class Keyring {
         };
     }
 
-    /** What the transport tells the TCP links of the same member or client. */
+    /**
+     * Returns the random numbers that authenticate TCP links, which the transport passes to the
+     * links of the same member or client.
+     */
     @Internal
     public LinkNumbers linkNumbers() {
         return linkNumbers;

@@ -31,7 +31,10 @@ public final class LinkNumbers {
     private record Link(long clusterId, int watcherId, int memberId) {
     }
 
-    /** The pair for a key that calls as that member, or as a client (0). It stays the same. */
+    /**
+     * Returns the pair of numbers for a key that connects as {@code memberId}, or as a client (0).
+     * Later calls return the same pair.
+     */
     public synchronized Pair give(final PeerKey key, final int memberId) {
         final Holder holder = new Holder(key, memberId);
         if (!given.containsKey(holder)) {
@@ -64,8 +67,9 @@ public final class LinkNumbers {
     }
 
     /**
-     * What this member shows to a watcher that has shown a number; {@link #NONE} if that was not
-     * given to it, or is withdrawn. Allocates nothing and loads no class.
+     * Returns the number with which this member answers a watcher that has presented {@code shown};
+     * {@link #NONE} if {@code shown} was not given to that watcher, or is withdrawn. Allocates
+     * nothing and loads no class.
      */
     public long answerTo(final int watcherId, final long shown) {
         final long[] numbers = table;
@@ -83,7 +87,9 @@ public final class LinkNumbers {
         received.put(new Link(clusterId, watcherId, memberId), pair);
     }
 
-    /** Forgets it, as the connection to that member is in clear text. */
+    /**
+     * Forgets the pair that a member has given, as the connection to that member is in clear text.
+     */
     public void remove(final long clusterId, final int watcherId, final int memberId) {
         received.remove(new Link(clusterId, watcherId, memberId));
     }

@@ -10,7 +10,8 @@ public interface ListGuard {
     ListGuard NONE = (current, next) -> null;
 
     /**
-     * Called on the thread that brings the new list.
+     * Decides whether {@code next} may replace {@code current}. Called on the thread that supplies
+     * the new list.
      *
      * @return why it must not be used, and what to do; null if it may
      */

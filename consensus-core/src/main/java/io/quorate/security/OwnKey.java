@@ -30,7 +30,7 @@ public final class OwnKey {
         publicKey = PeerKey.of(agree(basePoint));
     }
 
-    /** Draws a new key. */
+    /** Generates a new random private key. */
     public static OwnKey generate() {
         final byte[] secret = new byte[KeyTextFormat.KEY_BYTES];
         new SecureRandom().nextBytes(secret);
@@ -43,7 +43,7 @@ public final class OwnKey {
     }
 
     /**
-     * Reads the text of a key's file, as a store of secrets may hand it out.
+     * Parses the text of a private key's file, for example as a secret store returns it.
      *
      * @throws KeyException if it is not one private key
      */
@@ -83,13 +83,13 @@ public final class OwnKey {
                 + "\n");
     }
 
-    /** The key that others put on their lists. */
+    /** Returns the public key, which others put on their lists of trusted keys. */
     public PeerKey publicKey() {
         return publicKey;
     }
 
     /**
-     * Computes the 32 bytes that this key shares with the holder of a public key (RFC 7748).
+     * Computes the 32-byte shared secret of this key and the public key {@code theirs} (RFC 7748).
      *
      * @throws IllegalArgumentException if the public key is a point of small order
      */

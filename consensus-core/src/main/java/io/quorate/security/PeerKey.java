@@ -32,7 +32,7 @@ public final class PeerKey {
         return new PeerKey(bytes);
     }
 
-    /** A copy of its 32 bytes. */
+    /** Returns a copy of this key's 32 bytes. */
     public byte[] bytes() {
         return bytes.clone();
     }
@@ -47,7 +47,7 @@ public final class PeerKey {
         return Arrays.hashCode(bytes);
     }
 
-    /** Its kind and its bytes, as in a list of keys. */
+    /** Returns this key's kind and bytes as text, as a list of keys has them. */
     @Override
     public String toString() {
         return KeyTextFormat.format(KeyTextFormat.PUBLIC, bytes);

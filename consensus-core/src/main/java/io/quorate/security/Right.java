@@ -19,7 +19,7 @@ public enum Right {
         return compareTo(other) >= 0;
     }
 
-    /** Its number on the wire, from 1 on. */
+    /** Returns this right's number on the wire, counted from 1. */
     @Internal
     @SuppressWarnings("EnumOrdinal")
     public int code() {
@@ -32,7 +32,7 @@ public enum Right {
         return code >= 1 && code <= values().length ? values()[(int) code - 1] : null;
     }
 
-    /** Its name in a list of keys. */
+    /** Returns this right's name in a list of keys. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -11,7 +11,7 @@ public enum SecurityMode {
     /** Only holders of listed keys can connect. */
     REQUIRED;
 
-    /** Its name in a file. */
+    /** Returns this mode's name in a configuration file. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -28,12 +28,12 @@ public record TrustedKey(PeerKey key, String name, Right right, int memberId) {
         }
     }
 
-    /** The line of a member. */
+    /** Creates the list entry for a member's key. */
     public static TrustedKey member(final PeerKey key, final String name, final int memberId) {
         return new TrustedKey(key, name, Right.MEMBER, memberId);
     }
 
-    /** The line of a client. */
+    /** Creates the list entry for a client's key. */
     public static TrustedKey client(final PeerKey key, final String name, final Right right) {
         return new TrustedKey(key, name, right, 0);
     }
@@ -63,7 +63,7 @@ public record TrustedKey(PeerKey key, String name, Right right, int memberId) {
                 + " member's id, such as `member 2`");
     }
 
-    /** The right as a list has it, with a member's id. */
+    /** Returns the right as it is written in a list of keys, with the id for a member. */
     String rightText() {
         return right == Right.MEMBER ? "member " + memberId : right.label();
     }

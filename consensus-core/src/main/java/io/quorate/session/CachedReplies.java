@@ -71,8 +71,9 @@ final class CachedReplies {
     }
 
     /**
-     * A block for a new reply: that of the session's oldest reply if its number is below
-     * {@code below}, else a free one. Such a reply is never long.
+     * Returns a block for a new reply. Reuses the block of the session's oldest reply if that
+     * reply's sequence number is less than {@code below}; such a reply is never long. Otherwise
+     * takes a free block.
      */
     private int blockOf(final int slot, final long below) {
         final int head = heads[slot];
@@ -177,13 +178,16 @@ final class CachedReplies {
         }
     }
 
-    /** The reply with that sequence number, or {@link #NONE}. */
+    /** Returns the first block of the session's reply with number {@code seq}, or {@link #NONE}. */
     int find(final int slot, final long seq) {
         final int block = firstFrom(slot, seq);
         return block != NONE && seq(block) == seq ? block : NONE;
     }
 
-    /** The first reply with that sequence number or a higher one, or {@link #NONE}. */
+    /**
+     * Returns the first block of the session's first reply with number {@code seq} or higher, or
+     * {@link #NONE}.
+     */
     int firstFrom(final int slot, final long seq) {
         int block = heads[slot];
         while (block != NONE && seq(block) < seq) {

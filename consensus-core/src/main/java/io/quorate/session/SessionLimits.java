@@ -39,7 +39,10 @@ public record SessionLimits(int maxSessions, int window, long timeoutMs, int rep
                 && window >= 1 && window <= WINDOW_MAX && timeoutMs >= 1;
     }
 
-    /** 10,000 sessions, each with a window of 1,024, that expire after a minute of silence. */
+    /**
+     * Returns the default limits: 10,000 sessions, each with a window of 1,024, that expire after a
+     * minute of silence.
+     */
     public static SessionLimits usual() {
         return new SessionLimits(10_000, 1024, 60_000);
     }

@@ -82,7 +82,7 @@ final class SessionRegistry {
         size--;
     }
 
-    /** The client was active: its session now expires last. */
+    /** Records activity of a session's client, so that this session now expires last. */
     void touch(final int slot, final long nowMs) {
         if (slot == newest) {
             heardMs[slot] = nowMs;

@@ -99,8 +99,8 @@ final class SessionSnapshot implements SnapshotView {
     }
 
     /**
-     * Writes the limit of kept replies. For 0, no limit, it writes nothing, as old builds do not
-     * know the item.
+     * Writes the limit on the bytes of cached replies. Writes nothing for 0, which means no limit,
+     * as old builds do not know the item.
      */
     static int writeKeptBytes(final int bytes, final MutableDirectBuffer target, final int at) {
         if (bytes == 0) {
@@ -140,7 +140,10 @@ final class SessionSnapshot implements SnapshotView {
         return at;
     }
 
-    /** Writes nothing for a session without an owner: old builds do not know the item. */
+    /**
+     * Writes a session's owner. Writes nothing if there is no owner, as old builds do not know the
+     * item.
+     */
     private static int writeOwner(final String owner, final MutableDirectBuffer target,
             final int at) {
         if (owner.isEmpty()) {

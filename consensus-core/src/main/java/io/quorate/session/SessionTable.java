@@ -118,8 +118,8 @@ public final class SessionTable implements SnapshotPart {
     }
 
     /**
-     * Sets how many bytes of replies all sessions keep; any number if 0. The value comes from the
-     * log. Replies that are kept already stay.
+     * Sets how many bytes of replies all sessions together may cache; 0 for no limit. The value
+     * comes from the log. Replies that are already cached stay.
      */
     public void limitKeptBytes(final int bytes) {
         keptBytesMax = bytes;
@@ -135,7 +135,9 @@ public final class SessionTable implements SnapshotPart {
         return maxReply;
     }
 
-    /** The cluster has decided that the entry is not executed. Allocates. */
+    /**
+     * Records that the cluster has decided not to execute the entry at {@code index}. Allocates.
+     */
     public void skipped(final long index) {
         skipped = Arrays.copyOf(skipped, skipped.length + 1);
         skipped[skipped.length - 1] = index;
@@ -183,7 +185,10 @@ public final class SessionTable implements SnapshotPart {
         return found == SessionRegistry.NONE ? "" : sessions.owner(found);
     }
 
-    /** Numbers that the client no longer waits for are passed over and never executed. */
+    /**
+     * Decides what to do with the session's command {@code number}. Numbers that the client no
+     * longer waits for are passed over and never executed.
+     */
     private SessionAction classify(final long number) {
         seq = number;
         final long first = sessions.firstOutstanding(slot);
@@ -199,8 +204,8 @@ public final class SessionTable implements SnapshotPart {
     }
 
     /**
-     * After {@link SessionAction#EXECUTE}: keeps the reply of the executed command, or
-     * {@link #TOO_LONG} or {@link #NOT_KEPT} in its place.
+     * Caches the reply of the executed command, or {@link #TOO_LONG} or {@link #NOT_KEPT} in its
+     * place. Call it after {@link SessionAction#EXECUTE}.
      *
      * @return the length of the reply for the client that waits, or {@link #TOO_LONG}
      */
@@ -231,14 +236,17 @@ public final class SessionTable implements SnapshotPart {
         keepReply(index, reply, length);
     }
 
-    /** After {@link SessionAction#REPEAT}: the index at which the command was executed. */
+    /**
+     * Returns the index at which a repeated command was executed. Call it after
+     * {@link SessionAction#REPEAT}.
+     */
     public long repeatedIndex() {
         return replies.index(repeatedReply);
     }
 
     /**
-     * After {@link SessionAction#REPEAT}: copies the kept reply, and returns its length or what was
-     * kept in its place.
+     * Copies the cached reply into {@code reply}, and returns its length or the marker that was
+     * cached in its place. Call it after {@link SessionAction#REPEAT}.
      */
     public int repeat(final MutableDirectBuffer reply) {
         replies.copyTo(repeatedReply, reply, 0);
@@ -250,7 +258,7 @@ public final class SessionTable implements SnapshotPart {
         return sessions.size();
     }
 
-    /** The highest stamp in the log so far, in milliseconds since the epoch. */
+    /** Returns the highest time stamp in the log so far, in milliseconds since the epoch. */
     public long nowMs() {
         return nowMs;
     }
@@ -260,7 +268,7 @@ public final class SessionTable implements SnapshotPart {
         return window;
     }
 
-    /** The silence after which a session expires, in milliseconds. */
+    /** Returns how long a session may be inactive before it expires, in milliseconds. */
     public long timeoutMs() {
         return timeoutMs;
     }
@@ -277,7 +285,9 @@ public final class SessionTable implements SnapshotPart {
         return new SessionSnapshot(this);
     }
 
-    /** Writes the whole table from 0 on, as one record that can be restored; returns its length. */
+    /**
+     * Writes the whole table at offset 0, as one record that can be restored; returns its length.
+     */
     public int encode(final MutableDirectBuffer target) {
         final SessionLimits limits = areLimitsOfLog
                 ? new SessionLimits(maxSessions, window, timeoutMs) : SessionLimits.usual();

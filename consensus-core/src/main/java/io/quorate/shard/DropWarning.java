@@ -19,7 +19,10 @@ final class DropWarning {
         this.dropped = dropped;
     }
 
-    /** Logs on another thread, so that a slow logger delays no group. */
+    /**
+     * Logs a warning about newly dropped frames if one is due. Another thread does the logging, so
+     * that a slow logger delays no group.
+     */
     void onTime(final long nowNs) {
         final long count = dropped.getAsLong() - reported;
         if (count > 0 && nowNs - notBeforeNs >= 0) {

@@ -34,7 +34,7 @@ final class FrameBacklog {
     }
 
     /**
-     * Adds a frame from that client, or from a member (0).
+     * Adds a frame; {@code sender} is its client, or 0 for a member.
      *
      * @return false if it was dropped
      */
@@ -63,7 +63,7 @@ final class FrameBacklog {
         return queue.hasFrames();
     }
 
-    /** Passes on up to that many frames; returns how many there were. */
+    /** Passes up to {@code limit} frames to the handler; returns how many it has passed. */
     int drain(final ClientHandler handler, final int limit) {
         if (queue.isExchangeDue()) {
             lock.lock();

@@ -23,7 +23,7 @@ final class FrameQueue {
     private int takenLength;
     private int next;                                    // of the taken frames
 
-    /** Adds a frame from that client, or from a member (0). */
+    /** Adds a frame; {@code sender} is its client, or 0 for a member. */
     void add(final long sender, final DirectBuffer frame, final int offset, final int length) {
         final int at = addedLength;
         added.putLong(at + SENDER, sender);
@@ -32,7 +32,7 @@ final class FrameQueue {
         addedLength = at + BitUtil.align(FRAME + length, Long.BYTES);
     }
 
-    /** Bytes that were added and not yet exchanged. */
+    /** Returns how many bytes were added since the buffers were last swapped. */
     int addedBytes() {
         return addedLength;
     }
@@ -42,12 +42,18 @@ final class FrameQueue {
         return next < takenLength || addedLength > 0;
     }
 
-    /** Whether the reader has handled all that it got, and more was added. */
+    /**
+     * Whether the buffers should be swapped: the reader has handled all its frames, and more were
+     * added.
+     */
     boolean isExchangeDue() {
         return next == takenLength && addedLength > 0;
     }
 
-    /** Gives the reader what was added. Only if it {@linkplain #isExchangeDue that is due}. */
+    /**
+     * Swaps the buffers, so that the reader gets the added frames. Call it only if the swap
+     * {@linkplain #isExchangeDue is due}.
+     */
     void exchange() {
         final ExpandableArrayBuffer drained = taken;
         taken = added;
@@ -57,7 +63,7 @@ final class FrameQueue {
         addedLength = 0;
     }
 
-    /** Passes on up to that many frames; returns how many there were. */
+    /** Passes up to {@code limit} frames to the handler; returns how many it has passed. */
     int drain(final ClientHandler handler, final int limit) {
         int frames = 0;
         while (frames < limit && next < takenLength) {

@@ -36,12 +36,12 @@ final class LeaderSpread {
         this.holdNs = holdNs;
     }
 
-    /** The voter that a shard prefers, of voters in ascending order. */
+    /** Returns the voter that should lead a shard; {@code voters} are ids in ascending order. */
     static int preferred(final List<Integer> voters, final int shard) {
         return voters.get(shard % voters.size());
     }
 
-    /** Asks for a change if one is due; a change that was refused is asked for again. */
+    /** Requests a change of priorities if one is due, and repeats a request that was refused. */
     void onTime(final long nowNs) {
         if (node.role() != Role.LEADER || !node.isRunning() || !asked.isDone()) {
             return;
@@ -60,7 +60,10 @@ final class LeaderSpread {
         }
     }
 
-    /** The change that makes a shard prefer its voter; null if there is nothing to change. */
+    /**
+     * Returns the change that gives the shard's preferred voter the higher priority; null if there
+     * is nothing to change.
+     */
     static MembershipChange changeOf(final MembershipView view, final int shard) {
         final List<Member> members = view.configuration().members();
         final List<Member> raised = members.stream()

@@ -62,7 +62,7 @@ public final class ShardConfig {
                 node.seed() + shard, 1, node.keyring());
     }
 
-    /** A client of one shard, still without members and without links to processes. */
+    /** Returns a builder for the client of one shard, still without members and liveness links. */
     public static ClientBuilder client(final NodeConfig cluster, final int shard) {
         final ClientBuilder builder = QuorateClient
                 .builder(ShardMap.groupId(cluster.clusterId(), shard, cluster.shards()))
@@ -104,7 +104,10 @@ public final class ShardConfig {
         return ofNode == null ? null : ShardCountFile.directoryOf(ofNode, shard);
     }
 
-    /** The groups share the links of their node. */
+    /**
+     * Returns a copy of {@code wire} without liveness links, as groups share the links of their
+     * node.
+     */
     private static NodeConfig.Wire withoutLinks(final NodeConfig.Wire wire) {
         return new NodeConfig.Wire(wire.transport(), wire.options(), wire.windowMessages(),
                 wire.windowBytes(), NodeConfig.Wire.NO_LINK, wire.isLinkUnshared());
@@ -129,7 +132,10 @@ public final class ShardConfig {
                 (int) share(all.replyBytes(), shards));
     }
 
-    /** Returns 0, which is off, for 0. */
+    /**
+     * Returns one shard's share of a limit in bytes, not below a minimum unless the limit is. A
+     * limit of 0, which is off, stays 0.
+     */
     private static long share(final long bytes, final int shards) {
         return Math.min(bytes, Math.max(bytes / shards, BREAKER_BYTES_MIN));
     }

@@ -39,7 +39,10 @@ final class ShardRunner {
         this.hasInput = hasInput;
     }
 
-    /** Any thread: makes the group run in the next round. Call it after adding to its queues. */
+    /**
+     * Makes the group run in the next round. Any thread may call it, after adding to the group's
+     * queues.
+     */
     void wake() {
         isWoken = true;
     }

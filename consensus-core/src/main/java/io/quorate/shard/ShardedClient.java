@@ -62,7 +62,9 @@ public final class ShardedClient implements AutoCloseable {
         return runner;
     }
 
-    /** Connects to the cluster that a file names; a member's own file will do. */
+    /**
+     * Connects to the cluster that the configuration names; a member's own configuration will do.
+     */
     public static ShardedClient connect(final NodeConfig cluster) {
         return connect(cluster, UnaryOperator.identity());
     }
@@ -95,7 +97,7 @@ public final class ShardedClient implements AutoCloseable {
         return new ShardedClient(transport, List.copyOf(clients), cluster);
     }
 
-    /** A client of one shard, still to be connected; without links to processes. */
+    /** Returns a builder for the client of one shard, without liveness links to the members. */
     public static ClientBuilder builder(final NodeConfig cluster, final int shard) {
         return builder(cluster, cluster.members(), shard);
     }
@@ -124,7 +126,7 @@ public final class ShardedClient implements AutoCloseable {
         return clients.get(shard);
     }
 
-    /** Has the shard of that key execute a command once. */
+    /** Submits a command to the shard of {@code key}, which executes it once. */
     public CompletableFuture<Reply> submit(final byte[] key, final byte[] command) {
         return shard(shardOf(key)).submit(command);
     }
@@ -136,7 +138,7 @@ public final class ShardedClient implements AutoCloseable {
         shard(shardOf(key)).submit(command, onReply);
     }
 
-    /** Asks the state machine of that key's shard. */
+    /** Sends a query to the state machine of the shard of {@code key}. */
     public CompletableFuture<Reply> read(final ReadLevel level, final byte[] key,
             final byte[] query) {
         return shard(shardOf(key)).read(level, query);
@@ -150,7 +152,10 @@ public final class ShardedClient implements AutoCloseable {
         return shortestNs;
     }
 
-    /** Treats errors of the transport as the thread of a {@link QuorateClient} does. */
+    /**
+     * Runs the clients of all shards until this is closed. Treats errors of the transport as the
+     * thread of a {@link QuorateClient} does.
+     */
     private void run() {
         try {
             while (!isClosed) {
@@ -179,7 +184,7 @@ public final class ShardedClient implements AutoCloseable {
         return work;
     }
 
-    /** Ends as {@link QuorateClient#close} does, for all shards. Idempotent. */
+    /** Closes the clients of all shards, as {@link QuorateClient#close} does. Idempotent. */
     @Override
     public void close() {
         isClosed = true;

@@ -79,7 +79,7 @@ public final class ShardedNode implements AutoCloseable {
                 Math.max(BACKLOG_BYTES_MIN, config.wire().windowBytes()));
     }
 
-    /** Stores the number of shards where a member begins; elsewhere only checks it. */
+    /** Stores the number of shards if the member bootstraps or joins; otherwise only checks it. */
     private static void found(final NodeConfig config) {
         if (config.shards() == 1) {
             throw new ConfigException("shards = 1 is one group; launch it by RaftNode, or set"
@@ -129,7 +129,10 @@ public final class ShardedNode implements AutoCloseable {
         return new ShardLoop.Group(node, transport.inputOf(groupId), upkeep);
     }
 
-    /** One running node per shard, in their order. Call neither {@code doWork} nor close on it. */
+    /**
+     * Returns the running node of each shard, in shard order. Call neither {@code doWork} nor
+     * {@code close} on these nodes.
+     */
     public List<RaftNode> shards() {
         return nodes;
     }
@@ -154,12 +157,15 @@ public final class ShardedNode implements AutoCloseable {
         return worst;
     }
 
-    /** Whether any group still takes part. */
+    /** Whether the group of any shard is still running. */
     public boolean isRunning() {
         return nodes.stream().anyMatch(RaftNode::isRunning);
     }
 
-    /** Why the first group stopped that did; null while all run, or after a clean stop. */
+    /**
+     * Returns the failure of the first shard that has one; null while all run, or after a clean
+     * stop.
+     */
     public Throwable failure() {
         return nodes.stream().map(RaftNode::failure).filter(reason -> reason != null).findFirst()
                 .orElse(null);

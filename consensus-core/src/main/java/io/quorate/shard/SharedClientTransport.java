@@ -52,8 +52,9 @@ final class SharedClientTransport implements TransportFactory, Wakeable {
     }
 
     /**
-     * Tells whether the client of a group has something to receive, to send again as there was no
-     * room, or to learn of a lost connection. For the thread that runs the clients.
+     * Returns a supplier that tells whether a group's client has work: something to receive,
+     * something to resend as there was no room, or a lost connection. For the thread that runs the
+     * clients.
      */
     BooleanSupplier inputOf(final long groupId) {
         return groupById.get(groupId)::hasInput;

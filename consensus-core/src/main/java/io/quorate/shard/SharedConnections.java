@@ -53,7 +53,7 @@ abstract class SharedConnections implements Transport {
         return isFirst ? locked(shared::clearText) : List.of();
     }
 
-    /** The counts of the whole node. */
+    /** Returns the transport counters of the whole node, not just of this group. */
     @Override
     public TransportCounters counters() {
         sharedLock.lock();

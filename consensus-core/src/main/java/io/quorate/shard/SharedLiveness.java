@@ -105,7 +105,9 @@ final class SharedLiveness implements LivenessFactory {
         }
     }
 
-    /** Takes what the links report, unless another group is doing so. */
+    /**
+     * Passes what the liveness links report to all groups, unless another group is already polling.
+     */
     private void poll() {
         final Liveness open = links;
         if (open != null && isPolled.compareAndSet(false, true)) {

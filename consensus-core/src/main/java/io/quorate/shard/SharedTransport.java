@@ -92,8 +92,8 @@ final class SharedTransport implements TransportFactory, Wakeable {
     }
 
     /**
-     * Tells whether an open group has something to receive, or to send again as the transport had
-     * no room. For the thread that runs the group.
+     * Returns a supplier that tells whether an open group has something to receive, or to resend as
+     * the transport had no room. For the thread that runs the group.
      */
     BooleanSupplier inputOf(final long groupId) {
         lock.lock();
@@ -104,7 +104,10 @@ final class SharedTransport implements TransportFactory, Wakeable {
         }
     }
 
-    /** Tells how many frames for an open group were dropped as it was behind. Any thread. */
+    /**
+     * Returns a supplier of the number of frames that were dropped as an open group was behind. Any
+     * thread may call it.
+     */
     LongSupplier droppedOf(final long groupId) {
         lock.lock();
         try {
@@ -159,14 +162,17 @@ final class SharedTransport implements TransportFactory, Wakeable {
         return false;
     }
 
-    /** The group that a frame names. The first one gets and counts frames of other clusters. */
+    /**
+     * Returns the group that a frame names. Frames of other clusters go to the first group, which
+     * counts them.
+     */
     private Group groupOf(final DirectBuffer frame, final int offset, final int length) {
         final Group named = length < Message.HEADER_LENGTH ? null
                 : groupById.get(Message.clusterIdOf(frame, offset));
         return named == null ? groups.get(0) : named;
     }
 
-    /** Waits for messages of any group. Only where one loop runs all groups. */
+    /** Waits for messages of any group. Call it only if one loop runs all groups. */
     @Override
     public boolean await(final long timeoutNs) {
         final Transport open = transport;
@@ -187,8 +193,9 @@ final class SharedTransport implements TransportFactory, Wakeable {
     }
 
     /**
-     * Connects to the members of all groups. The first group that has an address for a member
-     * decides: groups that each tried addresses in turn would keep each other from finding it.
+     * Connects to the members of all groups. Each member's address comes from the first group that
+     * has one. If each group tried addresses in turn, they would keep each other from finding the
+     * member.
      */
     private void connectAll() {
         final Map<Integer, Peer> all = new TreeMap<>();

@@ -12,7 +12,7 @@ import java.util.List;
  * that of the group, since all groups share their connections.
  */
 record SingleGroupClientTransport(long clusterId) implements TransportFactory {
-    /** None: it is passed to a client, not searched for. */
+    /** Returns no names, as this transport is passed to a client and never looked up by name. */
     @Override
     public List<String> names() {
         return List.of();

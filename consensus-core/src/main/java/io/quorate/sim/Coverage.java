@@ -28,17 +28,23 @@ public final class Coverage {
         faults[fault.ordinal()]++;
     }
 
-    /** Counts an event that met a node in that role. */
+    /** Counts an event that happened to a node in {@code role}. */
     public void count(final Role role, final Event event) {
         events[role.ordinal()][event.ordinal()]++;
     }
 
-    /** Counts a fault that struck a node which was this, in a joint configuration or in none. */
+    /**
+     * Counts a fault that struck a node acting as {@code part}; {@code isJoint} tells whether the
+     * configuration was joint.
+     */
     public void count(final Fault fault, final Part part, final boolean isJoint) {
         struck[fault.ordinal()][part.ordinal()][isJoint ? 1 : 0]++;
     }
 
-    /** How often that fault struck a node that was this, in a joint configuration or in none. */
+    /**
+     * Returns how often a fault struck a node acting as {@code part}; {@code isJoint} selects joint
+     * configurations or the others.
+     */
     public long of(final Fault fault, final Part part, final boolean isJoint) {
         return struck[fault.ordinal()][part.ordinal()][isJoint ? 1 : 0];
     }
@@ -48,12 +54,12 @@ public final class Coverage {
         return faults[fault.ordinal()];
     }
 
-    /** How often that event met a node in that role. */
+    /** Returns how often {@code event} happened to a node in {@code role}. */
     public long of(final Role role, final Event event) {
         return events[role.ordinal()][event.ordinal()];
     }
 
-    /** Adds what another simulation has exercised. */
+    /** Adds the counts of another simulation to this one's. */
     public void add(final Coverage other) {
         for (int i = 0; i < faults.length; i++) {
             faults[i] += other.faults[i];

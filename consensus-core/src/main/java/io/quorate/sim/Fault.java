@@ -148,12 +148,15 @@ public enum Fault {
         hasSwitch = true;
     }
 
-    /** Whether {@link Simulation#with} and {@link Simulation#without} decide about it. */
+    /**
+     * Whether {@link Simulation#with} and {@link Simulation#without} can turn this fault on and
+     * off.
+     */
     public boolean hasSwitch() {
         return hasSwitch;
     }
 
-    /** The share of runs that have it without asking for it, from 0 to 1. */
+    /** Returns the share of runs that have this fault without requesting it, from 0 to 1. */
     public double share() {
         return share;
     }

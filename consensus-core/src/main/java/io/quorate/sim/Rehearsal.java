@@ -73,7 +73,7 @@ public final class Rehearsal {
     }
 
     /**
-     * Runs the cluster until that time.
+     * Runs the cluster until the virtual time {@code untilNs}.
      *
      * @throws SimulationFailure if a rule was seen broken
      */
@@ -114,7 +114,7 @@ public final class Rehearsal {
         return sim.node(id).clock().nanoTime() - nowNs();
     }
 
-    /** Whether its process runs. */
+    /** Whether the process of member {@code id} is running. */
     public boolean isUp(final int id) {
         return sim.node(id).isUp();
     }
@@ -140,14 +140,14 @@ public final class Rehearsal {
         sim.node(id).startIfDown();
     }
 
-    /** Pauses the process for that long, while its clock goes on. */
+    /** Pauses a member's process for {@code durationNs}, while its clock goes on. */
     public void stand(final int id, final long durationNs) {
         if (isUp(id)) {
             sim.node(id).stand(durationNs, false);
         }
     }
 
-    /** Ends a pause, a stalled disk and slowness of that member. */
+    /** Ends any pause, disk stall and slowness of member {@code id}. */
     public void mend(final int id) {
         sim.node(id).slow(0);
         if (isUp(id)) {
@@ -155,30 +155,33 @@ public final class Rehearsal {
         }
     }
 
-    /** Makes nothing durable for that long. */
+    /** Stalls a member's disk, so that nothing becomes durable for {@code durationNs}. */
     public void stallDisk(final int id, final long durationNs) {
         sim.node(id).disk().stall(durationNs);
     }
 
-    /** Makes each of its duty cycles take that much longer. */
+    /** Makes each duty cycle of member {@code id} take {@code byNs} longer. */
     public void slow(final int id, final long byNs) {
         sim.node(id).slow(byNs);
     }
 
-    /** Moves its clocks ahead. */
+    /** Moves the clocks of member {@code id} ahead by {@code byNs}. */
     public void stepClock(final int id, final long byNs) {
         sim.node(id).clock().step(byNs);
         sim.node(id).wakeSoon();
     }
 
-    /** Transfers leadership to another member; returns false if this one does not lead. */
+    /**
+     * Makes member {@code id} transfer its leadership; returns false if no transfer starts, as when
+     * it does not lead.
+     */
     public boolean transfer(final int id) {
         final boolean began = isUp(id) && sim.node(id).raft().transfer(0) > 0;
         sim.node(id).wakeSoon();
         return began;
     }
 
-    /** Loses that share of the messages from one member to another: 0 for none, 1 for all. */
+    /** Drops a {@code share} of the messages from one member to another: 0 for none, 1 for all. */
     public void lose(final int from, final int to, final double share) {
         sim.network.lose(from, to, share);
     }

@@ -7,7 +7,7 @@ import org.agrona.DirectBuffer;
  * member keeps its state. It survives the end of the member's process and is lost with its disk.
  */
 public interface SimulatedDatabase {
-    /** What was committed last; null if that is nothing. */
+    /** Returns the content that was committed last; null if there is none. */
     DirectBuffer content();
 
     /**

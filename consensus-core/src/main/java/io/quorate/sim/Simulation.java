@@ -52,12 +52,12 @@ public final class Simulation {
         faults = new FaultSwitches(seed);
     }
 
-    /** The simulation of that seed; what is not set is drawn from it. */
+    /** Creates a simulation; all that is not set is drawn at random from {@code seed}. */
     public static Simulation of(final long seed) {
         return new Simulation(seed);
     }
 
-    /** How many members the cluster has: 1 to 7. */
+    /** Sets how many members the cluster has: 1 to 7. */
     public Simulation nodes(final int nodes) {
         if (nodes < 1 || nodes > 7) {
             throw new IllegalArgumentException("nodes must be 1 to 7, not " + nodes);
@@ -67,7 +67,7 @@ public final class Simulation {
         return this;
     }
 
-    /** How long faults last, in virtual minutes: 1 or more, 5 unless set. */
+    /** Sets how long faults last, in virtual minutes: 1 or more, 5 by default. */
     public Simulation minutes(final int minutes) {
         if (minutes < 1) {
             throw new IllegalArgumentException("minutes must be 1 or more, not " + minutes);
@@ -84,7 +84,7 @@ public final class Simulation {
         return this;
     }
 
-    /** Whether faults aim at moments within duty cycles and at joint configurations. */
+    /** Sets whether faults aim at moments within duty cycles and at joint configurations. */
     Simulation ambushes(final boolean isAmbushed) {
         set.put("ambushes", Boolean.toString(isAmbushed));
         this.isAmbushed = isAmbushed;
@@ -99,8 +99,8 @@ public final class Simulation {
     }
 
     /**
-     * Sets what creates a node's state machine at each start of its process. The state machine must
-     * be deterministic; its replies have at most 256 bytes, or {@link #maxReply}.
+     * Sets the factory that creates a node's state machine at each start of its process. The state
+     * machine must be deterministic; its replies have at most 256 bytes, or {@link #maxReply}.
      */
     public Simulation stateMachine(final Supplier<StateMachine> stateMachine) {
         set.put("stateMachine", YOURS);
@@ -109,8 +109,8 @@ public final class Simulation {
     }
 
     /**
-     * Sets what creates a {@link io.quorate.port.PersistentStateMachine}, which keeps its state in
-     * the database that it is given.
+     * Sets the factory of a {@link io.quorate.port.PersistentStateMachine}, which keeps its state
+     * in the database that it is given.
      */
     public Simulation persistentStateMachine(
             final Function<SimulatedDatabase, StateMachine> stateMachine) {
@@ -119,14 +119,17 @@ public final class Simulation {
         return this;
     }
 
-    /** Makes what clients submit, of at most 2,000 bytes, by that generator alone. */
+    /**
+     * Sets the function that makes clients' commands, of at most 2,000 bytes. It must take all
+     * randomness from the generator that it is given.
+     */
     public Simulation commands(final Function<SplittableRandom, byte[]> commands) {
         set.put("commands", YOURS);
         this.commands = commands;
         return this;
     }
 
-    /** The longest reply in bytes: 0 or more, 256 unless set. */
+    /** Sets the length of the longest reply in bytes: 0 or more, 256 by default. */
     public Simulation maxReply(final int bytes) {
         if (bytes < 0) {
             throw new IllegalArgumentException("maxReply must be 0 or more, not " + bytes);
@@ -136,13 +139,16 @@ public final class Simulation {
         return this;
     }
 
-    /** Receives a line for everything that happens; without it a failure shows the last lines. */
+    /**
+     * Sets a listener that receives a line for everything that happens. Without a listener, a
+     * failure shows the last lines.
+     */
     public Simulation trace(final Consumer<String> listener) {
         traceListener = listener;
         return this;
     }
 
-    /** The command that a failure names for its replay; {@code %d} stands for the seed. */
+    /** Sets the replay command that a failure prints; {@code %d} stands for the seed. */
     public Simulation replayWith(final String command) {
         replay = command;
         return this;
@@ -168,7 +174,7 @@ public final class Simulation {
         return this;
     }
 
-    /** Leases are on, and the rates of clocks may be that wrong, in millionths. */
+    /** Turns leases on, with clock rates that are wrong by up to {@code driftPpm} millionths. */
     Simulation leases(final long driftPpm) {
         set.put("leases", Long.toString(driftPpm));
         driftPpmMax = driftPpm;
@@ -176,14 +182,14 @@ public final class Simulation {
         return this;
     }
 
-    /** The limits above which members count as unhealthy. */
+    /** Sets the limits above which members count as unhealthy. */
     Simulation health(final HealthLimits limits) {
         set.put("health", YOURS);
         health = limits;
         return this;
     }
 
-    /** How often members probe their disks; 0 for never. */
+    /** Sets the interval at which members probe their disks, in nanoseconds; 0 for never. */
     Simulation probes(final long intervalNs) {
         set.put("probes", Long.toString(intervalNs));
         probeNs = intervalNs;
@@ -197,7 +203,7 @@ public final class Simulation {
     }
 
     /**
-     * Runs it.
+     * Runs the simulation and returns its report.
      *
      * @throws SimulationFailure when a rule was seen broken
      */

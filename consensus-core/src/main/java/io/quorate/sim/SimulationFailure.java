@@ -27,7 +27,7 @@ public final class SimulationFailure extends RuntimeException {
         return seed;
     }
 
-    /** The rule that was broken, where and by whom. */
+    /** Returns a sentence that tells which rule was broken, where and by which node. */
     public String sentence() {
         return sentence;
     }

@@ -31,7 +31,7 @@ public record SimulationReport(long seed, int nodes, long simulatedNs, long even
     public record Served(long submitted, long committed, int checked, long checkNs) {
     }
 
-    /** Commands that were answered as committed. */
+    /** Returns how many commands were answered as committed. */
     public long committed() {
         return served.committed;
     }

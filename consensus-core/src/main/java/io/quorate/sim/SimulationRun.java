@@ -134,7 +134,10 @@ final class SimulationRun {
                 ? near.withLongRoundTrips(simulation.faults.random(Fault.LONG_ROUND_TRIP)) : near;
     }
 
-    /** A generator for one part alone, so that its draws leave all others as they are. */
+    /**
+     * Returns a separate random generator for one part of the simulation, so that its draws do not
+     * affect other parts.
+     */
     private SeededRandom randomOf(final long part) {
         return new SeededRandom(simulation.seed ^ part);
     }

@@ -86,8 +86,9 @@ public final class Disk {
     }
 
     /**
-     * Whether a write at that position failed for lack of room: it would have grown a file that can
-     * still be emptied and synced. That recognizes a quota in every language.
+     * Whether a write at {@code position} failed only for lack of space: it would have grown the
+     * file, and the file can still be emptied and synced, which this call tries. The test
+     * recognizes a quota whatever the language of error messages.
      */
     private static boolean lacksOnlyRoom(final FileChannel channel, final long position) {
         try {

@@ -37,12 +37,14 @@ public final class DiskReserve implements AutoCloseable {
         isNeeded = Disk.isCopiedOnWrite(directory);
     }
 
-    /** Whether the directory's file system copies on write. */
+    /** Whether a reserve is needed, because the directory's file system copies on write. */
     public boolean isNeeded() {
         return isNeeded;
     }
 
-    /** Takes the room if it is not held, and if the disk has it. */
+    /**
+     * Allocates the reserved space if it is needed and not held, and if the disk has room for it.
+     */
     public synchronized void renew() throws IOException {
         if (isNeeded && !isHeld) {
             try {
@@ -75,7 +77,8 @@ public final class DiskReserve implements AutoCloseable {
     }
 
     /**
-     * Gives the room to the file system after a failed write, and warns.
+     * Frees the reserved space and warns after a write failed on a full disk. Rethrows any other
+     * failure, or if no space is held.
      *
      * @throws IOException the failure itself, unless the disk is full and there was room to give
      */
@@ -96,8 +99,8 @@ public final class DiskReserve implements AutoCloseable {
     }
 
     /**
-     * Checks that so many bytes can be stored through a mapping now, by writing more than that. A
-     * store that finds no room raises a signal, which may crash the JVM.
+     * Checks that {@code bytes} bytes can be stored through a mapping now, by writing more than
+     * that to a file. A mapped store that finds no room raises a signal, which may crash the JVM.
      *
      * @throws IOException if the disk is full, and the reserve is used up
      */

@@ -75,7 +75,7 @@ public class LogChunk {
         return positions.size();
     }
 
-    /** The number of runs. */
+    /** Returns the number of runs, which are sequences of frames without a gap. */
     public final int runCount() {
         return runs.size();
     }
@@ -117,7 +117,7 @@ public class LogChunk {
         return EntryFrame.term(memory, positions.get((int) (index - base)));
     }
 
-    /** The position behind the frame of an entry that this chunk holds. */
+    /** Returns the position just after the frame of an entry that this chunk holds. */
     public final int endOf(final long index) {
         return endOf((int) (index - base));
     }
@@ -168,8 +168,8 @@ public class LogChunk {
     }
 
     /**
-     * The last entry that fits into {@code maxBytes}, when {@code last} does not. It is the one
-     * before the frame that begins within the limit and ends beyond it.
+     * Returns the last entry that fits into {@code maxBytes} from {@code start}, given that
+     * {@code last} does not. It is the entry before the frame that crosses the limit.
      */
     private int lastWithin(final int first, final int last, final int start, final int maxBytes) {
         int low = first;

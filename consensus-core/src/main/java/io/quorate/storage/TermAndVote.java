@@ -27,7 +27,7 @@ public class TermAndVote {
     }
 
     /**
-     * Replaces all three values.
+     * Replaces the term, the vote and the lease promise.
      *
      * @throws IllegalStateException if the term or the promise would fall, or if a vote would
      *         change within its term; that is a bug, and the node must stop

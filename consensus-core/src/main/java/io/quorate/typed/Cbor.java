@@ -82,7 +82,7 @@ final class Cbor {
         }
     }
 
-    /** Reads a tree, or throws a {@link CodecException}. */
+    /** Decodes CBOR bytes into a tree of values, or throws a {@link CodecException}. */
     static Object read(final byte[] bytes) {
         final ByteBuffer in = ByteBuffer.wrap(bytes);
         try {

@@ -47,7 +47,7 @@ public interface Codec {
      */
     Object decode(byte[] bytes, Type type) throws Exception;
 
-    /** Decodes a reply, of which an older client may ignore what it does not know. */
+    /** Decodes a reply. An older client may ignore the fields that it does not know. */
     default Object decodeReply(final byte[] bytes, final Type type) throws Exception {
         return decode(bytes, type);
     }

@@ -5,9 +5,12 @@ package io.quorate.typed;
  * one does that first checks a lock.
  */
 public interface CommandWrapper {
-    /** The bytes to submit in place of a command's. */
+    /** Returns the bytes to submit in place of {@code command}. */
     byte[] wrap(byte[] command);
 
-    /** The typed state machine's reply within the outer one. What it throws fails the call. */
+    /**
+     * Extracts the typed state machine's reply from the wrapper's reply. An exception thrown here
+     * fails the call.
+     */
     byte[] unwrap(byte[] reply);
 }

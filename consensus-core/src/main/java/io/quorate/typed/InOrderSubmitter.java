@@ -49,7 +49,10 @@ final class InOrderSubmitter {
         return released.thenCompose(ok -> sent).thenCompose(Sent::reply);
     }
 
-    /** Sends what no longer waits. Callbacks may block, so they run outside the lock. */
+    /**
+     * Submits queued commands in order as far as their checks have ended, and drops those whose
+     * check failed. Callbacks may block, so they run outside the lock.
+     */
     private void release() {
         final List<Runnable> completions = new ArrayList<>();
         synchronized (this) {

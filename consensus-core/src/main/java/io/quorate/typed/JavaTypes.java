@@ -46,13 +46,16 @@ final class JavaTypes {
         throw unsupported(type);
     }
 
-    /** The type of a container's elements; for a map, 0 is its keys and 1 its values. */
+    /**
+     * Returns a container's element type; for a map, {@code place} 0 is the key type and 1 the
+     * value type.
+     */
     static Type argument(final Type container, final int place) {
         return ((ParameterizedType) container).getActualTypeArguments()[place];
     }
 
     /**
-     * The records and enums below a sealed interface that have that name.
+     * Returns the one record or enum below {@code sealed} whose stored name is {@code name}.
      *
      * @throws CodecException unless there is exactly one
      */

@@ -38,7 +38,7 @@ public final class RefusedException extends RuntimeException {
         this.decoder = decoder;
     }
 
-    /** The reason, if it is of that class; empty once this exception was deserialised. */
+    /** Returns the reason if it is a {@code type}; empty after this exception was deserialised. */
     public <T> Optional<T> reason(final Class<T> type) {
         return Optional.ofNullable(decoder == null ? null : type.cast(decoder.apply(type)));
     }

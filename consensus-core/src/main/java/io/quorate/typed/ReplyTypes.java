@@ -27,7 +27,10 @@ final class ReplyTypes extends ClassValue<Type> {
         return reply;
     }
 
-    /** The marker's argument, as that type or one above it gives it; null if none does. */
+    /**
+     * Returns the type argument that {@code type} or a supertype gives the marker interface; null
+     * if none does.
+     */
     private Type find(final Type type) {
         if (type instanceof ParameterizedType generic) {
             final Class<?> raw = (Class<?>) generic.getRawType();

@@ -26,7 +26,7 @@ final class ResponseFormat {
         return ByteBuffer.allocate(1 + encoded.length).put(VALUE).put(encoded).array();
     }
 
-    /** A text is sent once, as the message. */
+    /** Encodes a refusal. A reason that is a string is sent only once, as the message. */
     static byte[] refusal(final Object reason, final Codec codec) throws Exception {
         final Class<?> type = StoredNames.classOf(reason);
         final byte[] message = text(reason.toString());
@@ -54,7 +54,7 @@ final class ResponseFormat {
     }
 
     /**
-     * The codec's bytes of the value.
+     * Returns the value in a response, still encoded by the codec.
      *
      * @throws RefusedException if it is a refusal
      * @throws CodecException   if it is an error, or no response

@@ -31,7 +31,7 @@ final class StoredNames {
         return stored == null ? nameInCode : stored.value();
     }
 
-    /** The class of a value; for a constant with a body, its enum. */
+    /** Returns the class of a value; for an enum constant with a body, the class of its enum. */
     static Class<?> classOf(final Object value) {
         return value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
     }

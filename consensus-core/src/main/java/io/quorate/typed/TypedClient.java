@@ -45,7 +45,7 @@ public final class TypedClient implements AutoCloseable {
         return of(QuorateClient.connect(cluster), codec);
     }
 
-    /** Makes its calls by that client, and closes it when it is closed itself. */
+    /** Creates a typed client on top of {@code client}. Closing it closes {@code client} too. */
     public static TypedClient of(final QuorateClient client, final Codec codec) {
         return new TypedClient(client, codec);
     }
@@ -59,7 +59,9 @@ public final class TypedClient implements AutoCloseable {
         return submit(command, UnaryOperator.identity(), UnaryOperator.identity());
     }
 
-    /** The same within a wrapper, such as the condition that a lock is held. */
+    /**
+     * Executes a command once, inside {@code wrapper}, such as the condition that a lock is held.
+     */
     public <R> CompletableFuture<R> submit(final Command<R> command, final CommandWrapper wrapper) {
         return submit(command, wrapper::wrap, wrapper::unwrap);
     }
@@ -117,12 +119,12 @@ public final class TypedClient implements AutoCloseable {
                 type, codec);
     }
 
-    /** The client below, for the status, changes of members and the like. */
+    /** Returns the underlying client, for the status, membership changes and the like. */
     public QuorateClient untyped() {
         return client;
     }
 
-    /** Closes the client below. Idempotent. */
+    /** Closes the underlying client. Idempotent. */
     @Override
     public void close() {
         client.close();

@@ -40,7 +40,7 @@ public abstract class TypedStateMachine implements StateMachine {
     @FunctionalInterface
     public interface Handler<C, R> {
         /**
-         * Returns the reply.
+         * Handles a command or query, and returns its reply.
          *
          * @throws RefusedException to refuse the call
          * @throws Exception        any other stops the member for a command, and fails a query
@@ -77,13 +77,13 @@ public abstract class TypedStateMachine implements StateMachine {
         }
     }
 
-    /** Names the handler of a command. */
+    /** Registers the handler for commands of {@code type}. */
     protected final <C extends Command<R>, R> void onCommand(final Class<C> type,
             final Handler<C, R> handler) {
         add(commands, new Route<>(type, ReplyTypes.OF_COMMANDS.get(type), handler));
     }
 
-    /** Names the handler of a query, which must not change the state. */
+    /** Registers the handler for queries of {@code type}. It must not change the state. */
     protected final <Q extends Query<R>, R> void onQuery(final Class<Q> type,
             final Handler<Q, R> handler) {
         add(queries, new Route<>(type, ReplyTypes.OF_QUERIES.get(type), handler));
@@ -114,7 +114,7 @@ public abstract class TypedStateMachine implements StateMachine {
         snapshots = new ValueSnapshots<>(codec, type, state, restore);
     }
 
-    /** The index in the log of the command that is being applied: a number that no other has. */
+    /** Returns the log index of the command being applied, which is unique to that command. */
     protected final long index() {
         return index;
     }

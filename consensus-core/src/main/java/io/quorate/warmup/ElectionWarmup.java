@@ -56,7 +56,7 @@ public final class ElectionWarmup {
     private ElectionWarmup() {
     }
 
-    /** Replaces the leader that many times, and returns the term of the last one. */
+    /** Replaces the leader {@code elections} times, and returns the last leader's term. */
     public static long run(final int elections) {
         final ElectionWarmup cluster = new ElectionWarmup();
         try {
@@ -102,8 +102,8 @@ public final class ElectionWarmup {
     }
 
     /**
-     * Gives each member a transport of another class. The compiler would bind a call that has met
-     * one class to that class, and discard the code at the real node's first such call.
+     * Returns the transport in a different class for each member. The JIT compiler would otherwise
+     * specialise calls for one class, and discard that code at the real node's first such call.
      */
     @SuppressWarnings("DuplicateBranches")
     private static Transport ofOwnClass(final int id, final Transport transport) {
@@ -112,7 +112,10 @@ public final class ElectionWarmup {
         };
     }
 
-    /** Gives each member a vote store of another class, for the same reason. */
+    /**
+     * Returns the vote store in a different class for each member, so that the JIT compiler does
+     * not specialise calls for one class.
+     */
     @SuppressWarnings("DuplicateBranches")
     private static VoteStore ofOwnClass(final int id, final VoteStore votes) {
         return id == 1 ? votes : id == 2 ? new ForwardingVotes(votes) {
@@ -136,7 +139,10 @@ public final class ElectionWarmup {
         return reply.index();
     }
 
-    /** Looks for a leader beside the lost one whose entries are all committed. */
+    /**
+     * Whether a member other than the lost leader leads and has committed its whole log. If so,
+     * records it as the leader.
+     */
     private boolean hasNewLeader() {
         for (final NodeAgent member : members) {
             final Raft raft = member.raft();

@@ -43,7 +43,7 @@ public final class AddressReport extends Message {
         return message;
     }
 
-    /** The number of the probe that this answers, or {@link #UNASKED}. */
+    /** The number of the probe that this report answers, or {@link #UNASKED}. */
     public long number() {
         return getLong(NUMBER);
     }
@@ -58,17 +58,20 @@ public final class AddressReport extends Message {
         return getLong(CONFIGURATION_INDEX);
     }
 
-    /** Whether that configuration has the sender at {@link #ownAddress}. */
+    /** Whether the sender's newest configuration lists the sender at {@link #ownAddress}. */
     public boolean isRecorded() {
         return flag(RECORDED);
     }
 
-    /** Where the sender listens, by its own file. Allocates. */
+    /** Returns the sender's address according to its own configuration file. Allocates. */
     public String ownAddress() {
         return addressAt(OWN_ADDRESS);
     }
 
-    /** The receiver's address in the sender's file; empty if that has none. Allocates. */
+    /**
+     * Returns the receiver's address in the sender's configuration file; empty if the file has
+     * none. Allocates.
+     */
     public String receiverAddress() {
         return addressAt(RECEIVER_ADDRESS);
     }

@@ -84,7 +84,7 @@ public final class AppendEntries extends Message {
         return flags() >>> TAG_SHIFT;
     }
 
-    /** What a message has room for of a member's id: its lowest byte. */
+    /** Returns a member's tag: the lowest byte of its id, as a message has no room for more. */
     public static int tagOf(final int memberId) {
         return memberId & TAGS - 1;
     }

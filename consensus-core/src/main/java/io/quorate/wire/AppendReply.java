@@ -57,7 +57,10 @@ public final class AppendReply extends Message {
         return flag(UNFIT);
     }
 
-    /** Whether the follower's state machine has a snapshot to restore. Older builds do not say. */
+    /**
+     * Whether the follower's state machine has a snapshot to restore. Older builds never set this
+     * flag.
+     */
     public boolean isRestoring() {
         return flag(RESTORING);
     }
@@ -92,7 +95,7 @@ public final class AppendReply extends Message {
         return getLong(HINT_TERM);
     }
 
-    /** Whether this is an acceptance with {@link #wallClockMs}. */
+    /** Whether this reply accepts the entries and carries {@link #wallClockMs}. */
     public boolean hasWallClock() {
         return flag(HAS_WALL_CLOCK);
     }
@@ -149,7 +152,7 @@ public final class AppendReply extends Message {
         return this;
     }
 
-    /** Makes this an acceptance. */
+    /** Marks this reply as accepting the leader's entries. */
     public AppendReply accepted() {
         return rejection(false, 0, 0, 0);
     }

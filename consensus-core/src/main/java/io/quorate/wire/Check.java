@@ -36,7 +36,10 @@ public final class Check extends Message {
         return flag(OF_FOLLOWER);
     }
 
-    /** Whether it only asks who listens at an address; an {@link AddressReport} answers it. */
+    /**
+     * Whether this check only asks which member listens at an address; an {@link AddressReport}
+     * answers it.
+     */
     public boolean isProbe() {
         return flag(PROBE);
     }

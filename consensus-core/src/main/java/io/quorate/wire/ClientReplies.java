@@ -54,7 +54,8 @@ public final class ClientReplies extends Message {
     }
 
     /**
-     * Whether the body is intact and consists of complete records. Check it before any other use.
+     * Whether the body is intact and consists of complete records. Call this before reading the
+     * message.
      */
     public boolean isSound() {
         return buffer().getInt(BODY_CRC, LITTLE_ENDIAN)
@@ -81,7 +82,7 @@ public final class ClientReplies extends Message {
         return BitUtil.align(replyLength, ALIGNMENT);
     }
 
-    /** The maximum length that a reply of that length adds to the body. */
+    /** Returns the most bytes that a reply of {@code replyLength} bytes adds to the body. */
     public static int lengthOf(final int replyLength) {
         return HEAD_LENGTH + padded(replyLength);
     }
@@ -114,7 +115,9 @@ public final class ClientReplies extends Message {
                 && count <= MORE_MAX && ClientReply.isSame(body, record, outcome, leaderId);
     }
 
-    /** Adds a reply to that record, which ends at {@code at}; returns where it ends now. */
+    /**
+     * Appends a reply to {@code record}, which ends at {@code at}; returns the record's new end.
+     */
     public static int join(final MutableDirectBuffer body, final int record, final int at,
             final DirectBuffer reply, final int length) {
         body.putInt(record + MORE, body.getInt(record + MORE, LITTLE_ENDIAN) + 1, LITTLE_ENDIAN);
@@ -141,7 +144,7 @@ public final class ClientReplies extends Message {
         return buffer().getInt(at + REPLY_LENGTH, LITTLE_ENDIAN);
     }
 
-    /** How many answers the record of that place holds; 1 to 65536. */
+    /** Returns the number of replies in the record at {@code at}; 1 to 65536. */
     public int count(final int at) {
         return buffer().getInt(at + MORE, LITTLE_ENDIAN) + 1;
     }

@@ -37,19 +37,21 @@ public final class ClientReply extends Message {
         return message;
     }
 
-    /** Whether the body is intact and all fields are possible. Check it before any other use. */
+    /**
+     * Whether the body is intact and all fields are valid. Call this before reading the message.
+     */
     public boolean isSound() {
         return outcome() > 0 && leaderId() >= 0 && buffer().getInt(BODY_CRC, LITTLE_ENDIAN)
                 == Crc32c.of(buffer(), LENGTH_FIXED, bodyLength());
     }
 
-    /** Whether the fields of a record in a message of replies are possible. */
+    /** Whether the reply record at {@code at} has a valid outcome and leader id. */
     static boolean isSound(final DirectBuffer records, final int at) {
         return records.getInt(at, LITTLE_ENDIAN) > 0
                 && records.getInt(at + LEADER_ID - OUTCOME, LITTLE_ENDIAN) >= 0;
     }
 
-    /** Whether a record in a message of replies has that outcome and leader. */
+    /** Whether the reply record at {@code at} has this {@code outcome} and {@code leaderId}. */
     static boolean isSame(final DirectBuffer records, final int at, final int outcome,
             final int leaderId) {
         return records.getInt(at, LITTLE_ENDIAN) == outcome
@@ -75,7 +77,7 @@ public final class ClientReply extends Message {
         return buffer().getInt(LEADER_ID, LITTLE_ENDIAN);
     }
 
-    /** The number from the request. */
+    /** The correlation id of the request that this reply answers. */
     public long correlation() {
         return getLong(CORRELATION);
     }

@@ -81,7 +81,9 @@ public final class ClientRequest extends Message {
         return message;
     }
 
-    /** Whether the body is intact and all fields are possible. Check it before any other use. */
+    /**
+     * Whether the body is intact and all fields are valid. Call this before reading the message.
+     */
     public boolean isSound() {
         return kind() >= OPEN_SESSION && (kind() <= UPGRADE || kind() == FOUND || kind() == BACKUP
                 || kind() == ON_BEHALF) && level() >= 0
@@ -92,7 +94,9 @@ public final class ClientRequest extends Message {
                         || CommandRun.isWhole(buffer(), LENGTH_FIXED, bodyLength()));
     }
 
-    /** Whether a received frame, intact or not, would be a request of that kind. */
+    /**
+     * Whether a frame's kind field equals {@code kind}. Does not check that the frame is intact.
+     */
     public static boolean looksLike(final int kind, final DirectBuffer frame, final int offset,
             final int length) {
         return length >= LENGTH_FIXED && frame.getInt(offset + KIND, LITTLE_ENDIAN) == kind;
@@ -108,7 +112,7 @@ public final class ClientRequest extends Message {
         return buffer().getInt(LEVEL, LITTLE_ENDIAN);
     }
 
-    /** The sender's number for this request. */
+    /** The correlation id that the sender chose for this request. */
     public long correlation() {
         return getLong(CORRELATION);
     }

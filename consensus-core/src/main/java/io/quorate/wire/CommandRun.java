@@ -44,10 +44,7 @@ public final class CommandRun {
         return next;
     }
 
-    /**
-     * Whether these bytes consist of complete commands, at least one. Check it before any other
-     * use.
-     */
+    /** Whether the bytes are one or more complete commands. Call this before reading them. */
     static boolean isWhole(final DirectBuffer run, final int from, final int length) {
         int left = length;
         while (left >= HEAD_LENGTH) {

@@ -28,7 +28,7 @@ public final class DateEntry {
     private DateEntry() {
     }
 
-    /** Writes a payload from 0 on; see {@link #offsetMs} and {@link #isJump}. */
+    /** Writes a date entry's payload at offset 0; see {@link #offsetMs} and {@link #isJump}. */
     public static void write(final MutableDirectBuffer target, final long stampMs,
             final long offsetMs, final boolean isJump) {
         SessionEntry.stamp(target, 0, stampMs);
@@ -37,12 +37,14 @@ public final class DateEntry {
         target.putLong(JUMP, isJump ? 1 : 0, LITTLE_ENDIAN);
     }
 
-    /** What has to be added to a stamp to get the right date, in milliseconds. */
+    /** Returns the milliseconds to add to an entry's timestamp to get the right date. */
     public static long offsetMs(final DirectBuffer payload, final int at) {
         return payload.getLong(at + OFFSET_MS, LITTLE_ENDIAN);
     }
 
-    /** Whether a majority agrees on that date, so that a date which is behind may jump to it. */
+    /**
+     * Whether a majority agrees on the entry's date, so that a date which is behind may jump to it.
+     */
     public static boolean isJump(final DirectBuffer payload, final int at) {
         return payload.getLong(at + JUMP, LITTLE_ENDIAN) == 1;
     }

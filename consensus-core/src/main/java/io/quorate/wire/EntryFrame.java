@@ -51,7 +51,7 @@ public final class EntryFrame {
         return BitUtil.align(HEADER_LENGTH + payloadLength, ALIGNMENT);
     }
 
-    /** Combines term, type and number of entries, as {@link #write} needs them. */
+    /** Packs term, type and number of entries into the {@code kind} argument of {@link #write}. */
     public static long kind(final long term, final int type, final int count) {
         return ((long) type << MORE_BITS | count - 1) << TERM_BITS | term;
     }
@@ -63,7 +63,7 @@ public final class EntryFrame {
         return write(target, at, index, kind(term, type, 1), payload, offset, length);
     }
 
-    /** Writes a frame of several entries, of which the first has that index; see {@link #kind}. */
+    /** Writes a frame of several entries, the first at {@code index}; see {@link #kind}. */
     public static int write(final MutableDirectBuffer target, final int at, final long index,
             final long kind, final DirectBuffer payload, final int offset, final int length) {
         return write(target, at, index, kind, NO_HEAD, payload, offset, length);
@@ -92,8 +92,8 @@ public final class EntryFrame {
     }
 
     /**
-     * The length of the frame at {@code at}, if it is complete, intact, of a known type and its
-     * first entry has that index; else -1. Never throws, and reads nothing at or beyond
+     * Returns the length of the frame at {@code at}, or -1 unless it is complete, intact, of a
+     * known type and begins with entry {@code index}. Never throws, and reads nothing at or beyond
      * {@code limit}.
      */
     public static int check(final DirectBuffer buffer, final int at, final int limit,
@@ -139,7 +139,7 @@ public final class EntryFrame {
         return buffer.getLong(at + TERM, LITTLE_ENDIAN) & TERM_MASK;
     }
 
-    /** The type, which a storage keeps as it is. */
+    /** Returns the entry type, which a storage stores unchanged. */
     public static int type(final DirectBuffer buffer, final int at) {
         return buffer.getByte(at + TYPE) & 0xFF;
     }

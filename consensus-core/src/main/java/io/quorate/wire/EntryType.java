@@ -30,7 +30,7 @@ public final class EntryType {
     private EntryType() {
     }
 
-    /** Whether this build supports that type, and that number of entries of it in one frame. */
+    /** Whether this build supports a frame with {@code count} entries of {@code type}. */
     static boolean isKnown(final int type, final int count) {
         return (type >= NO_OP && type <= SKIP || type == DATE)
                 && (count == 1 || type == COMMAND || type == SESSION_COMMAND);

@@ -59,7 +59,7 @@ public final class InstallSnapshot extends Message {
         return getLong(SNAPSHOT_LENGTH);
     }
 
-    /** Distinguishes the snapshot from others with the same last entry. */
+    /** Returns the digest, which tells this snapshot from others with the same last entry. */
     public long digest() {
         return getLong(DIGEST);
     }

@@ -138,7 +138,7 @@ public abstract class Message {
     }
 
     /**
-     * Sets the sender, once for a message that is sent again and again.
+     * Sets the fields that identify the sender. A reused message needs this only once.
      *
      * @param incarnation identifies this opening of the sender's storage
      */
@@ -160,8 +160,7 @@ public abstract class Message {
     }
 
     /**
-     * Completes a filled message: sets its length, with a body of that many bytes, and its
-     * checksum.
+     * Completes a filled message: sets its checksum, and its length including {@code bodyLength}.
      */
     public final void seal(final int bodyLength) {
         buffer.putInt(LENGTH, fixedLength + bodyLength, LITTLE_ENDIAN);
@@ -183,7 +182,7 @@ public abstract class Message {
         return buffer.capacity() - fixedLength;
     }
 
-    /** The type, which a transport passes on as it is. */
+    /** Returns the message type, which a transport passes on unchanged. */
     public final int type() {
         return type;
     }
@@ -208,12 +207,14 @@ public abstract class Message {
         return buffer.getByte(VERSION_AT) == NEWEST_VERSION;
     }
 
-    /** Sets {@link #isUpgraded}. Old builds drop such a frame unread. */
+    /** Sets {@link #isUpgraded}. Old builds drop an upgraded frame unread. */
     public final void upgraded(final boolean isUpgraded) {
         buffer.putByte(VERSION_AT, isUpgraded ? NEWEST_VERSION : VERSION);
     }
 
-    /** The random number of the sender's cluster, from its log; 0 if unknown. */
+    /**
+     * Returns the random number that identifies the sender's cluster, from its log; 0 if unknown.
+     */
     public final long clusterIdentity() {
         return buffer.getLong(CLUSTER_IDENTITY, LITTLE_ENDIAN);
     }

@@ -30,12 +30,12 @@ public final class ReadReply extends Message {
         return message;
     }
 
-    /** The number of the request. */
+    /** The number of the read request that this reply answers. */
     public long number() {
         return getLong(NUMBER);
     }
 
-    /** The entry that the follower must have applied; it is committed. */
+    /** Returns the committed index that the follower must apply before it answers the read. */
     public long readIndex() {
         return getLong(READ_INDEX);
     }

@@ -55,8 +55,8 @@ public final class RequestVote extends Message {
     }
 
     /**
-     * Whether no vote is requested: a member with an empty log only asks whether the receiver has
-     * log entries. {@link VoteReply#hasLog} is the answer.
+     * Whether this is an inquiry, not a request for a vote: a member with an empty log asks whether
+     * the receiver has log entries. {@link VoteReply#hasLog} is the answer.
      */
     public boolean isInquiry() {
         return flag(INQUIRY);
@@ -70,7 +70,7 @@ public final class RequestVote extends Message {
         return flag(ASKED_ALL);
     }
 
-    /** Whether an operator has ordered this empty candidate to found a cluster. */
+    /** Whether an operator has ordered this candidate, whose log is empty, to found a cluster. */
     public boolean isOrdered() {
         return flag(ORDERED);
     }

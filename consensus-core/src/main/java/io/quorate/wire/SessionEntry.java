@@ -50,12 +50,12 @@ public final class SessionEntry {
     private SessionEntry() {
     }
 
-    /** Whether entries of that type belong to a session. */
+    /** Whether entries of {@code type} belong to a session. */
     public static boolean isOne(final int type) {
         return type >= EntryType.SESSION_OPEN && type <= EntryType.SESSION_KEEP_ALIVE;
     }
 
-    /** Whether a payload of that length is long enough for that type. */
+    /** Whether {@code length} bytes are enough for the payload of an entry of {@code type}. */
     public static boolean isWhole(final int type, final int length) {
         return length >= (type == EntryType.SESSION_OPEN ? MAX_REPLY : HEAD_LENGTH);
     }
@@ -76,19 +76,24 @@ public final class SessionEntry {
         target.putLong(at + TIMEOUT_MS, timeoutMs, LITTLE_ENDIAN);
     }
 
-    /** Writes the longest reply that a session keeps. */
+    /** Writes the maximum length of a reply that a session keeps. */
     public static void writeMaxReply(final MutableDirectBuffer target, final int at,
             final int maxReply) {
         target.putLong(at + MAX_REPLY, maxReply + 1L, LITTLE_ENDIAN);
     }
 
-    /** Writes how many bytes of replies all sessions keep. Call it after {@link #writeMaxReply}. */
+    /**
+     * Writes the limit on the bytes of replies that all sessions keep together. Call it after
+     * {@link #writeMaxReply}.
+     */
     public static void writeKeptBytes(final MutableDirectBuffer target, final int at,
             final int bytes) {
         target.putInt(at + KEPT_BYTES, bytes, LITTLE_ENDIAN);
     }
 
-    /** How many bytes of replies all sessions keep; 0 for any number. */
+    /**
+     * Returns the limit on the bytes of replies that all sessions keep together; 0 for no limit.
+     */
     public static int keptBytes(final DirectBuffer payload, final int at, final int length) {
         return length < OPEN_LENGTH ? 0 : payload.getInt(at + KEPT_BYTES, LITTLE_ENDIAN);
     }
@@ -105,7 +110,7 @@ public final class SessionEntry {
                 : payload.getStringWithoutLengthAscii(at + OPEN_LENGTH, length - OPEN_LENGTH);
     }
 
-    /** Writes the stamp, just before the entry is appended. */
+    /** Writes the timestamp. Call it just before the entry is appended. */
     public static void stamp(final MutableDirectBuffer target, final int at, final long stampMs) {
         target.putLong(at + STAMP_MS, stampMs, LITTLE_ENDIAN);
     }
@@ -149,7 +154,7 @@ public final class SessionEntry {
                 : payload.getInt(at + MAX_REPLY, LITTLE_ENDIAN) - 1;
     }
 
-    /** The silence after which a session ends, in milliseconds. */
+    /** Returns how long a session may be silent before it ends, in milliseconds. */
     public static long timeoutMs(final DirectBuffer payload, final int at) {
         return payload.getLong(at + TIMEOUT_MS, LITTLE_ENDIAN);
     }

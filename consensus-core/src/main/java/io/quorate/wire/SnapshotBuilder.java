@@ -27,7 +27,7 @@ public final class SnapshotBuilder {
     public SnapshotBuilder() {
     }
 
-    /** Starts a snapshot of the state after that entry. */
+    /** Starts a snapshot of the state after the entry at {@code lastIndex}. */
     public void begin(final long clusterId, final long lastIndex, final long lastTerm,
             final long configurationIndex) {
         begun = NONE;
@@ -82,8 +82,8 @@ public final class SnapshotBuilder {
     }
 
     /**
-     * Adds the next piece of a record that fills its buffer. Builds from before the cluster's
-     * upgrade cannot read it.
+     * Adds the next piece of {@code record}, a buffer that holds exactly one record. Builds from
+     * before the cluster's upgrade cannot read pieces.
      */
     public void putPiece(final DirectBuffer record, final int offset, final int byteCount) {
         makeRoom(byteCount);
@@ -92,7 +92,7 @@ public final class SnapshotBuilder {
         putBytes(record, offset, byteCount);
     }
 
-    /** Opens a block, unless the open one has room for that many bytes. */
+    /** Opens a new block, unless the open one has room for {@code byteCount} more bytes. */
     private void makeRoom(final int byteCount) {
         if (begun != NONE && byteCount > SnapshotBlock.MAX_BODY_LENGTH / 2 - (length - begun)) {
             seal();
@@ -156,7 +156,10 @@ public final class SnapshotBuilder {
         }
     }
 
-    /** The slice: {@link #length} bytes of completed blocks from 0 on. */
+    /**
+     * Returns the current slice of the snapshot: {@link #length} bytes of completed blocks from
+     * offset 0.
+     */
     public DirectBuffer buffer() {
         return buffer;
     }
@@ -166,7 +169,7 @@ public final class SnapshotBuilder {
         return begun == NONE ? length : begun;
     }
 
-    /** Starts the next slice, once this one was copied. No block may be open. */
+    /** Starts the next slice. Call it after the current one was copied, with no block open. */
     public void clear() {
         cleared += length;
         length = 0;

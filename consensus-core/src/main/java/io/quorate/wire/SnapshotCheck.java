@@ -61,7 +61,10 @@ public final class SnapshotCheck {
         return taken;
     }
 
-    /** Whether this section may follow: BEGIN, CONFIGURATION, records in order, END. */
+    /**
+     * Whether section {@code next} may come now. The order is BEGIN, CONFIGURATION, records in
+     * order, END.
+     */
     private boolean isNext(final int next, final int bodyLength) {
         return switch (next) {
             case SnapshotBlock.BEGIN -> sequence == 0
@@ -104,7 +107,10 @@ public final class SnapshotCheck {
         sequence++;
     }
 
-    /** Whether checksum, identity and digest in the block are the expected ones. */
+    /**
+     * Whether a BEGIN block has the expected format, cluster and last entry, or an END block the
+     * expected digest. True for other blocks.
+     */
     private boolean isAsPromised() {
         return switch (section) {
             case SnapshotBlock.BEGIN -> field(0) == SnapshotBlock.FORMAT
@@ -121,12 +127,12 @@ public final class SnapshotCheck {
         return block.getLong(SnapshotBlock.HEADER_LENGTH + ordinal * Long.BYTES, LITTLE_ENDIAN);
     }
 
-    /** Whether all blocks have passed, up to the last one and no further. */
+    /** Whether all blocks passed the check, the last block has come, and no bytes follow it. */
     public boolean isWhole() {
         return isEnded && !isDamaged && position == 0 && field(0) == length;
     }
 
-    /** The number of bytes so far. */
+    /** Returns the number of bytes checked so far. */
     public long length() {
         return length;
     }

@@ -39,13 +39,13 @@ public record SnapshotOffer(long clusterId, long lastIndex, long lastTerm, long 
 
     private static final int VERSION = 44;
 
-    /** The body of a request. */
+    /** Encodes the body of a request from {@code number} and {@code position}. */
     public static byte[] request(final long number, final long position) {
         return ByteBuffer.allocate(REQUEST_LENGTH).order(LITTLE_ENDIAN).putLong(number)
                 .putLong(position).array();
     }
 
-    /** The components in their order; the version fills the rest. */
+    /** Encodes the record's components in their order; the version takes the remaining bytes. */
     public byte[] encode() {
         final byte[] text = version.getBytes(UTF_8);
         return ByteBuffer.allocate(VERSION + text.length).order(LITTLE_ENDIAN).putLong(clusterId)

@@ -46,12 +46,14 @@ public final class SnapshotReply extends Message {
         return getLong(DIGEST);
     }
 
-    /** The offset of the bytes needed next; all before it are written. */
+    /**
+     * Returns the offset of the bytes that the follower needs next; it has written all before it.
+     */
     public long needed() {
         return getLong(NEEDED);
     }
 
-    /** Whether later bytes have arrived, so that some in between were lost. */
+    /** Whether bytes beyond the needed offset have arrived, which shows that some were lost. */
     public boolean isGap() {
         return flag(GAP);
     }

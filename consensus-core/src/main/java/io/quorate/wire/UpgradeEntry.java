@@ -25,7 +25,7 @@ public final class UpgradeEntry {
         return payload;
     }
 
-    /** Whether an entry of that type and payload is the upgrade. */
+    /** Whether an entry with this type and payload is the upgrade entry. */
     public static boolean isOne(final int type, final DirectBuffer payload, final int offset,
             final int length) {
         return type == EntryType.NO_OP && length == LENGTH

@@ -32,12 +32,12 @@ public enum VoteRefusal {
         this.sentence = sentence;
     }
 
-    /** Whether the reason ends by itself, so that the candidate should ask again. */
+    /** Whether the refusal is temporary, so that the candidate should ask again. */
     public boolean isForAWhile() {
         return this == HEARS_LEADER || this == PROMISED || this == ASKS_FIRST;
     }
 
-    /** The reason as the end of a sentence about the voter. */
+    /** Returns the reason as text that completes a sentence about the voter. */
     public String sentence() {
         return sentence;
     }

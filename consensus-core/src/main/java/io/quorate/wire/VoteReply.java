@@ -134,7 +134,9 @@ public final class VoteReply extends Message {
         return this;
     }
 
-    /** Sets {@link #listDigest}, which is below 0, in the place of {@link #remainingNs}. */
+    /**
+     * Sets {@link #listDigest}, a negative number that shares its field with {@link #remainingNs}.
+     */
     public VoteReply listDigest(final long digest) {
         putLong(REMAINING_NS, digest);
         return this;

@@ -20,7 +20,9 @@ final class FaultyTransport extends ForwardingTransport {
         this.partition = partition;
     }
 
-    /** Any thread: makes the node fail in its next duty cycle, before it sends anything. */
+    /**
+     * Makes the node fail in its next duty cycle, before it sends anything. Any thread may call it.
+     */
     void kill() {
         isKilled = true;
     }

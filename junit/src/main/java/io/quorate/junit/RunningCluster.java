@@ -125,7 +125,10 @@ final class RunningCluster<M extends StateMachine> implements AutoCloseable {
                 && member.node().leaderId() == leader.id()).count() > voters.size();
     }
 
-    /** The running members of that one's configuration and side of the partition. */
+    /**
+     * Returns the running members in the configuration of member {@code id} that are on its side of
+     * the partition.
+     */
     private List<TestMember<M>> reachedBy(final int id) {
         final Configuration known = member(id).node().membership().configuration();
         return members.stream().filter(other -> other.node().isRunning()
@@ -148,7 +151,10 @@ final class RunningCluster<M extends StateMachine> implements AutoCloseable {
         });
     }
 
-    /** Returns what is found, once that is not 0. */
+    /**
+     * Polls {@code looking} until its value is not 0, and returns that value; fails after a
+     * timeout.
+     */
     private int await(final String what, final IntSupplier looking) {
         final long startNs = System.nanoTime();
         int found = looking.getAsInt();
@@ -165,7 +171,7 @@ final class RunningCluster<M extends StateMachine> implements AutoCloseable {
         return found;
     }
 
-    /** Throws the failure of a member that has stopped by itself, once. */
+    /** Throws the failure of a member that has stopped by itself. Each failure is thrown once. */
     void requireNoFailure() {
         members.forEach(TestMember::requireNoFailure);
     }

@@ -76,12 +76,12 @@ public final class TestCluster<M extends StateMachine>
 
     // ---- what a test uses -----------------------------------------------------------------------
 
-    /** The description of the cluster, for the code under test to connect by. */
+    /** Returns the cluster's configuration, with which the code under test can connect. */
     public ClusterConfig config() {
         return running().config();
     }
 
-    /** A client that reaches all members; always the same one, which the extension closes. */
+    /** Returns the shared client that reaches all members. The extension closes it. */
     public QuorateClient client() {
         return running().client();
     }
@@ -91,12 +91,14 @@ public final class TestCluster<M extends StateMachine>
         return running().client(codec);
     }
 
-    /** A member; after {@link #kill}, the one that has stopped. */
+    /** Returns the node of member {@code id}; after {@link #kill}, the stopped node. */
     public RaftNode node(final int id) {
         return running().member(id).node();
     }
 
-    /** The state machine of a member. Look at it after {@link #awaitApplied}. */
+    /**
+     * Returns the state machine of member {@code id}. Call {@link #awaitApplied} before reading it.
+     */
     public M stateMachine(final int id) {
         return running().member(id).stateMachine();
     }
@@ -127,8 +129,8 @@ public final class TestCluster<M extends StateMachine>
     }
 
     /**
-     * Cuts these members off from all others, in place of an earlier partition. They still reach
-     * each other, and clients reach all.
+     * Cuts the members {@code ids} off from all others, replacing any earlier partition. They still
+     * reach each other, and clients reach all members.
      */
     public void partition(final int... ids) {
         running().partition(ids);

@@ -45,7 +45,7 @@ final class TestMember<M extends StateMachine> {
         }
     }
 
-    /** Returns when its ports and files are free. */
+    /** Kills the member, and waits until its ports and files are free. */
     void kill() {
         transport.kill();
         while (node.isRunning()) {                       // or closing would transfer leadership

@@ -19,7 +19,10 @@ final class Campaign {
 
     /** Runs the callback of each term. */
     interface Callbacks {
-        /** Starts the callback; {@code onReturned} is run with the connection's monitor. */
+        /**
+         * Starts the leader's callback. {@code onReturned} runs afterwards, holding the
+         * connection's monitor.
+         */
         void start(Term term, Runnable onReturned);
 
         /** Tells the running callback to return. */
@@ -102,7 +105,10 @@ final class Campaign {
         }
     }
 
-    /** Ends it; the action runs when the callback has returned and the cluster has freed all. */
+    /**
+     * Stops competing for leadership. {@code closed} runs when the leader's callback has returned
+     * and the cluster has released the claim.
+     */
     void close(final Runnable closed) {
         onClosed = closed;
         if (isLeading) {

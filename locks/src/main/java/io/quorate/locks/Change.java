@@ -35,8 +35,9 @@ public final class Change {
     }
 
     /**
-     * The version from which a later watch of the same keys goes on. Within a {@link State} it is
-     * 0, which begins with the state again, for all changes but the last.
+     * Returns the version from which a later watch of the same keys can resume. Within a
+     * {@link State}, all changes but the last have version 0, which restarts a watch with the whole
+     * state.
      */
     public long version() {
         return version;

@@ -48,7 +48,10 @@ final class Claim {
         return lease.request(op).withNumber(number);
     }
 
-    /** Reads the clocks, so a grant that arrives after the end of the lease is none. */
+    /**
+     * Whether the claim still waits for a decision. Reads the clocks, so a grant that arrives after
+     * the lease has ended does not count.
+     */
     private boolean isWaiting() {
         return lease.isAlive() && onDecided != null;
     }
@@ -87,7 +90,10 @@ final class Claim {
         lease.removeListener(onLeaseEnd);
     }
 
-    /** Gives up the lock, or the place in its queue. It is sent after the lease's end, too. */
+    /**
+     * Gives up the lock, or the place in its queue. Sends the release even after the lease has
+     * ended.
+     */
     void release(final Runnable onReleased) {
         stopWaiting();
         final boolean isInCluster = !isReleased && number != 0;
@@ -108,12 +114,12 @@ final class Claim {
         return isReleased;
     }
 
-    /** 0 unless it was granted. */
+    /** Returns the fencing token; 0 unless the lock was granted. */
     long token() {
         return token;
     }
 
-    /** Why the cluster did not take the claim; null if it did. */
+    /** Returns why the cluster refused the claim; null if it did not. */
     String refusal() {
         return refusal;
     }

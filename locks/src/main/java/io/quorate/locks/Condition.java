@@ -40,7 +40,9 @@ public record Condition(String lock, long token) implements CommandWrapper {
         return guard(Request.of(Op.GUARDED).withBody(command)).encode();
     }
 
-    /** Throws a {@link LockLostException} if the command was refused. */
+    /**
+     * Extracts the service's reply; throws a {@link LockLostException} if the command was refused.
+     */
     @Override
     public byte[] unwrap(final byte[] reply) {
         return Store.bodyOf(check(Connection.decode(reply)));

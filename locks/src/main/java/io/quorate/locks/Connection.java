@@ -37,14 +37,17 @@ class Connection {
         waitMs = client.responseTimeout().toMillis() / 4 * 3;
     }
 
-    /** Executes a command, once or more. */
+    /**
+     * Submits a command, and retries while {@code isWanted} holds. It may be executed more than
+     * once.
+     */
     void command(final Request request, final BooleanSupplier isWanted,
             final Consumer<Response> onResponse) {
         client.submit(request.encode(), handler(isWanted,
                 () -> command(request, isWanted, onResponse), onResponse));
     }
 
-    /** Asks a query. */
+    /** Sends a query, and retries while {@code isWanted} holds. */
     void query(final Request request, final BooleanSupplier isWanted,
             final Consumer<Response> onResponse) {
         client.read(ReadLevel.BOUNDED, request.withSeen(seen).encode(),
@@ -69,7 +72,7 @@ class Connection {
                 }));
     }
 
-    /** Asks a query that waits, again and again, until the answer is a failure or has news. */
+    /** Repeats a blocking query until the response is a failure or satisfies {@code hasNews}. */
     void await(final Request request, final Predicate<Response> hasNews,
             final BooleanSupplier isWanted, final Consumer<Response> onResponse) {
         final long sentNs = scheduler.nanoTime();
@@ -100,7 +103,7 @@ class Connection {
         };
     }
 
-    /** The response in a reply; null if another attempt may bring one. */
+    /** Returns the response in a reply; null if the request should be retried. */
     private static Response responseOf(final Reply reply) {
         return switch (reply.outcome()) {
             case COMMITTED, ANSWERED -> decode(reply.bytes());
@@ -130,7 +133,7 @@ class Connection {
         });
     }
 
-    /** Runs an action later, with the monitor. */
+    /** Runs {@code action} after {@code delayNs}, holding this connection's monitor. */
     void after(final long delayNs, final Runnable action) {
         scheduler.after(delayNs, () -> {
             synchronized (this) {
@@ -139,7 +142,10 @@ class Connection {
         });
     }
 
-    /** Runs the user's code without the monitor, and then an action with it. */
+    /**
+     * Runs {@code userCode} without this connection's monitor, and then runs {@code then} holding
+     * it.
+     */
     void deliver(final Runnable userCode, final Runnable then) {
         scheduler.execute(() -> {
             userCode.run();

@@ -78,7 +78,10 @@ public final class Coordinator extends ForwardingStateMachine
         senders = service.ability(SenderListener.class);
     }
 
-    /** The state machine of {@code quorate node}: a coordinator around a {@link KeyValueStore}. */
+    /**
+     * Creates the state machine of {@code quorate node}: a coordinator around a
+     * {@link KeyValueStore}.
+     */
     public static Coordinator create() {
         return around(new KeyValueStore());
     }

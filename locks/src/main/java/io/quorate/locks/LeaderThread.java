@@ -56,7 +56,7 @@ final class LeaderThread implements Campaign.Callbacks {
         thread.interrupt();
     }
 
-    /** Interrupts the callback; a second call does nothing. */
+    /** Starts to close, and interrupts the leader's callback. A second call does nothing. */
     void beginClose() {
         synchronized (connection) {
             if (!isClosing) {
@@ -66,7 +66,9 @@ final class LeaderThread implements Campaign.Callbacks {
         }
     }
 
-    /** Ends the campaign, and waits for the callback unless that is the caller. */
+    /**
+     * Stops competing for leadership, and waits for the leader's callback unless called from it.
+     */
     void close() {
         beginClose();
         final Thread last;

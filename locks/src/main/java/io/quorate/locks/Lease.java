@@ -40,7 +40,7 @@ class Lease {
         timeoutNs = TimeUnit.MILLISECONDS.toNanos(opening.ms());
     }
 
-    /** A lease for another session of the same owner. */
+    /** Creates a lease for a new session of the same owner. */
     Lease successor() {
         return new Lease(connection, opening);
     }
@@ -82,7 +82,7 @@ class Lease {
         });
     }
 
-    /** Ends the lease for an answer that shows that the session cannot go on. */
+    /** Ends the lease because {@code response} shows that the session cannot go on. */
     void onRefusal(final Response response) {
         end(response.status() == Status.NO_SESSION ? "the cluster has ended it" : response.text());
     }
@@ -103,7 +103,7 @@ class Lease {
         return endReason == null && id != 0;
     }
 
-    /** How much longer it counts as open without another answer. */
+    /** Returns how much longer the session counts as open if no further keep-alive is answered. */
     long remainingNs() {
         return timeoutNs / 10 * 9 - elapsedNs(renewed);
     }
@@ -127,12 +127,12 @@ class Lease {
         }
     }
 
-    /** Why it has ended; null until then. */
+    /** Returns why the lease has ended; null while it has not. */
     String endReason() {
         return endReason;
     }
 
-    /** Runs an action once when the lease ends; at once if it has. */
+    /** Runs {@code listener} once when the lease ends; at once if it has ended already. */
     void onEnd(final Runnable listener) {
         if (endReason == null) {
             listeners.add(listener);

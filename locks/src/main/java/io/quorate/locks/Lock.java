@@ -27,7 +27,7 @@ public final class Lock implements AutoCloseable {
     }
 
     /**
-     * The condition under which the cluster takes a write only while this lock is held.
+     * Returns a condition that makes the cluster accept a write only while this lock is held.
      *
      * @throws LockLostException if the lock is no longer held
      */
@@ -35,7 +35,9 @@ public final class Lock implements AutoCloseable {
         return new Condition(claim.name, token());
     }
 
-    /** Whether it is still held. A pause right after the call can end that unnoticed. */
+    /**
+     * Whether the lock is still held. It may be lost unnoticed in a pause right after this call.
+     */
     public boolean isHeld() {
         synchronized (connection) {
             return claim.isHeld();
@@ -43,7 +45,8 @@ public final class Lock implements AutoCloseable {
     }
 
     /**
-     * Releases it, and waits for the cluster for three seconds at most. A second call does nothing.
+     * Releases the lock, and waits up to three seconds for the cluster to confirm. A second call
+     * does nothing.
      *
      * @throws LockLostException if it was lost before, so another may have held it meanwhile
      */

@@ -7,7 +7,7 @@ final class Names {
     private Names() {
     }
 
-    /** Returns a text that is neither empty nor too long. */
+    /** Returns {@code text}; throws if it is empty or too long, calling it {@code what}. */
     static String check(final String what, final String text) {
         if (text.isEmpty()) {
             throw new IllegalArgumentException(what + " must not be empty");
@@ -15,7 +15,7 @@ final class Names {
         return checkLength(what, text);
     }
 
-    /** Returns a text that is not too long. */
+    /** Returns {@code text}; throws if it is too long, calling it {@code what}. */
     static String checkLength(final String what, final String text) {
         if (text.length() > Commands.NAME_LENGTH_MAX) {
             throw new IllegalArgumentException(what + " must have " + Commands.NAME_LENGTH_MAX

@@ -49,7 +49,10 @@ final class OwnerListener implements AutoCloseable {
         }
     }
 
-    /** The listener at a place, to be closed once by each caller. */
+    /**
+     * Returns the shared listener at {@code place}, opening it if needed. Each caller must close it
+     * once.
+     */
     static OwnerListener open(final Place place) throws IOException {
         synchronized (OPEN) {
             for (int attempt = 1; !OPEN.containsKey(place); attempt++) {
@@ -66,7 +69,10 @@ final class OwnerListener implements AutoCloseable {
         }
     }
 
-    /** The address of this host on the route to a member; loopback for one without an address. */
+    /**
+     * Returns this host's address on the route to {@code member}; loopback if the member has no
+     * network address.
+     */
     static InetAddress localAddressTo(final String member) throws IOException {
         final int colon = member.lastIndexOf(':');
         if (colon <= 0) {
@@ -78,7 +84,7 @@ final class OwnerListener implements AutoCloseable {
         }
     }
 
-    /** As members take it: the IP address without a scope, and the port. */
+    /** Formats an address as members expect it: the IP address without a scope, and the port. */
     static String textOf(final InetSocketAddress address) {
         final String host = address.getAddress().getHostAddress().replaceFirst("%.*", "");
         return (address.getAddress() instanceof Inet6Address ? "[" + host + "]" : host) + ":"

@@ -3,7 +3,7 @@ package io.quorate.locks;
 /** Something that goes on in the background until it is closed, or its {@link Session} is. */
 @FunctionalInterface
 public interface Registration extends AutoCloseable {
-    /** Ends it. Idempotent. */
+    /** Ends the watch, observation or competition for leadership. Idempotent. */
     @Override
     void close();
 }

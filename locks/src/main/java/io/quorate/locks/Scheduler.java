@@ -5,7 +5,7 @@ interface Scheduler {
     /** The monotonic clock, which may stand still while the machine is suspended. */
     long nanoTime();
 
-    /** The wall clock, which goes on. */
+    /** Returns the wall clock's time, which advances even while the machine is suspended. */
     long wallMs();
 
     /** Runs a short action later. */

@@ -85,14 +85,20 @@ public final class Session implements AutoCloseable {
         return this;
     }
 
-    /** Whether it is neither lost nor closed. A pause right after the call can end it unnoticed. */
+    /**
+     * Whether the session is neither lost nor closed. It may be lost unnoticed in a pause right
+     * after this call.
+     */
     public boolean isOpen() {
         synchronized (connection) {
             return lease.isAlive() && !isClosed;
         }
     }
 
-    /** Tells once, on another thread, why the session was lost; also if it is lost already. */
+    /**
+     * Calls {@code handler} once, on another thread, with the reason when the session is lost; also
+     * if it is lost already.
+     */
     public void onLost(final Consumer<String> handler) {
         synchronized (connection) {
             lease.onEnd(() -> {
@@ -105,8 +111,8 @@ public final class Session implements AutoCloseable {
     }
 
     /**
-     * Waits for a lock; those who asked first get it first. It is not reentrant: a second call
-     * waits for the first one's release, also in the same session.
+     * Waits for a lock, which is granted in the order of the requests. It is not reentrant: a
+     * second call waits for the first one's release, even in the same session.
      *
      * @throws InterruptedException  the place in the queue is given up
      * @throws IllegalStateException if the cluster refuses, as when its state is full
@@ -120,7 +126,7 @@ public final class Session implements AutoCloseable {
         return acquire(name, Op.TRY_LOCK, Long.MAX_VALUE);
     }
 
-    /** Waits for a lock for that long at most, the way to the cluster and back included. */
+    /** Waits for a lock for at most {@code timeout}, including the round trip to the cluster. */
     public Optional<Lock> tryLock(final String name, final Duration timeout)
             throws InterruptedException {
         return timeout.isZero() ? tryLock(name)
@@ -162,8 +168,9 @@ public final class Session implements AutoCloseable {
     }
 
     /**
-     * Competes to lead, and returns at once. Leadership is the lock of that name. After each term
-     * it queues again, in a new session if this one is lost, but only when the leader has returned.
+     * Starts to compete for leadership, which is the lock {@code name}, and returns at once. After
+     * each term, once {@code leader} has returned, it queues again, in a new session if this one is
+     * lost.
      *
      * @return ends it; that interrupts the leader, and waits for it to return
      */
@@ -184,8 +191,9 @@ public final class Session implements AutoCloseable {
     }
 
     /**
-     * Tells who leads, or holds a lock: at once, and after each change. The calls come one at a
-     * time, on another thread; a short term between two of them may be left out.
+     * Reports the holder of the lock or leadership {@code name} to {@code observer}: at once, and
+     * after each change. The calls come one at a time, on another thread. A short term between two
+     * calls may be missed.
      */
     public Registration observe(final String name, final Consumer<Optional<Holder>> observer) {
         final Observation observation =
@@ -193,14 +201,17 @@ public final class Session implements AutoCloseable {
         return register(observation, observation::start);
     }
 
-    /** Tells the present state of the keys with a prefix, then each change, once and in order. */
+    /**
+     * Reports the current state of the keys with {@code prefix}, then each change, once and in
+     * order.
+     */
     public Registration watch(final String prefix, final Watcher watcher) {
         return watch(prefix, 0, watcher);
     }
 
     /**
-     * Tells each change after a version of an earlier watch of the same prefix; or the present
-     * state, if those are no longer known or the version is 0.
+     * Resumes an earlier watch of {@code prefix}, reporting each change after {@code version}.
+     * Starts with the current state if those changes are no longer known or {@code version} is 0.
      */
     public Registration watch(final String prefix, final long version, final Watcher watcher) {
         return watch(new Keys(Names.checkLength("a prefix", prefix), true), version, watcher);
@@ -235,12 +246,15 @@ public final class Session implements AutoCloseable {
         };
     }
 
-    /** Puts a key into the {@link Store} that goes with this session, unless it is put again. */
+    /**
+     * Puts a key into the {@link Store}. The key is removed when this session ends, unless it is
+     * put again.
+     */
     public void put(final String key, final String value) {
         put(key, value.getBytes(UTF_8));
     }
 
-    /** Puts a key with a value of bytes, which ends with this session. */
+    /** Puts a key with a binary value. The key is removed when this session ends. */
     public void put(final String key, final byte[] value) {
         final long id;
         synchronized (connection) {

@@ -27,8 +27,8 @@ public final class SessionBuilder {
     }
 
     /**
-     * The silence after which the cluster ends the session: 100 ms to a day, 10 s by default. The
-     * session outlasts a pause or a failover of half that time.
+     * Sets how long the session may be silent before the cluster ends it: 100 ms to a day, 10 s by
+     * default. The session survives a pause or a failover of half that time.
      */
     public SessionBuilder timeout(final Duration timeout) {
         timeoutMs = timeout.toMillis();
@@ -40,14 +40,17 @@ public final class SessionBuilder {
     }
 
     /**
-     * The TCP address at which members watch this process. By default it is a free port of the
-     * interface that leads to them.
+     * Sets the TCP address at which members monitor this process. The default is a free port on the
+     * interface that leads to the members.
      */
     public SessionBuilder listenAt(final InetSocketAddress address) {
         return listenAt(address, null);
     }
 
-    /** The same where members reach it by another address, as through a mapped port. */
+    /**
+     * Listens at {@code address}, and tells members to connect to {@code forMembers}, as for a
+     * mapped port.
+     */
     public SessionBuilder listenAt(final InetSocketAddress address,
             final InetSocketAddress forMembers) {
         final InetSocketAddress reached = forMembers == null ? address : forMembers;
@@ -68,8 +71,9 @@ public final class SessionBuilder {
     }
 
     /**
-     * Whether members learn of a kill before this process has freed its memory and closed its other
-     * files, as {@code detector.link-unshare} has it; true by default. It takes JDK 22 or newer.
+     * Sets whether members learn that this process was killed before it has freed its memory and
+     * closed its other files, like {@code detector.link-unshare}. True by default. Needs JDK 22 or
+     * newer.
      */
     public SessionBuilder unshared(final boolean isOn) {
         isUnshared = isOn;
@@ -98,7 +102,10 @@ public final class SessionBuilder {
                 store, listener).opened();
     }
 
-    /** Null if there is no default address to listen at. */
+    /**
+     * Opens the listener by which members monitor this process; returns null if no address was set
+     * and the default one fails.
+     */
     private OwnerListener listen() {
         try {
             return OwnerListener.open(new OwnerListener.Place(bound != null ? bound

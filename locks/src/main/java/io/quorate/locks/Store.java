@@ -29,23 +29,27 @@ public final class Store {
         this.client = client;
     }
 
-    /** The store of that client's cluster. */
+    /** Returns the store of the cluster that {@code client} is connected to. */
     public static Store of(final QuorateClient client) {
         return new Store(client);
     }
 
-    /** The value of a key as text, after all writes that were answered before. */
+    /**
+     * Returns the value of a key as text. The read sees all writes that were answered before it.
+     */
     public Optional<String> get(final String key) {
         return getBytes(key).map(value -> new String(value, UTF_8));
     }
 
-    /** The same as bytes. */
+    /**
+     * Returns the value of a key as bytes. The read sees all writes that were answered before it.
+     */
     public Optional<byte[]> getBytes(final String key) {
         return Optional.ofNullable(KeyValue.value(
                 replyOf(read(Request.of(Op.READ).withBody(KeyValue.get(key))))));
     }
 
-    /** Sets the value of a key, for good. */
+    /** Sets the value of a key, which does not expire. */
     public void put(final String key, final String value) {
         put(key, value.getBytes(UTF_8));
     }
@@ -77,7 +81,7 @@ public final class Store {
         put(key, value.getBytes(UTF_8), timeToLive);
     }
 
-    /** Puts a key with a value of bytes, which expires after that time. */
+    /** Puts a key with a binary value, which expires after {@code timeToLive}. */
     public void put(final String key, final byte[] value, final Duration timeToLive) {
         if (timeToLive.toMillis() < 1) {
             throw new IllegalArgumentException("a time to live is 1 ms or more, not " + timeToLive);
@@ -100,7 +104,9 @@ public final class Store {
                 write(condition.guard(deleteOf(key)))))) == KeyValue.Status.OK;
     }
 
-    /** Who holds a lock, or leads, now; empty if nobody does. */
+    /**
+     * Returns the current holder of the lock or leadership {@code name}; empty if there is none.
+     */
     public Optional<Holder> holder(final String name) {
         final Response response = read(Request.of(Op.HOLDER).withNumber(Observation.UNKNOWN)
                 .withName(Names.check("a lock's name", name)));
@@ -119,7 +125,10 @@ public final class Store {
         return Request.of(Op.WRITE).withBody(KeyValue.delete(key));
     }
 
-    /** Asks by a query first: a command that a state machine does not know could stop it. */
+    /**
+     * Checks once that the cluster runs a coordinator. It uses a query, as an unknown command could
+     * stop a state machine.
+     */
     void checkCoordinator() {
         if (!isChecked) {
             bodyOf(read(Request.of(Op.CHECK)));

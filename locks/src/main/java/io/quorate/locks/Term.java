@@ -15,12 +15,12 @@ public final class Term {
         return condition.token();
     }
 
-    /** The condition under which the cluster takes a write only while this term lasts. */
+    /** Returns a condition that makes the cluster accept a write only while this term lasts. */
     public Condition condition() {
         return condition;
     }
 
-    /** Whether the term still lasts. A pause right after the call can end it unnoticed. */
+    /** Whether the term still lasts. It may end unnoticed in a pause right after this call. */
     public boolean isValid() {
         synchronized (claim.lease.connection) {
             return claim.isHeld();

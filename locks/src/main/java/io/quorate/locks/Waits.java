@@ -12,12 +12,12 @@ final class Waits {
     private Waits() {
     }
 
-    /** Waits a few seconds at most for the cluster to confirm that something is given up. */
+    /** Waits a few seconds at most for the cluster to confirm a release. */
     static void forRelease(final CompletableFuture<Void> released) {
         released.completeOnTimeout(null, RELEASE_SECONDS, TimeUnit.SECONDS).join();
     }
 
-    /** Waits for a thread, if it is not null. */
+    /** Waits for {@code thread} to end; does nothing if it is null. */
     static void forEnd(final Thread thread) {
         boolean isInterrupted = false;
         while (thread != null && thread.isAlive()) {
@@ -32,7 +32,7 @@ final class Waits {
         }
     }
 
-    /** Waits for a call of the client, and throws its failure as it is. */
+    /** Waits for the result of a client call, and throws its failure unwrapped. */
     static <T> T forCall(final CompletableFuture<T> call) {
         try {
             return call.join();

@@ -8,21 +8,22 @@ import java.lang.System.Logger.Level;
  */
 @FunctionalInterface
 public interface Watcher {
-    /** A key was put or removed. */
+    /** Called when a watched key was put or removed. */
     void onChange(Change change);
 
     /**
-     * The present state, which replaces all that the watcher knows. It comes first, unless the
-     * watch goes on from a version, and whenever changes were missed that the cluster no longer
-     * has. By default it is passed to {@link #onChange}, removals first. A watcher that keeps keys
-     * from an earlier watch must override this, and drop those that the state lacks.
+     * Receives the current state, which replaces all that the watcher knows. It is called first,
+     * unless the watch resumes from a version, and again whenever the cluster no longer has changes
+     * that the watch missed. By default it passes the state to {@link #onChange}, removals first. A
+     * watcher that keeps keys from an earlier watch must override this, and drop those that the
+     * state lacks.
      */
     default void onState(final State state) {
         state.removed().forEach(this::onChange);
         state.entries().forEach(this::onChange);
     }
 
-    /** The watch has ended, as its client was closed or the cluster refuses it. */
+    /** Called when the watch has ended because its client was closed or the cluster refused it. */
     default void onFailure(final String reason) {
         SystemScheduler.LOGGER.log(Level.WARNING, reason);
     }

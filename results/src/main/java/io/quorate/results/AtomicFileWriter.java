@@ -18,7 +18,7 @@ public final class AtomicFileWriter {
     }
 
     /**
-     * Puts a text in a file's place, through a second file beside it that becomes the first.
+     * Replaces the content of {@code file} by writing a temporary file beside it and renaming that.
      *
      * @throws ResultsException naming the file and what to do, if it can't be written
      */
@@ -55,7 +55,9 @@ public final class AtomicFileWriter {
         }
     }
 
-    /** Adds a text; of one that did not fit as a whole, nothing stays. */
+    /**
+     * Appends {@code text}; if it cannot be written completely, removes the part that was written.
+     */
     static void append(final FileChannel channel, final String text) throws IOException {
         final long end = channel.size();
         final ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);

@@ -32,12 +32,15 @@ public final class BootstrapReplicates {
         this.drawn = drawn;
     }
 
-    /** The interval of the statistic, of positive observations. */
+    /** Returns the confidence interval of the statistic. The observations must be positive. */
     public Interval interval() {
         return interval(estimate, drawn.clone(), stretch(forks, forks - 1));
     }
 
-    /** The interval of this statistic divided by that of another sample, drawn as often. */
+    /**
+     * Returns the confidence interval of this statistic divided by {@code other}, which must have
+     * as many replicates.
+     */
     public Interval ratioTo(final BootstrapReplicates other) {
         final double[] ratios = new double[drawn.length];
         for (int i = 0; i < ratios.length; i++) {

@@ -26,7 +26,8 @@ final class CgroupCpuQuota {
     }
 
     /**
-     * Our group and its ancestors, such as {@code /a/b}, {@code /a} and the root, which is empty.
+     * Returns this process's cgroup and its ancestors, such as {@code /a/b}, {@code /a} and the
+     * root as an empty string.
      */
     private Stream<String> groups(final String controller) {
         return files.lines("proc/self/cgroup").stream()
@@ -44,7 +45,10 @@ final class CgroupCpuQuota {
         return group.isEmpty() ? null : group.substring(0, Math.max(0, group.lastIndexOf('/')));
     }
 
-    /** {@code cpu.max} holds {@code quota period}, or {@code max period} for no limit. */
+    /**
+     * Reads a cgroup v2 quota from {@code cpu.max}, which holds {@code quota period}, or
+     * {@code max period} for no limit.
+     */
     private Optional<Double> quotaV2(final String group) {
         final String[] parts = files.line(group + "/cpu.max").orElse("").split(" ", -1);
         return parts.length == 2

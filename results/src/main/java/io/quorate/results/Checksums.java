@@ -22,7 +22,7 @@ final class Checksums {
     private Checksums() {
     }
 
-    /** Lists every file that is in the folder now. */
+    /** Writes the checksum of every file that is now in the folder {@code run}. */
     static void write(final Path run) throws IOException {
         final List<String> lines = new ArrayList<>();
         try (Stream<Path> tree = Files.walk(run)) {
@@ -36,7 +36,7 @@ final class Checksums {
         AtomicFileWriter.replace(run.resolve(FILE), String.join("\n", lines) + "\n");
     }
 
-    /** Refuses a run of which a file is missing or no longer as the run wrote it. */
+    /** Throws if a listed file of the run is missing or has changed. */
     static void verify(final Path run) {
         final Path sums = run.resolve(FILE);
         try {

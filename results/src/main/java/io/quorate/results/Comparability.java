@@ -21,7 +21,10 @@ final class Comparability {
         this.b = b;
     }
 
-    /** Every obstacle, each the beginning of a sentence; none if the runs may be compared. */
+    /**
+     * Returns the reasons why the runs cannot be compared, each the beginning of a sentence; empty
+     * if they can.
+     */
     List<String> obstacles(final List<SeriesMatcher.Pair> pairs) {
         final Set<String> obstacles = new LinkedHashSet<>(host());
         for (final SeriesMatcher.Pair pair : pairs) {
@@ -34,7 +37,10 @@ final class Comparability {
         return List.copyOf(obstacles);
     }
 
-    /** Compares the hosts by their boot, as a container's name may change with every start. */
+    /**
+     * Returns the reasons why the runs' hosts are not comparable. Hosts are compared by boot id, as
+     * a container's name may change with every start.
+     */
     private List<String> host() {
         final List<String> obstacles = new ArrayList<>();
         final boolean sameName = a.info().host().equals(b.info().host());
@@ -66,7 +72,7 @@ final class Comparability {
         return setting("durability", run, series);
     }
 
-    /** What lies under the log: nothing, or a file system such as tmpfs or ext4. */
+    /** Returns where the log was stored: {@code memory}, or a file system such as tmpfs or ext4. */
     private static String storage(final RecordedRun run, final Series series) {
         final boolean inMemory = setting("durability", run, series).equals("memory")
                 || setting("storage", run, series).equals("memory");

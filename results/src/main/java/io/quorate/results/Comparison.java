@@ -78,18 +78,18 @@ public record Comparison(
                     : headlines.stream().anyMatch(row::isCalled);
         }
 
-        /** A copy of this comparison with only these rows. */
+        /** Returns a copy of these options in which {@code rows} names the headline rows. */
         public Options about(final List<String> rows) {
             return new Options(effect, allowDifferent, seed, List.copyOf(rows));
         }
     }
 
-    /** Compares two run folders; what cannot be compared is a {@link ResultsException}. */
+    /** Compares two run folders; throws a {@link ResultsException} if they cannot be compared. */
     public static Comparison of(final Path a, final Path b, final Options options) {
         return of(RecordedRun.open(a), RecordedRun.open(b), options);
     }
 
-    /** Compares two runs; what cannot be compared is a {@link ResultsException}. */
+    /** Compares two runs; throws a {@link ResultsException} if they cannot be compared. */
     public static Comparison of(final RecordedRun a, final RecordedRun b, final Options options) {
         final SeriesMatcher matcher = new SeriesMatcher(a.series(), b.series());
         if (matcher.pairs().isEmpty()) {
@@ -123,7 +123,7 @@ public record Comparison(
                 List.copyOf(notes), options);
     }
 
-    /** Whether a fork of one ran after a fork of the other, as {@code quorate compare} does. */
+    /** Whether the forks of the two runs alternated, as they do in {@code quorate compare}. */
     private static boolean isInTurns(final RecordedRun a, final RecordedRun b) {
         final List<String> typed = a.info().commandLine();
         return typed.equals(b.info().commandLine()) && !typed.isEmpty()
@@ -137,7 +137,10 @@ public record Comparison(
                 + " run in turns: what the machine did meanwhile is part of each ratio";
     }
 
-    /** Headlines and details are judged apart: in each, one false difference in 20 tables. */
+    /**
+     * Gives each row its verdict. Headline rows and detail rows are judged separately; each group
+     * may show a false difference in one of 20 tables.
+     */
     static List<ComparisonRow> judge(
             final List<ComparisonRow.Unjudged> rows, final Options options) {
         for (final String words : options.headlines()) {
@@ -164,7 +167,9 @@ public record Comparison(
         return List.of(judged);
     }
 
-    /** Whether the comparison is about this row; others are details. */
+    /**
+     * Whether {@code row} is a headline, one that the comparison is about. Other rows are details.
+     */
     public boolean isHeadline(final ComparisonRow row) {
         return options.isAbout(row, rows);
     }
@@ -180,13 +185,16 @@ public record Comparison(
                 && count(ComparisonVerdict.INCONCLUSIVE) == 0;
     }
 
-    /** How many headlines are different to B's disadvantage. */
+    /** Returns the number of headline rows in which B differs from A and is worse. */
     public long slower() {
         return rows.stream().filter(row -> isHeadline(row)
                 && row.verdict() == ComparisonVerdict.DIFFERENT && !row.isBetter()).count();
     }
 
-    /** What differs is a benchmark's parameter or a setting of the whole run. */
+    /**
+     * Returns the settings of run {@code of} that differ from those of {@code other}, plus the
+     * benchmark parameters {@code params}.
+     */
     private static SortedMap<String, String> settings(
             final RecordedRun of,
             final RecordedRun other,

@@ -13,7 +13,7 @@ public final class ComparisonCsv {
     private ComparisonCsv() {
     }
 
-    /** The header and all rows; times are nanoseconds. */
+    /** Formats the comparison as CSV with a header; times are in nanoseconds. */
     public static String render(final Comparison comparison) {
         final StringBuilder out = new StringBuilder(Csv.join(COLUMNS)).append('\n');
         for (final ComparisonRow row : comparison.rows()) {

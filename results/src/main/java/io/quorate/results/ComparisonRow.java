@@ -63,8 +63,8 @@ public record ComparisonRow(
     }
 
     /**
-     * Compares a quantile: by each fork's own if all have enough observations, else by a bootstrap
-     * over all.
+     * Compares quantile {@code q} of two series. Uses each fork's own quantile if all forks have
+     * enough observations, else a bootstrap over all observations.
      *
      * @param isInTurns whether the forks of A and B ran in turns
      */
@@ -88,7 +88,7 @@ public record ComparisonRow(
                         ? ForkEstimate.ofTurns(ofB.get(), ofA.get()) : figureB.over(figureA));
     }
 
-    /** A row by the forks' estimates. */
+    /** Creates a row without a verdict from a {@code ratio} that was estimated from the forks. */
     static Unjudged of(final String title, final SortedMap<String, String> key,
             final Metric metric, final double q, final Side a, final Side b,
             final ForkEstimate ratio) {
@@ -108,7 +108,10 @@ public record ComparisonRow(
                 chance(ratio, a.observations().forks() + b.observations().forks() - 2));
     }
 
-    /** By how many times its own reach an interval lies off 1. */
+    /**
+     * Returns the two-sided p-value for a true ratio of 1, from the distance to 1 relative to the
+     * interval's width. {@code freedom} is the degrees of freedom.
+     */
     private static double chance(final Interval ratio, final int freedom) {
         final double off = Math.abs(Math.log(ratio.estimate()));
         final double reach = ratio.estimate() > 1 ? Math.log(ratio.estimate() / ratio.low())
@@ -121,9 +124,9 @@ public record ComparisonRow(
     }
 
     /**
-     * The interval shrinks with the root of the forks, and Student's t with them. It is narrow
-     * enough once it either excludes 1, or fits into the band of effects too small to matter.
-     * Where there is no ratio, such as with a median of 0, the answer is 0.
+     * Estimates how many more forks would make the interval either exclude 1 or fit into the band
+     * of effects too small to matter. The interval shrinks with the square root of the forks, and
+     * with Student's t. Returns 0 if there is no ratio, as with a median of 0.
      *
      * @param divisor of the allowed chance of error, for a row that is one of several
      */
@@ -152,7 +155,7 @@ public record ComparisonRow(
     }
 
     /**
-     * This row with its verdict.
+     * Returns a copy of this row with its verdict, given the p-value {@code chance}.
      *
      * @param chance  of a ratio as far from 1, or farther, if A and B were equal
      * @param divisor of the allowed chance of error, for a row that is one of several
@@ -168,13 +171,16 @@ public record ComparisonRow(
                         ? moreForks(ratio, forks, effect, divisor) : 0);
     }
 
-    /** Whether the median of what a benchmark is about, and not of a phase of it. */
+    /** Whether this row is the median of a benchmark's main metric, not of one of its phases. */
     boolean isMainMedian() {
         return q == 0.5 && (metric.isAverage() || metric.quantiles().size() > 1
                 || metric.unit() == Metric.Unit.TIMES_FLOOR);
     }
 
-    /** Whether it is meant by words such as {@code failover p99}. */
+    /**
+     * Whether this row's description contains {@code words}, such as {@code failover p99}, ignoring
+     * case.
+     */
     boolean isCalled(final String words) {
         return (benchmark + " " + Series.text(key) + " " + metric.name() + " " + statistic())
                 .toLowerCase(Locale.ROOT).contains(words.toLowerCase(Locale.ROOT).strip());
@@ -184,12 +190,15 @@ public record ComparisonRow(
         return Math.min(a.forks(), b.forks()) < ENOUGH_FORKS;
     }
 
-    /** Whether B is the better of the two, judged by the figure alone. */
+    /** Whether B is better than A by the point estimate, ignoring the interval. */
     public boolean isBetter() {
         return metric.unit().isBetter(ratio.estimate());
     }
 
-    /** {@code median} of averages, otherwise {@code p50}, {@code p99}. */
+    /**
+     * Returns the statistic's name: {@code median} for averages, otherwise {@code p50}, {@code p99}
+     * and so on.
+     */
     public String statistic() {
         return metric.isAverage() ? "median" : Quantile.label(q);
     }

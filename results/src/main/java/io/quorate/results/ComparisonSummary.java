@@ -59,7 +59,7 @@ public final class ComparisonSummary {
                         + ComparisonRow.ENOUGH_FORKS + " or more." : "");
     }
 
-    /** One line of JSON with all rows; times are nanoseconds, rates a second. */
+    /** Formats all rows as one line of JSON; times are in nanoseconds, rates per second. */
     public static String json(final Comparison comparison) {
         final Map<String, Object> all = new LinkedHashMap<>();
         all.put("a", comparison.a().path().toString());

@@ -28,7 +28,7 @@ public final class ComparisonTable {
         return render(comparison, TextTable::toString);
     }
 
-    /** For a terminal: the runs, the headlines alone, and what makes the runs unequal. */
+    /** Formats for a terminal the runs, only the headline rows, and how the runs differ. */
     public static String headlines(final Comparison comparison) {
         final StringBuilder out = new StringBuilder(sides(comparison) + "\n");
         final List<ComparisonRow> rows =
@@ -128,7 +128,7 @@ public final class ComparisonTable {
         return cells;
     }
 
-    /** The figure of a single fork has no margin. */
+    /** Formats one side's figure with its margin in percent; a single fork has no margin. */
     private static String figure(final ComparisonRow.Side side, final DisplayUnit scale) {
         final Interval figure = side.figure();
         final String shown = FigureFormat.of(scale.from(figure.estimate()));

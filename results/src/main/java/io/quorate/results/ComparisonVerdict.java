@@ -10,7 +10,7 @@ public enum ComparisonVerdict {
     INCONCLUSIVE;
 
     /**
-     * The verdict of an interval.
+     * Returns the verdict for the confidence interval of a ratio.
      *
      * @param ratio  B to A, with its confidence interval.
      * @param effect smallest effect of interest: 0.05 is 5 % in either direction.

@@ -9,7 +9,7 @@ final class Csv {
     private Csv() {
     }
 
-    /** Joins cells to a line without its end; quotes only where it must. */
+    /** Joins cells into a line without a line break; quotes only cells that need it. */
     static String join(final List<String> cells) {
         return cells.stream().map(Csv::quoted).collect(Collectors.joining(","));
     }

@@ -22,7 +22,7 @@ public record DisplayUnit(String symbol, double size) {
         };
     }
 
-    /** The largest unit of time in which some nanoseconds are at least 1. */
+    /** Returns the largest unit of time in which {@code nanos} is at least 1. */
     public static DisplayUnit ofNanos(final double nanos) {
         DisplayUnit fit = TIMES[0];
         for (final DisplayUnit scale : TIMES) {
@@ -33,7 +33,7 @@ public record DisplayUnit(String symbol, double size) {
         return fit;
     }
 
-    /** A figure in the metric's own unit, in this one. */
+    /** Converts {@code figure} from the metric's own unit to this unit. */
     public double from(final double figure) {
         return figure / size;
     }

@@ -51,7 +51,7 @@ public record Disturbance(long durationNs, Map<String, Double> host, long switch
         return flags;
     }
 
-    /** Whether any of these flags is one of a disturbance. */
+    /** Whether any of {@code flags} marks a disturbance. */
     static boolean isIn(final Set<String> flags) {
         return flags.stream().anyMatch(FLAGS::contains);
     }

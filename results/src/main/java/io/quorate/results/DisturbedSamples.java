@@ -69,7 +69,7 @@ final class DisturbedSamples {
         return "hist/" + log + " " + fork;
     }
 
-    /** Whether that measured iteration of a fork is to be left out, from 0. */
+    /** Whether a measured iteration of a fork was disturbed; {@code iteration} counts from 0. */
     boolean isDisturbed(final String benchmark, final Map<String, String> params, final int fork,
             final int iteration) {
         return disturbed.getOrDefault(key(benchmark, params, fork), Set.of()).contains(iteration);
@@ -80,12 +80,12 @@ final class DisturbedSamples {
         return disturbed.getOrDefault(logKey(log, fork), Set.of()).contains(interval);
     }
 
-    /** Samples that were disturbed. */
+    /** Returns the number of disturbed samples. */
     int flagged() {
         return flagged;
     }
 
-    /** {@code 3 of 400 samples flagged (hiccup 2, steal 1)}. */
+    /** Returns a summary such as {@code 3 of 400 samples flagged (hiccup 2, steal 1)}. */
     String sentence() {
         return flagged + " of " + samples + " samples flagged" + (flagged == 0 ? ""
                 : " (" + byFlag.entrySet().stream()

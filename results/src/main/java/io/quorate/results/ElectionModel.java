@@ -30,8 +30,8 @@ public record ElectionModel(int nodes, int survivors, double timeoutMin, double 
             "detector", "election-timeout", "election", "random", "evidence", "timeout");
 
     /**
-     * The model for trials with these parameters on a perfect machine; empty unless they time a
-     * leader's silence. Under load, commands count as heartbeats.
+     * Returns the model for trials with {@code params} on a perfect machine; empty unless the
+     * trials detect the leader's failure by a timeout. Under load, commands count as heartbeats.
      */
     public static Optional<ElectionModel> of(final Map<String, String> params) {
         final String min = params.getOrDefault("electionTimeoutMinMs", "");
@@ -54,12 +54,12 @@ public record ElectionModel(int nodes, int survivors, double timeoutMin, double 
                         params.getOrDefault(one.getKey(), one.getValue()).equals(one.getValue()));
     }
 
-    /** A quantile of many elections by the same reasoning, always the same. */
+    /** Returns quantile {@code q} of many election times drawn from the model with a fixed seed. */
     public double quantile(final double q) {
         return Quantiles.of(sample()).exact(q);
     }
 
-    /** Times of many elections, ascending, always the same. */
+    /** Draws many election times from the model with a fixed seed, in ascending order. */
     double[] sample() {
         return sample(SAMPLE, 42);
     }
@@ -80,7 +80,8 @@ public record ElectionModel(int nodes, int survivors, double timeoutMin, double 
     }
 
     /**
-     * The number of candidates within one latency of the first that leaves it without a majority.
+     * Returns how many rival candidates, starting within one latency of the first candidate, deny
+     * it a majority.
      */
     private int tooMany() {
         return survivors - nodes / 2;
@@ -101,10 +102,10 @@ public record ElectionModel(int nodes, int survivors, double timeoutMin, double 
     }
 
     /**
-     * The chance that a pause of a healthy leader ends its term: when it wakes up, the last
-     * heartbeat that a majority has answered must not be older than the shortest election timeout,
-     * or it steps down (check quorum). That heartbeat was sent at any time of up to one interval
-     * before.
+     * Returns the probability that a pause of {@code pauseMs} makes a healthy leader step down
+     * (check quorum). It steps down if, on waking, the last heartbeat that a majority answered is
+     * older than the shortest election timeout. That heartbeat was sent up to one interval before
+     * the pause.
      *
      * @param pauseMs how long the leader stands still
      */

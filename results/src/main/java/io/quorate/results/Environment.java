@@ -67,7 +67,7 @@ public record Environment(Map<String, Map<String, String>> sections) {
         return sections.getOrDefault(section, Map.of()).getOrDefault(name, UNKNOWN);
     }
 
-    /** The whole as an aligned text, one section after another. */
+    /** Formats all facts as aligned text, one section after another. */
     public String text() {
         final StringBuilder text = new StringBuilder();
         sections.forEach((section, facts) -> {

@@ -12,7 +12,10 @@ public final class FigureFormat {
     private FigureFormat() {
     }
 
-    /** Four significant digits: {@code 171.4}, {@code 0.02300}, {@code 412.3k}, {@code 1.204M}. */
+    /**
+     * Formats a value with four significant digits: {@code 171.4}, {@code 0.02300}, {@code 412.3k},
+     * {@code 1.204M}.
+     */
     public static String of(final double value) {
         double shown = value;
         int magnitude = 0;
@@ -25,7 +28,7 @@ public final class FigureFormat {
         return digits(shown, 4) + MAGNITUDES[magnitude];
     }
 
-    /** A ratio: {@code 0.227}, {@code 1.31}. */
+    /** Formats a ratio with three digits: {@code 0.227}, {@code 1.31}. */
     public static String ratio(final double value) {
         return digits(value, 3);
     }

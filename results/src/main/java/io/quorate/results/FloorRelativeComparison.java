@@ -20,7 +20,10 @@ final class FloorRelativeComparison {
         this.pairs = pairs;
     }
 
-    /** A row of the medians for each pair that has a floor in both runs. */
+    /**
+     * Returns a row that compares the medians, relative to the floor benchmark, for each pair that
+     * has a floor in both runs.
+     */
     List<ComparisonRow.Unjudged> rows() {
         final List<ComparisonRow.Unjudged> rows = new ArrayList<>();
         for (final SeriesMatcher.Pair pair : pairs) {
@@ -33,7 +36,10 @@ final class FloorRelativeComparison {
         return rows;
     }
 
-    /** Whether the row tells of the machine: it is the floor's, or is also given by the floor. */
+    /**
+     * Whether a row reflects the machine's speed: it belongs to a floor benchmark, or {@code all}
+     * also has it relative to the floor.
+     */
     static boolean isOfMachine(final ComparisonRow row, final List<ComparisonRow> all) {
         return FLOORS.contains(row.benchmark()) || all.stream().anyMatch(other ->
                 other.benchmark().equals(row.benchmark()) && other.key().equals(row.key())

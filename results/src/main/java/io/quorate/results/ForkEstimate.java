@@ -32,10 +32,10 @@ public record ForkEstimate(double log, double variance, double freedom) {
     }
 
     /**
-     * The ratio of what forks measured that ran in turns. Each is divided by its neighbour, as what
-     * the machine did to both of a pair is in neither; with fewer than {@value #PAIRS_MIN} pairs
-     * that interval would be wider than the one of two separate samples. Surplus forks of one side
-     * are left out.
+     * Estimates the ratio of two sides whose forks ran alternately. Each fork is divided by its
+     * neighbour, which cancels what the machine did to both. With fewer than {@value #PAIRS_MIN}
+     * pairs it treats the sides as separate samples, which gives a narrower interval. Forks without
+     * a partner are left out of the pairs.
      */
     public static ForkEstimate ofTurns(final double[] numerators, final double... denominators) {
         final int pairs = Math.min(numerators.length, denominators.length);
@@ -64,7 +64,7 @@ public record ForkEstimate(double log, double variance, double freedom) {
                 : freedomOfA + freedomOfB;
     }
 
-    /** The figure with its 95 % interval; without end where there was a single fork. */
+    /** Returns the figure with its 95 % interval, which is unbounded for a single fork. */
     public Interval interval() {
         if (freedom == 0) {
             return new Interval(Math.exp(log), 0, Double.POSITIVE_INFINITY);
@@ -74,7 +74,10 @@ public record ForkEstimate(double log, double variance, double freedom) {
         return new Interval(Math.exp(log), Math.exp(log - reach), Math.exp(log + reach));
     }
 
-    /** The chance of a figure as far from 1, or farther, if the truth were 1. */
+    /**
+     * Returns the p-value: the probability of a figure at least this far from 1 if the true value
+     * were 1.
+     */
     double chance() {
         if (freedom == 0 || Double.isNaN(log)) {
             return 1;

@@ -34,8 +34,8 @@ public record Git(String sha, String branch, Boolean dirty) {
     }
 
     /**
-     * The checkout of Quorate that a jar or a directory of classes lies in. A copy that lies in the
-     * repository of another project has no commit.
+     * Returns the revision of the Quorate checkout that contains the jar or class directory
+     * {@code built}. A copy inside another project's repository has no commit.
      */
     public static Git ofBuild(final Path built) {
         for (Path at = built.toAbsolutePath(); at != null; at = at.getParent()) {

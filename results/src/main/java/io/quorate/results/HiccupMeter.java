@@ -51,7 +51,9 @@ final class HiccupMeter {
         lateNs[at] = byNs;
     }
 
-    /** The longest hiccup that ended after that time or still lasts, counted in full. */
+    /**
+     * Returns the full length of the longest delay that ended after {@code fromNs} or still lasts.
+     */
     synchronized long longestSince(final long fromNs) {
         long longest = Math.max(0, System.nanoTime() - dueNs);
         for (int i = 0; i < Math.min(hiccups, REMEMBERED); i++) {

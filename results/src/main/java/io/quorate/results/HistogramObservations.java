@@ -57,7 +57,10 @@ public final class HistogramObservations implements Observations {
         return new HistogramObservations(joined);
     }
 
-    /** Without the iterations that are left out, by fork and place; null if none remains. */
+    /**
+     * Returns a copy without the iterations that {@code leftOut} selects by fork and position; null
+     * if none remains.
+     */
     HistogramObservations without(final BiPredicate<Integer, Integer> leftOut) {
         final List<List<SortedMap<Double, Long>>> kept = IntStream.range(0, histograms.size())
                 .mapToObj(fork -> IntStream.range(0, histograms.get(fork).size())

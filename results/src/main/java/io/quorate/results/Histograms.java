@@ -66,7 +66,10 @@ public final class Histograms {
         return hlog.toFile().length() <= FORK.length() + "0]\n".length();
     }
 
-    /** All intervals of a log added up, by tag; the empty tag for those that have none. */
+    /**
+     * Returns the sum of a log's intervals for each tag; untagged intervals are under the empty
+     * tag.
+     */
     public static Map<String, Histogram> read(final Path hlog) {
         final Map<String, Histogram> sums = new TreeMap<>();
         for (final EncodableHistogram interval : intervals(hlog)) {
@@ -86,9 +89,9 @@ public final class Histograms {
     }
 
     /**
-     * Puts the logs of several forks into one, each behind a comment that numbers it, and writes
-     * the percentiles of all beside it. A tag for each fork would hide them from HdrHistogram's own
-     * tools, which read what has none.
+     * Merges the logs of several forks into {@code hlog}, each after a comment with its fork
+     * number, and writes the overall percentiles beside it. Forks are not marked by tags, as
+     * HdrHistogram's own tools read only untagged intervals.
      */
     static void merge(final Map<Path, Integer> forks, final Path hlog) throws IOException {
         Files.deleteIfExists(hlog);
@@ -105,8 +108,8 @@ public final class Histograms {
     }
 
     /**
-     * Every interval up to the last whole line: what a killed writer left behind it is left out.
-     * Those of a fork of a run are tagged {@code fork<k>}, behind the tag that they had.
+     * Reads a log's intervals, ignoring an unfinished last line from a killed writer. In a run's
+     * merged log, {@code fork<k>} is appended to each interval's tag.
      */
     static List<EncodableHistogram> intervals(final Path hlog) {
         final List<EncodableHistogram> intervals = new ArrayList<>();

@@ -30,7 +30,9 @@ final class HolmCorrection {
         return divisors;
     }
 
-    /** Whether a row with that chance and divisor is different. */
+    /**
+     * Whether the p-value {@code chance} is significant at the level divided by {@code divisor}.
+     */
     static boolean isDifferent(final double chance, final int divisor) {
         return chance <= CHANCE / divisor;
     }

@@ -89,7 +89,10 @@ final class HostFacts {
         return network;
     }
 
-    /** Where a node's log lies: a RAM disk forgives what a real one does not. */
+    /**
+     * Describes the storage under a node's log directory, as a RAM disk hides the costs of a real
+     * disk.
+     */
     static Map<String, String> logDirectory(final Path directory) {
         final Map<String, String> facts = new TreeMap<>();
         Path existing = directory.toAbsolutePath();

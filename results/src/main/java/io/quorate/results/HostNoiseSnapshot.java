@@ -20,7 +20,7 @@ public record HostNoiseSnapshot(long atNs, Long stealTicks, Long totalTicks, Map
         Long> stalledMicros) {
     private static final int STEAL = 8;     // "cpu user nice system idle iowait irq softirq steal"
 
-    /** What has been counted so far. */
+    /** Takes a snapshot of the host's counters. */
     public static HostNoiseSnapshot now() {
         return now(new HostFiles(Path.of("/")), System.nanoTime());
     }
@@ -51,8 +51,8 @@ public record HostNoiseSnapshot(long atNs, Long stealTicks, Long totalTicks, Map
     }
 
     /**
-     * What the time since an earlier snapshot was like, in percent: {@code steal_percent} and so
-     * on.
+     * Returns the host's noise since the snapshot {@code start}, in percent: {@code steal_percent}
+     * and so on.
      */
     public Map<String, Double> since(final HostNoiseSnapshot start) {
         final Map<String, Double> noise = new LinkedHashMap<>();

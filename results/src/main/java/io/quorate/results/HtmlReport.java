@@ -24,7 +24,8 @@ public final class HtmlReport {
     }
 
     /**
-     * A report on finished runs, in their order; the first is what others are compared with.
+     * Creates a report on the finished runs in {@code folders}, in order. The first run is the
+     * baseline.
      *
      * @throws ResultsException for a folder that is not whole
      */
@@ -32,22 +33,22 @@ public final class HtmlReport {
         return new HtmlReport(folders.stream().map(RecordedRun::open).toList());
     }
 
-    /** Where a report on these runs belongs: beside the first one's data. */
+    /** Returns the report's default path: {@code report.html} in the first run's folder. */
     public Path place() {
         return runs.get(0).path().resolve("report.html");
     }
 
-    /** How many figures it has. */
+    /** Returns the number of figures in the report. */
     public int figures() {
         return data().size();
     }
 
-    /** The anchors of its figures. */
+    /** Returns the HTML anchors of the report's figures. */
     public List<String> ids() {
         return data().stream().map(ReportChart::id).toList();
     }
 
-    /** Those of its figures that can be drawn without a browser. */
+    /** Returns the figures that can be drawn without a browser. */
     public List<Plot> plots() {
         return new Plots(runs).all();
     }
@@ -61,7 +62,10 @@ public final class HtmlReport {
         return figures;
     }
 
-    /** Writes the page; an older one in that place is replaced, for its data are still there. */
+    /**
+     * Writes the report to {@code file}. Replaces an older report there, which can be made again
+     * from its data.
+     */
     public void write(final Path file) {
         final Map<String, Object> page = new LinkedHashMap<>();
         page.put("title", runs.size() == 1 ? runs.get(0).info().name()
@@ -83,7 +87,7 @@ public final class HtmlReport {
         AtomicFileWriter.replace(file, html);
     }
 
-    /** The chart library, as it came. */
+    /** Returns the unmodified source of the chart library. */
     private static String charts() {
         return resource(CHARTS + version() + "/echarts.min.js");
     }

@@ -23,8 +23,8 @@ public final class InterruptedRun {
     }
 
     /**
-     * Finds the newest interrupted run with that name and command line, at the commit of the
-     * directory in which this process runs.
+     * Finds the newest interrupted run with this {@code name} and {@code commandLine}, at the
+     * commit of the running build.
      *
      * @param results the directory {@code results}
      */
@@ -66,7 +66,7 @@ public final class InterruptedRun {
         return run;
     }
 
-    /** Forks that ended. */
+    /** Returns the number of forks that finished. */
     public int forks() {
         try {
             int forks = 0;
@@ -80,8 +80,8 @@ public final class InterruptedRun {
     }
 
     /**
-     * Prepares the folder for the next fork. The steal and pressure that it records are those from
-     * now on.
+     * Prepares the folder for the next fork. The run records steal time and pressure only from now
+     * on.
      *
      * @throws ResultsException naming the file, if what is broken can't be set aside
      */
@@ -111,7 +111,7 @@ public final class InterruptedRun {
         return RunFolder.reopened(run, RunInfo.read(run));
     }
 
-    /** Moves to {@code broken/} what JVMs recorded that were started at that time or later. */
+    /** Moves the records of JVMs that started at or after {@code from} to {@code broken/}. */
     public static void setAside(final Path run, final Instant from) {
         try {
             setAside(run, PartMerger.children(run.resolve(RunPart.PARTS)).stream()

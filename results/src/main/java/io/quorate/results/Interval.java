@@ -9,9 +9,7 @@ package io.quorate.results;
  */
 public record Interval(double estimate, double low, double high) {
 
-    /**
-     * Whether a value is among those that the sample does not exclude; false when NaN is involved.
-     */
+    /** Whether {@code value} lies in the interval, ends included; false when NaN is involved. */
     public boolean contains(final double value) {
         return low <= value && value <= high;
     }

@@ -33,7 +33,7 @@ public record IterationNoise(String benchmark, SortedMap<String, String> params,
     private static final String HEADER = "benchmark,params,fork,iteration,flags,log,duration_ns,"
             + String.join(",", HOST) + ",involuntary_switches,gc_ns,jit_ns,hiccup_ns";
 
-    /** An iteration of this JVM. */
+    /** Creates the noise record of an iteration that ran in this JVM. */
     public static IterationNoise of(final String benchmark, final Map<String, String> params,
             final int iteration, final boolean isWarmup, final String log,
             final Disturbance disturbance) {
@@ -75,7 +75,7 @@ public record IterationNoise(String benchmark, SortedMap<String, String> params,
         return Csv.join(cells);
     }
 
-    /** Every whole row of a file; none if there is no file. */
+    /** Reads all complete rows of a file; returns none if the file is missing. */
     static List<IterationNoise> read(final Path file) {
         if (!Files.exists(file)) {
             return List.of();

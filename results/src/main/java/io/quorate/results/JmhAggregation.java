@@ -25,7 +25,10 @@ enum JmhAggregation {
         this.score = score;
     }
 
-    /** The aggregation that gave each of these results of one metric its score. */
+    /**
+     * Returns the aggregation that reproduces the score of each of the {@code results} of metric
+     * {@code name}.
+     */
     static JmhAggregation of(final String name, final List<JsonNode> results) {
         return Stream.concat(Stream.of(usual(name, results.get(0).path("scoreUnit").asText())),
                 Stream.of(values()))
@@ -47,7 +50,7 @@ enum JmhAggregation {
                 && Math.abs(scoreOf(result) - written) <= ROUNDING * Math.abs(written);
     }
 
-    /** The score of the iterations of a result. */
+    /** Aggregates the iterations of {@code result} into one score. */
     double scoreOf(final JsonNode result) {
         final DoubleSummaryStatistics iterations = new DoubleSummaryStatistics();
         result.path("rawData")

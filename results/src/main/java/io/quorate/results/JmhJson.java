@@ -30,7 +30,7 @@ public final class JmhJson {
         return new JmhJson(file).results(Json.tree(file));
     }
 
-    /** Whether there is a result in it and nothing is missing at its end. */
+    /** Whether {@code file} is complete JSON and holds at least one result. */
     public static boolean isWhole(final Path file) {
         try {
             return Json.tree(file).path(0).has("primaryMetric");
@@ -84,8 +84,8 @@ public final class JmhJson {
     }
 
     /**
-     * What a score is multiplied with: {@code us/op} to ns, {@code ops/us} to operations per
-     * second.
+     * Returns the factor that converts a score: {@code us/op} to ns, {@code ops/us} to operations
+     * per second.
      */
     private double factor(final String unit) {
         return unit.startsWith("ops/")

@@ -32,9 +32,7 @@ final class Json {
     private Json() {
     }
 
-    /**
-     * Any JSON document, whole: a truncated file or one with something behind its end is refused.
-     */
+    /** Reads any JSON document; throws if the file is truncated or has trailing content. */
     static JsonNode tree(final Path file) {
         return read(file, new TypeReference<>() {});
     }
@@ -81,7 +79,7 @@ final class Json {
         return new ResultsException("cannot read " + file + ": " + reason(e), e);
     }
 
-    /** What is wrong, and what to do about it where that is known. */
+    /** Describes an I/O failure for the user, with a remedy if one is known. */
     static String reason(final IOException e) {
         if (FullDisk.isCauseOf(e)) {
             return "no space left on its disk; make room there and run the same again (compare:"

@@ -24,8 +24,8 @@ final class LatencyLogReader {
     }
 
     /**
-     * Reads all latency logs, in the order of their names. If {@code quiet} is null, nothing is
-     * left out.
+     * Reads all latency logs, in the order of their names. Leaves out the samples that
+     * {@code quiet} marks as disturbed; none if it is null.
      */
     static List<Series> read(final Path run, final DisturbedSamples quiet) {
         final Path hist = run.resolve(RunPart.HIST);

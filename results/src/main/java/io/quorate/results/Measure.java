@@ -94,7 +94,7 @@ public enum Measure {
         return column.replaceFirst("_ns$", "").replace('_', ' ');
     }
 
-    /** Whether it is a part of a headline's time. */
+    /** Whether this measures one phase of an overall time, such as that of a failover. */
     public boolean isPhase() {
         return kind == Kind.PHASE;
     }

@@ -30,7 +30,7 @@ final class MergedJmhJson {
     private MergedJmhJson() {
     }
 
-    /** Writes the file, if JMH wrote anything. */
+    /** Writes the run's {@code jmh.json}, unless JMH wrote no results. */
     static void write(final Path run) throws IOException {
         final Map<String, ObjectNode> merged = new LinkedHashMap<>();
         for (final Path file : RecordedRun.jmhFiles(run)) {
@@ -71,7 +71,7 @@ final class MergedJmhJson {
         return all;
     }
 
-    /** In mode sample the secondary metrics {@code p0.99} and the like are of all samples. */
+    /** Recomputes the secondary metrics of sample mode, such as {@code p0.99}, over all samples. */
     private static void scoreQuantiles(final ObjectNode result) {
         final SortedMap<Double, Long> samples = values(result.path("primaryMetric"));
         final long n = samples.values().stream().mapToLong(Long::longValue).sum();
@@ -151,7 +151,7 @@ final class MergedJmhJson {
         }
     }
 
-    /** Adds a number; one that is missing is written as JMH writes it. */
+    /** Adds a number; writes NaN as a string, as JMH does. */
     private static void put(final ObjectNode node, final String name, final double value) {
         if (Double.isNaN(value)) {
             node.put(name, "NaN");
@@ -168,7 +168,7 @@ final class MergedJmhJson {
         return low + (rank - (long) rank) * (at(values, Math.min(n, (long) rank + 1)) - low);
     }
 
-    /** The value of a rank, from 1. */
+    /** Returns the value at {@code rank}, counted from 1, in a map of values to their counts. */
     private static double at(final SortedMap<Double, Long> values, final long rank) {
         long left = rank;
         for (final Map.Entry<Double, Long> value : values.entrySet()) {

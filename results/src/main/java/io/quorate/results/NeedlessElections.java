@@ -67,14 +67,14 @@ public record NeedlessElections(double seen, double hours, double atMost, double
         return bursts;
     }
 
-    /** The upper end for a plain count of independent events. */
+    /** Returns the upper confidence limit for a count of independent events. */
     public static double mostOf(final double count) {
         return mostOf(count, count, 1);
     }
 
     /**
-     * The upper end for a sum of weights whose events are independent (Fay and Feuer 1997): exact
-     * for a count, and 3 for none.
+     * Returns the upper confidence limit for a weighted sum of independent events (Fay and Feuer
+     * 1997). It is exact for a plain count, and 3 if there was no event.
      */
     private static double mostOf(final double sum, final double squares, final double largest) {
         final double mean = sum + largest;
@@ -84,9 +84,10 @@ public record NeedlessElections(double seen, double hours, double atMost, double
     }
 
     /**
-     * Elections in the time of the sample by pauses longer than those seen: the most that follows
-     * from any of them and all that were at least as long. A sample without a pause is taken to
-     * have one of the shortest that it would have kept.
+     * Estimates how many elections pauses longer than those seen would cause in the sample's time.
+     * It extrapolates from each pause length and the number of pauses at least that long, and takes
+     * the highest result. A sample without pauses counts as having one of the shortest length that
+     * is recorded.
      */
     private static double beyond(final PauseSample sample, final ElectionModel model) {
         final double needed = model.timeoutMin() * (model.timeoutMin() - model.heartbeat());

@@ -41,7 +41,7 @@ public final class NoiseMeter {
         private static final NoiseMeter METER = new NoiseMeter();
     }
 
-    /** The one of this JVM; started when it is first asked for. */
+    /** Returns this JVM's meter, and starts it on the first call. */
     public static NoiseMeter ofThisJvm() {
         return Holder.METER;
     }
@@ -57,7 +57,10 @@ public final class NoiseMeter {
         return new Moment(noise, -1);
     }
 
-    /** What went on between a moment and this one, which is taken the same way. */
+    /**
+     * Returns the disturbance since {@code start}, by a new reading of the same kind, full or
+     * brief.
+     */
     public Disturbance since(final Moment start) {
         final boolean isBrief = start.switches < 0;
         final Moment end = isBrief ? briefly() : now();

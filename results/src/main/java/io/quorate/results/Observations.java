@@ -2,7 +2,7 @@ package io.quorate.results;
 
 /** Everything that a run observed of one metric: forks, and in each fork its observations. */
 public sealed interface Observations permits SingleValueObservations, HistogramObservations {
-    /** How many JVMs observed, at least 1. */
+    /** Returns the number of forks (JVMs), at least 1. */
     int forks();
 
     /** How many observations there are in all, at least 1. */
@@ -10,15 +10,18 @@ public sealed interface Observations permits SingleValueObservations, HistogramO
 
     double max();
 
-    /** The exact quantile in (0, 1) of all observations, whether or not n supports it. */
+    /**
+     * Returns the exact quantile {@code q}, in (0, 1), of all observations, even if they are too
+     * few for it.
+     */
     double quantile(double q);
 
     /** The quantile in (0, 1) of each fork by itself. */
     double[] quantiles(double q);
 
-    /** How many observations the fork with the fewest has. */
+    /** Returns the smallest number of observations in any fork. */
     long fewest();
 
-    /** The quantile of all observations as the bootstrap wants it; a new one for each thread. */
+    /** Creates a resampler of quantile {@code q} for the bootstrap. Each thread needs its own. */
     Resampler resampler(double q);
 }

@@ -105,7 +105,7 @@ final class PartMerger {
         }
     }
 
-    /** What a directory holds, by name; nothing if it is not there. */
+    /** Lists a directory's entries, sorted by name; none if the directory is missing. */
     static List<Path> children(final Path directory) throws IOException {
         if (!Files.exists(directory)) {
             return List.of();

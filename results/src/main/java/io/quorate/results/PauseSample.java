@@ -48,7 +48,7 @@ public final class PauseSample {
     private PauseSample() {
     }
 
-    /** What the file has so far; an empty sample if there is none. */
+    /** Reads the pauses logged so far; returns an empty sample if the file is missing. */
     public static PauseSample read(final Path hlog) {
         final PauseSample sample = new PauseSample();
         if (!Files.exists(hlog)) {
@@ -93,7 +93,7 @@ public final class PauseSample {
         minutes.add(minute);
     }
 
-    /** The part of this sample that was taken since then. */
+    /** Returns the minutes of this sample that ended at or after {@code oldest}. */
     public PauseSample since(final Instant oldest) {
         final PauseSample part = ofMinutes(minutes.stream()
                 .filter(minute -> minute.endMs() >= oldest.toEpochMilli()).toList());
@@ -115,7 +115,7 @@ public final class PauseSample {
         Histograms.append(hlog, "", interval);
     }
 
-    /** Tells this sample from others: the same one has the same name. */
+    /** Returns an id that tells this sample from others; the same sample always has the same id. */
     public String id() {
         return id;
     }
@@ -125,12 +125,12 @@ public final class PauseSample {
         return watchedMs / TimeUnit.HOURS.toMillis(1);
     }
 
-    /** How many there were. */
+    /** Returns the number of pauses. */
     public long count() {
         return all().stream().mapToLong(Pauses::count).sum();
     }
 
-    /** The longest, in milliseconds; 0 if there was none. */
+    /** Returns the longest pause in milliseconds; 0 if there was none. */
     public double longestMs() {
         return all().stream().mapToDouble(Pauses::ms).max().orElse(0);
     }

@@ -43,7 +43,10 @@ public record PerformanceBar(String figure, boolean isAtLeast, double bound, dou
         this(figure, isAtLeast, bound, measured, null);
     }
 
-    /** A figure with the interval of its forks, which is moved from their mean to the figure. */
+    /**
+     * Creates a target for the figure {@code measured}. The interval of {@code forks} is scaled so
+     * that its estimate is that figure.
+     */
     public static PerformanceBar of(final String figure, final boolean isAtLeast,
             final double bound, final double measured, final ForkEstimate forks) {
         final Interval span = forks.interval();
@@ -52,7 +55,7 @@ public record PerformanceBar(String figure, boolean isAtLeast, double bound, dou
                 new Interval(measured, shift * span.low(), shift * span.high()));
     }
 
-    /** Whether the figure itself keeps to the bound, however far it may lie off. */
+    /** Whether the measured figure meets the bound, ignoring its confidence interval. */
     public boolean isMet() {
         return isMetBy(measured);
     }
@@ -61,7 +64,9 @@ public record PerformanceBar(String figure, boolean isAtLeast, double bound, dou
         return isAtLeast ? value >= bound : value <= bound;
     }
 
-    /** The verdict of the interval, or of the figure if there is none. */
+    /**
+     * Judges the confidence interval against the bound, or the figure alone if it has no interval.
+     */
     public Verdict verdict() {
         if (interval == null) {
             return isMet() ? Verdict.MET : Verdict.MISSED;

@@ -55,7 +55,10 @@ public record Plot(String id, String title, String note, String xAxis, List<Pane
      * @param isFailed whether its load was missed, so that it is drawn apart from its curve
      */
     public record Point(double x, Interval y, boolean isFailed) {
-        /** A quantile by the forks, in units of that size; empty if the sample is too small. */
+        /**
+         * Creates the point at {@code x} for quantile {@code q} of a series, divided by
+         * {@code unit}. Its interval comes from the forks. Empty if the sample is too small.
+         */
         static Optional<Point> of(final double x, final Series series, final double q,
                 final double unit) {
             final Optional<Interval> byForks = series.observations().forks() < 2 ? Optional.empty()
@@ -77,7 +80,7 @@ public record Plot(String id, String title, String note, String xAxis, List<Pane
         return panels.stream().flatMap(panel -> panel.curves.keySet().stream()).distinct().toList();
     }
 
-    /** As many figures as its curves need: none without any, several for too many colours. */
+    /** Splits this plot so that no part has too many colours; returns none if it has no curves. */
     List<Plot> split() {
         final List<Plot> plots = new ArrayList<>();
         for (final List<String> some : ReportChart.parts(names())) {
@@ -91,7 +94,9 @@ public record Plot(String id, String title, String note, String xAxis, List<Pane
         return plots;
     }
 
-    /** The same figures for a terminal: a row for each point of a curve, a column a panel. */
+    /**
+     * Formats the plot as a text table: a row for each point of a curve, a column for each panel.
+     */
     public String table() {
         final TextTable table = new TextTable().left("").right(xAxis);
         panels.forEach(panel -> table.right(panel.title + ", " + panel.unit));
@@ -113,7 +118,7 @@ public record Plot(String id, String title, String note, String xAxis, List<Pane
                 .orElse("-");
     }
 
-    /** Writes it as {@code ID.svg} into a directory, and returns the file. */
+    /** Writes the plot as {@code ID.svg} into {@code directory}, and returns the file. */
     public Path writeSvg(final Path directory) {
         final Path file = directory.resolve(id + ".svg");
         AtomicFileWriter.replace(file, new PlotSvg(this).draw(true));

@@ -37,7 +37,9 @@ record PlotAxis(double min, double max, boolean isLog, List<Double> ticks) {
         return new PlotAxis(min, max, true, round(min, max));
     }
 
-    /** A linear axis from zero to a round value above a positive one. */
+    /**
+     * Creates a linear axis from zero to a round value above {@code high}, which must be positive.
+     */
     static PlotAxis fromZero(final double high) {
         final double step = steps(high / (TICKS_MAX - 1), high * 10, 1, 2, 5).get(0);
         final int count = (int) Math.floor(high / step) + 1;
@@ -50,7 +52,7 @@ record PlotAxis(double min, double max, boolean isLog, List<Double> ticks) {
         return fine.size() <= TICKS_MAX + 1 ? fine : steps(min, max, 1);
     }
 
-    /** These multiples of the powers of ten within a range. */
+    /** Returns each power of ten times each of {@code factors}, from {@code min} to {@code max}. */
     private static List<Double> steps(final double min, final double max, final int... factors) {
         return IntStream.rangeClosed((int) Math.floor(Math.log10(min)), (int) Math.log10(max) + 1)
                 .boxed().flatMap(power -> IntStream.of(factors)
@@ -58,7 +60,7 @@ record PlotAxis(double min, double max, boolean isLog, List<Double> ticks) {
                 .filter(tick -> tick >= min && tick <= max).toList();
     }
 
-    /** Where a value lies, from 0 to 1; what is beyond an end lies at that end. */
+    /** Returns a value's position on the axis, clamped to the range 0 to 1. */
     double share(final double value) {
         final double share = isLog ? Math.log(value / min) / Math.log(max / min) : value / max;
         return Math.max(0, Math.min(1, share));

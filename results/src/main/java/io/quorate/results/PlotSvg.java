@@ -40,7 +40,7 @@ final class PlotSvg {
         names = plot.names();
     }
 
-    /** The document; with title and note unless the page around it has them. */
+    /** Returns the SVG document, with title and note only if {@code isStandalone}. */
     String draw(final boolean isStandalone) {
         if (isStandalone) {
             text(EDGE, top + 14, "font-size='17' font-weight='bold'", plot.title());
@@ -66,7 +66,7 @@ final class PlotSvg {
                 WIDTH, top + EDGE, escaped(plot.title()), svg);
     }
 
-    /** Names side by side as far as they fit; a long one takes as many lines as it needs. */
+    /** Draws the legend: names side by side as far as they fit, long names on several lines. */
     private void legend() {
         double left = EDGE;
         for (final String name : names) {
@@ -126,7 +126,10 @@ final class PlotSvg {
         panel.curves().forEach((name, points) -> curve(name, points, box, xs, ys));
     }
 
-    /** Panels of one unit share their axis, so that they can be compared by eye. */
+    /**
+     * Returns a panel's y axis. Panels with the same unit share it, so that they can be compared by
+     * eye.
+     */
     private PlotAxis yAxis(final Plot.Panel panel) {
         final DoubleSummaryStatistics range = plot.panels().stream()
                 .filter(other -> other.unit().equals(panel.unit())).flatMap(Plot.Panel::points)

@@ -35,7 +35,10 @@ public final class Plots {
         return Stream.of(byHeartbeat(), byLoad(), byWindow()).flatMap(List::stream).toList();
     }
 
-    /** Elections, failovers and commits by heartbeat, a curve for each interval of checks. */
+    /**
+     * Plots elections, failovers and commits against the heartbeat, a curve for each leader check
+     * interval.
+     */
     public List<Plot> byHeartbeat() {
         final List<RecordedRun> experiments =
                 runs.stream().filter(run -> run.info().name().equals(EXPERIMENT)).toList();
@@ -110,7 +113,10 @@ public final class Plots {
                 .split();
     }
 
-    /** Curves of two points or more over a parameter, named by what else tells them apart. */
+    /**
+     * Builds curves of two or more points over {@code param}, each named by what tells it from the
+     * others.
+     */
     private Map<String, List<Plot.Point>> curves(final String param, final Predicate<Series> wanted,
             final BiFunction<RecordedRun, Series, Optional<Plot.Point>> point) {
         final Map<String, List<Plot.Point>> curves = new LinkedHashMap<>();

@@ -29,7 +29,7 @@ public final class PublicCopy {
     }
 
     /**
-     * Copies a run.
+     * Copies a run to {@code to} without local paths, such as the project directory {@code home}.
      *
      * @param run  a finished run
      * @param to   its new folder, which must not exist
@@ -52,7 +52,9 @@ public final class PublicCopy {
         }
     }
 
-    /** The project's directories: the one that the run was made in, and this one. */
+    /**
+     * Returns the project directories to hide: the one in which the run was made, and {@code home}.
+     */
     private static List<String> homes(final Path run, final Path home) throws IOException {
         final Matcher maker = HOME.matcher(Files.readString(run.resolve("env.json")));
         final String here = home.toAbsolutePath().normalize().toString();

@@ -32,7 +32,7 @@ public record PublishedElectionTimes(int timeoutMinMs, int timeoutMaxMs, List<do
         return new PublishedElectionTimes(min, max, List.copyOf(points));
     }
 
-    /** What was published of this range. */
+    /** Returns the published times for this range of election timeouts; empty if there are none. */
     public static Optional<PublishedElectionTimes> of(final String timeoutMinMs,
             final String timeoutMaxMs) {
         return RAFT_16.stream().filter(each -> (each.timeoutMinMs + "").equals(timeoutMinMs)

@@ -16,16 +16,16 @@ public record Quantile(double q, long n, OptionalDouble value, double max) {
     /** A quantile is given when the sample reaches beyond it with at least this probability. */
     private static final double ASSURANCE = 0.95;
 
-    /** {@code 0.999} is {@code p99.9}. */
+    /** Returns a quantile's label, such as {@code p99.9} for {@code 0.999}. */
     public static String label(final double q) {
         final BigDecimal percent = BigDecimal.valueOf(q).movePointRight(2);
         return "p" + percent.setScale(4, RoundingMode.HALF_UP).stripTrailingZeros().toPlainString();
     }
 
     /**
-     * The smallest sample that supports a quantile: {@code 1 - q^n >= 0.95}, the chance that one of
-     * n observations lies beyond it. 5 for the median, 29 for p90, 299 for p99, 2995 for p99.9;
-     * below the median the same is asked of the other tail.
+     * Returns the smallest sample size n for quantile {@code q}: {@code 1 - q^n >= 0.95}, the
+     * chance that one of n observations lies beyond it. That is 5 for the median, 29 for p90, 299
+     * for p99, 2995 for p99.9. Below the median the rule applies to the lower tail.
      */
     public static long needed(final double q) {
         final double towardsTail = Math.max(q, 1 - q);

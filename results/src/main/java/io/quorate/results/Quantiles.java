@@ -59,7 +59,7 @@ public final class Quantiles {
         return sorted[rank(q, sorted.length)];
     }
 
-    /** The quantile in (0, 1) if the sample is large enough for it, else the reason. */
+    /** Returns quantile {@code q}, in (0, 1), or the reason why the sample is too small for it. */
     public Quantile at(final double q) {
         final boolean supported = sorted.length >= Quantile.needed(q);
         return new Quantile(

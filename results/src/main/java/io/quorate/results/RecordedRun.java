@@ -40,7 +40,7 @@ public record RecordedRun(Path path, RunInfo info, Environment environment, List
                 run, RunInfo.read(run), Environment.read(run), SeriesReader.read(run));
     }
 
-    /** The same run without the samples that something disturbed; empty if none was. */
+    /** Returns this run without its disturbed samples; empty if no sample was disturbed. */
     Optional<RecordedRun> withoutDisturbed() {
         final DisturbedSamples quiet = new DisturbedSamples(path);
         return quiet.flagged() == 0 ? Optional.empty() : Optional.of(new RecordedRun(path, info,

@@ -16,7 +16,10 @@ final class ReportCards {
     private ReportCards() {
     }
 
-    /** The headlines of each run: name, figure, unit, and what the figure is made of. */
+    /**
+     * Returns a card for each headline result of each run: name, figure, unit, and what the figure
+     * is based on.
+     */
     static List<Map<String, Object>> cards(final List<RecordedRun> runs) {
         final List<Map<String, Object>> cards = new ArrayList<>();
         for (final RecordedRun run : runs) {
@@ -64,7 +67,7 @@ final class ReportCards {
                 + "; max " + FigureFormat.of(scale.from(series.observations().max()));
     }
 
-    /** What disturbed each run, and each further one compared with the first, as in a terminal. */
+    /** Returns text tables of each run's noise, and of each later run compared with the first. */
     static List<Map<String, String>> tables(final List<RecordedRun> runs) {
         final List<Map<String, String>> tables = new ArrayList<>();
         for (final RecordedRun run : runs) {

@@ -18,25 +18,28 @@ import java.util.stream.IntStream;
  */
 record ReportChart(
         String id, String kind, String title, String note, String command, Map<String, ?> data) {
-    /** A figure that is drawn already. */
+    /** Creates a chart from a plot, already drawn as SVG. */
     static ReportChart of(final Plot plot, final String command) {
         return new ReportChart(plot.id(), "drawn", plot.title(), plot.note(), command,
                 Map.of("svg", new PlotSvg(plot).draw(false), "table", plot.table()));
     }
 
-    /** Parts a list of curves evenly, so that no figure has too many colours. */
+    /** Splits {@code curves} into even groups, so that no figure has too many colours. */
     static <T> List<List<T>> parts(final List<T> curves) {
         final int count = (curves.size() + Plot.CURVES_MAX - 1) / Plot.CURVES_MAX;
         return IntStream.range(0, count).mapToObj(i -> curves.subList(i * curves.size() / count,
                 (i + 1) * curves.size() / count)).toList();
     }
 
-    /** The id of a figure's part, from 0. */
+    /** Returns the id of one part of a split figure; {@code part} counts from 0. */
     static String idOfPart(final String id, final int part) {
         return part == 0 ? id : id + "-" + (part + 1);
     }
 
-    /** As many figures as the curves under that key of its data need: none, one or several. */
+    /**
+     * Splits this chart so that no part has too many of the curves under {@code key}; returns none
+     * if it has no curves.
+     */
     List<ReportChart> split(final String key) {
         final List<ReportChart> charts = new ArrayList<>();
         for (final List<?> curves : parts((List<?>) data.get(key))) {

@@ -10,7 +10,10 @@ final class ReportText {
     private ReportText() {
     }
 
-    /** {@code heartbeatMs=10} where a run has several of that benchmark, else nothing. */
+    /**
+     * Formats those {@code params} that vary among the run's series of {@code benchmark}, such as
+     * {@code heartbeatMs=10}; empty if none varies.
+     */
     static String varying(
             final RecordedRun run, final String benchmark, final Map<String, String> params) {
         final Map<String, String> some = new TreeMap<>(params);
@@ -18,7 +21,10 @@ final class ReportText {
         return Series.text(some);
     }
 
-    /** Names a series among those of all runs, whatever its value of one parameter is. */
+    /**
+     * Returns a label that identifies a series among all {@code runs}, leaving out the parameter
+     * {@code without}.
+     */
     static String label(final List<RecordedRun> runs, final RecordedRun run, final Series series,
             final String without) {
         final Map<String, String> params = new TreeMap<>(series.params());
@@ -27,7 +33,10 @@ final class ReportText {
         return (name(runs, run) + title + " " + varying(run, series.benchmark(), params)).strip();
     }
 
-    /** What tells a run from the others, with a blank behind it; nothing if it is alone. */
+    /**
+     * Returns a label that tells {@code run} from the other runs, followed by a space; empty if it
+     * is the only run.
+     */
     static String name(final List<RecordedRun> runs, final RecordedRun run) {
         final boolean isUnique = runs.stream()
                 .filter(other -> other.info().name().equals(run.info().name())).count() == 1;

@@ -16,6 +16,9 @@ public interface Resampler {
     /** The statistic of the sample itself. */
     double estimate();
 
-    /** The statistic of a sample drawn again: forks with replacement, then what lies in each. */
+    /**
+     * Returns the statistic of one resample: draws forks with replacement, then observations within
+     * each.
+     */
     double resample(SplittableRandom random);
 }

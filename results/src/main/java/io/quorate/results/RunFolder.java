@@ -98,7 +98,7 @@ public final class RunFolder {
         return instant.truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
-    /** The host's first label, in letters that any file system takes. */
+    /** Returns the host name up to its first dot, in characters that any file system accepts. */
     private static String brief(final String host) {
         return host.replaceFirst("\\..*", "").replaceAll("[^A-Za-z0-9-]", "-");
     }
@@ -119,12 +119,14 @@ public final class RunFolder {
         return path;
     }
 
-    /** What a forked JVM must be started with so that its {@link RunPart} finds this folder. */
+    /**
+     * Returns the arguments that a forked JVM needs so that its {@link RunPart} finds this folder.
+     */
     public List<String> jvmArgs() {
         return List.of("-D" + PROPERTY + "=" + path.toAbsolutePath());
     }
 
-    /** What was typed to begin it. */
+    /** Returns the command line that started the run. */
     public List<String> commandLine() {
         return info.commandLine();
     }
@@ -181,9 +183,9 @@ public final class RunFolder {
     }
 
     /**
-     * Ends the run: gathers what the forked JVMs wrote, seals the folder with checksums and only
-     * then deletes its mark and the parts. If this fails, such as on a full disk, the folder
-     * stays INCOMPLETE with all its parts, and may be finished later.
+     * Ends the run: merges what the forked JVMs wrote, writes the checksums, and only then deletes
+     * the INCOMPLETE file and the parts. If this fails, as on a full disk, the folder stays
+     * INCOMPLETE with all its parts, and may be finished later.
      *
      * @throws ResultsException naming the folder, the file, what is wrong and what to do
      */

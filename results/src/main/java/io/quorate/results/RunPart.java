@@ -46,7 +46,7 @@ public final class RunPart implements AutoCloseable {
                 .resolve(String.format(Locale.ROOT, "%013d-%d", startedMillis, pid));
     }
 
-    /** When the JVM started that wrote a part. */
+    /** Returns the start time of the JVM that wrote {@code part}. */
     static long startedMillis(final Path part) {
         final String name = part.getFileName().toString();
         return Long.parseLong(name.substring(0, name.indexOf('-')));
@@ -56,7 +56,7 @@ public final class RunPart implements AutoCloseable {
         return ManagementFactory.getRuntimeMXBean().getStartTime();
     }
 
-    /** Whether what is recorded goes anywhere. */
+    /** Whether this part has a directory to write to; otherwise records are discarded. */
     public boolean isRecording() {
         return directory.isPresent();
     }
@@ -72,7 +72,10 @@ public final class RunPart implements AutoCloseable {
         trials.write(trial);
     }
 
-    /** Appends one trial's time line; the end of the run keeps those of trials that matter. */
+    /**
+     * Appends one trial's timeline. Only the timelines of selected trials are kept when the run
+     * ends.
+     */
     public synchronized void record(final Timeline timeline) {
         directory.ifPresent(part -> timeline.append(made(part).resolve(Timeline.PART)));
     }

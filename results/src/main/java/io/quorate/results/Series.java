@@ -32,8 +32,8 @@ public record Series(
     }
 
     /**
-     * {@code io.quorate.benchmarks.FailoverTimeBenchmark.failover} is {@code
-     * FailoverTime.failover}.
+     * Returns the benchmark's short name: {@code FailoverTime.failover} for
+     * {@code io.quorate.benchmarks.FailoverTimeBenchmark.failover}.
      */
     public String title() {
         final int method = benchmark.lastIndexOf('.');
@@ -41,7 +41,10 @@ public record Series(
         return benchmark.substring(type + 1).replaceFirst("Benchmark(?=\\.|$)", "");
     }
 
-    /** The parameters that tell some series of a benchmark from each other. */
+    /**
+     * Returns the names of the parameters whose values differ among the series of
+     * {@code benchmark}.
+     */
     static Set<String> varying(final String benchmark, final List<Series> all) {
         final List<SortedMap<String, String>> params = all.stream()
                 .filter(series -> series.benchmark().equals(benchmark))
@@ -61,7 +64,7 @@ public record Series(
         return some;
     }
 
-    /** {@code name=value} of some parameters, for a table. */
+    /** Formats parameters as {@code name=value}, separated by spaces, for a table. */
     static String text(final Map<String, String> params) {
         return params.entrySet().stream()
                 .map(param -> param.getKey() + "=" + param.getValue())
@@ -69,8 +72,8 @@ public record Series(
     }
 
     /**
-     * Whether this is the rate that an open loop achieved and it is below 99 % of the rate that was
-     * asked for.
+     * Whether this series is the achieved rate of an open loop, and is below 99 % of the requested
+     * rate.
      */
     public boolean missedItsRate() {
         final String rate = params.getOrDefault("rate", "");
@@ -79,7 +82,8 @@ public record Series(
     }
 
     /**
-     * A quantile by the forks, if each of them has enough observations for it.
+     * Estimates quantile {@code q} from each fork's value; empty if a fork has too few
+     * observations.
      *
      * @see ForkEstimate
      */
@@ -87,7 +91,7 @@ public record Series(
         return byFork(q).map(ForkEstimate::of);
     }
 
-    /** What each fork measured of a quantile, if each has enough observations for it. */
+    /** Returns quantile {@code q} of each fork; empty if a fork has too few observations. */
     public Optional<double[]> byFork(final double q) {
         return metric.isAverage() || observations.fewest() >= Quantile.needed(q)
                 ? Optional.of(observations.quantiles(q)) : Optional.empty();

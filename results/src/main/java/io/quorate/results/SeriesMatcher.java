@@ -50,7 +50,7 @@ final class SeriesMatcher {
         return pairs;
     }
 
-    /** What A has and B has not. */
+    /** Returns the series of A that have no match in B. */
     List<Series> onlyA() {
         return onlyA;
     }
@@ -71,7 +71,7 @@ final class SeriesMatcher {
         return placed;
     }
 
-    /** What is the same on both sides of every pair. */
+    /** Returns the parameters that have the same value on both sides of every pair. */
     SortedMap<String, String> common() {
         final SortedMap<String, String> common = new TreeMap<>();
         names().forEach(name -> {
@@ -83,7 +83,10 @@ final class SeriesMatcher {
         return common;
     }
 
-    /** The settings of one side that the other has differently, for a heading. */
+    /**
+     * Returns, for a heading, the parameters of A (if {@code sideA}) or B that differ on the other
+     * side.
+     */
     SortedMap<String, String> differing(final boolean sideA) {
         final SortedMap<String, String> differing = new TreeMap<>();
         names().forEach(name -> {

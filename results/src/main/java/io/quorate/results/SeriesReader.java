@@ -34,7 +34,10 @@ final class SeriesReader {
         return read(run, null);
     }
 
-    /** Without what was disturbed, unless quiet is null. */
+    /**
+     * Reads all series of a run. Leaves out the samples that {@code quiet} marks as disturbed; none
+     * if it is null.
+     */
     static List<Series> read(final Path run, final DisturbedSamples quiet) {
         final SeriesReader reader = new SeriesReader(quiet);
         final Path file = run.resolve(RunPart.TRIALS);
@@ -54,8 +57,8 @@ final class SeriesReader {
     }
 
     /**
-     * Adds the next forks of a benchmark. The record of noise numbers them as they ran, in whatever
-     * mode of JMH.
+     * Adds the next forks of a benchmark from JMH's results. Forks are numbered as in the noise
+     * record: in the order in which they ran, across all JMH modes.
      */
     private void addOfJmh(final Series series) {
         final int forks = series.observations().forks();
@@ -71,7 +74,10 @@ final class SeriesReader {
         }
     }
 
-    /** Forks of one benchmark may be spread over several of JMH's files; they belong together. */
+    /**
+     * Adds a series, merging it with earlier forks of the same benchmark, which may be in other JMH
+     * files.
+     */
     private void add(final Series series) {
         final Key key = new Key(series.benchmark(), series.params(), series.metric().name());
         byKey.merge(key, series, (first, second) -> new Series(

@@ -24,7 +24,10 @@ public final class SingleValueObservations implements Observations {
         return new SingleValueObservations(joined);
     }
 
-    /** A copy without the observations at those forks and places; null if none remains. */
+    /**
+     * Returns a copy without the observations that {@code leftOut} selects by fork and position;
+     * null if none remains.
+     */
     SingleValueObservations without(final BiPredicate<Integer, Integer> leftOut) {
         final List<double[]> kept = new ArrayList<>();
         for (int i = 0; i < forks.length; i++) {
@@ -39,7 +42,7 @@ public final class SingleValueObservations implements Observations {
         return kept.isEmpty() ? null : new SingleValueObservations(kept);
     }
 
-    /** What one JVM observed, in its order; a copy. */
+    /** Returns a copy of one fork's observations, in their original order. */
     double[] ofFork(final int fork) {
         return forks[fork].clone();
     }

@@ -64,7 +64,7 @@ public record SplitVoteShareRow(
         return isEmpty ? 1 : FisherExactTest.withDefaults().test(table).getPValue();
     }
 
-    /** One line for a table's foot. */
+    /** Describes this row in one line, for the foot of a table. */
     String sentence() {
         final String parameters = key.isEmpty() ? "" : " " + Series.text(key);
         return benchmark + parameters + ": more than one round of votes in "

@@ -19,7 +19,7 @@ public final class SummaryTable {
 
     private SummaryTable() {}
 
-    /** The series in their order. */
+    /** Formats the series as a table, in the given order. */
     public static String render(final List<Series> all) {
         final boolean keyed = all.stream().anyMatch(series -> !key(series, all).isEmpty());
         final TextTable table = new TextTable().left("benchmark");
@@ -66,7 +66,7 @@ public final class SummaryTable {
                 ? FigureFormat.of(scale.from(quantile.value().getAsDouble())) : "-";
     }
 
-    /** {@code 8 x 25}: forks, and observations in each. */
+    /** Formats the number of forks and the observations per fork, such as {@code 8 x 25}. */
     static String size(final int forks, final long n) {
         return forks + " x " + Math.round((double) n / forks);
     }

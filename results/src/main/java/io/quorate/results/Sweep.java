@@ -25,8 +25,8 @@ public final class Sweep {
     }
 
     /**
-     * The sweep in that folder, with the cells that it has so far; a new one if there is none. A
-     * line that an interrupted run left unfinished is done again.
+     * Opens the sweep in {@code folder} with its finished cells, or starts a new one. A cell whose
+     * line an interrupted run left unfinished is measured again.
      */
     public static Sweep open(final Path folder) {
         final Sweep sweep = new Sweep(folder);
@@ -70,7 +70,7 @@ public final class Sweep {
         }
     }
 
-    /** Gives the cells of earlier versions an empty last column. */
+    /** Adds an empty last column to lines that an earlier version wrote. */
     private static String withAllColumns(final String lines) {
         final String header = SweepCell.SHORTER_HEADER + "\n";
         return lines.startsWith(header) ? SweepCell.HEADER + "\n"
@@ -81,12 +81,12 @@ public final class Sweep {
         return folder;
     }
 
-    /** Whether that cell is known. */
+    /** Whether the cell with {@code key} has been measured. */
     public boolean has(final String key) {
         return cells.containsKey(key);
     }
 
-    /** Keeps a cell; if the disk does not take it, those before it stay. */
+    /** Appends a cell to the file. If the write fails, the earlier cells stay intact. */
     public void add(final SweepCell cell) {
         AtomicFileWriter.append(folder.resolve(FILE), cell.line() + "\n");
         cells.put(cell.key(), cell);
@@ -100,7 +100,7 @@ public final class Sweep {
         return some;
     }
 
-    /** A view with only the cells that were measured at that many commands a second. */
+    /** Returns a view with only the cells measured at {@code rate} commands a second. */
     public Sweep ofRate(final int rate) {
         return only(cells.values().stream().filter(cell -> cell.rate() == rate)
                 .map(SweepCell::key).toList());
@@ -112,8 +112,8 @@ public final class Sweep {
     }
 
     /**
-     * The cells of which no other has both a better p99 and a lower bound of needless elections,
-     * the best p99 first.
+     * Returns the Pareto front, best p99 first: the cells that no other beats in both p99 and the
+     * bound on needless elections.
      */
     public List<SweepCell> front() {
         final List<SweepCell> front = new ArrayList<>();

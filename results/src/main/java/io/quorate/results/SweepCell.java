@@ -45,32 +45,34 @@ public record SweepCell(String mode, int nodes, int heartbeatMs, int timeoutMinM
                 falseElections, watchedHours, Double.NaN);
     }
 
-    /** The mode of a cell with these conditions, the rate of commands among them. */
+    /**
+     * Builds a cell's mode text: simulated or real, the command rate, and {@code more} conditions.
+     */
     public static String mode(final boolean isSimulated, final int rate, final String... more) {
         return (isSimulated ? "sim" : "real") + RATE + rate + ";" + String.join(";", more);
     }
 
-    /** The mode without its conditions. */
+    /** Returns the mode without its conditions: {@code sim} or {@code real}. */
     public String kind() {
         return mode.replaceFirst(";.*", "");
     }
 
-    /** Commands a second while it was measured; 0 for an idle cluster. */
+    /** Returns the commands a second at which this cell was measured; 0 for an idle cluster. */
     public int rate() {
         final int at = mode.indexOf(RATE);
         return at < 0 ? 0 : Integer.parseInt(
                 mode.substring(at + RATE.length()).replaceFirst(";.*", ""));
     }
 
-    /** Tells this cell from others: settings and conditions. */
+    /** Returns the key that identifies this cell: its settings and conditions. */
     public String key() {
         return String.join(",", mode, "" + nodes, "" + heartbeatMs, "" + timeoutMinMs,
                 "" + timeoutMaxMs);
     }
 
     /**
-     * The most needless elections in an hour that what was seen allows (95 %): 3 in the time
-     * watched where none was seen, 4.7 where there was one.
+     * Returns the 95 % upper limit of needless elections per hour. That is 3 per observed time if
+     * none was seen, and 4.7 if one was.
      *
      * @see NeedlessElections#atMost
      */
@@ -79,7 +81,7 @@ public record SweepCell(String mode, int nodes, int heartbeatMs, int timeoutMinM
                 : mostPerHour;
     }
 
-    /** Whether the real median is more than a quarter off the one in virtual time. */
+    /** Whether the real median differs from the simulated one by more than a quarter. */
     public boolean disagrees() {
         return Math.abs(p50Ms / simP50Ms - 1) > AGREES;
     }

@@ -26,12 +26,12 @@ public final class TextTable {
     private final List<Boolean> rightAligned = new ArrayList<>();
     private final List<List<String>> rows = new ArrayList<>();
 
-    /** Adds a column of words. */
+    /** Adds a left-aligned column, for words. */
     public TextTable left(final String heading) {
         return column(heading, false);
     }
 
-    /** Adds a column of figures. */
+    /** Adds a right-aligned column, for figures. */
     public TextTable right(final String heading) {
         return column(heading, true);
     }

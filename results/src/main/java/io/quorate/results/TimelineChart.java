@@ -19,7 +19,7 @@ final class TimelineChart {
     }
 
     /**
-     * Members' states over time, marks, the ends of phases, and requests.
+     * Returns the chart's data: members' states over time, marks, the ends of phases, and requests.
      *
      * @param endMs when the trial's headline ended, and what followed, if that is known
      */

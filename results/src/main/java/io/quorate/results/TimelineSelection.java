@@ -21,7 +21,7 @@ final class TimelineSelection {
     private TimelineSelection() {
     }
 
-    /** Writes the chosen ones, a file each. */
+    /** Writes the timelines of the selected trials, each to its own file. */
     static void keep(final Path run, final List<Timeline> all, final List<Trial> trials)
             throws IOException {
         final Path directory = run.resolve(Timeline.DIRECTORY);
@@ -71,7 +71,7 @@ final class TimelineSelection {
         return trial.get(Measure.FAILOVER_NS).orElse(trial.get(Measure.ELECTION_NS).orElse(-1));
     }
 
-    /** The one of a trial, if the run has kept it. */
+    /** Returns the timeline of {@code trial}; empty if the run has not kept it. */
     static Optional<Timeline> of(final Path run, final Trial trial) {
         try {
             for (final Path file : PartMerger.children(run.resolve(Timeline.DIRECTORY))) {

@@ -87,7 +87,9 @@ public record Trial(
         return value == null ? OptionalLong.empty() : OptionalLong.of(value);
     }
 
-    /** Whether something beside the cluster disturbed it; such a trial counts all the same. */
+    /**
+     * Whether something outside the cluster disturbed this trial. A disturbed trial still counts.
+     */
     public boolean isDisturbed() {
         return Disturbance.isIn(flags);
     }

@@ -75,7 +75,10 @@ final class TrialCharts {
         return figures;
     }
 
-    /** Trials of other systems have a time alone. */
+    /**
+     * Returns the cells whose trials have phase times. Trials of other systems have only a total
+     * time.
+     */
     private Stream<Cell> withPhases() {
         return cells.stream().filter(cell -> parts.stream()
                 .anyMatch(cell.at(0.5).measures()::containsKey));
@@ -113,7 +116,10 @@ final class TrialCharts {
                 command(), Map.of("curves", curves));
     }
 
-    /** Quantiles of the model, closer in the tail; empty where no known timeout decides. */
+    /**
+     * Returns quantiles of the election model, spaced more densely in the tail; empty if no known
+     * timeout determines the election.
+     */
     private static List<double[]> model(final Map<String, String> params) {
         final Optional<ElectionModel> model = ElectionModel.of(params);
         if (model.isEmpty()) {

@@ -67,7 +67,7 @@ final class TrialFormat {
     }
 
     /**
-     * Reads a line; the reason why it is no trial is the message of an IllegalArgumentException.
+     * Parses a line as a trial; throws IllegalArgumentException with the reason if it is invalid.
      */
     Trial parse(final String line) {
         final List<String> cells = Csv.split(line);

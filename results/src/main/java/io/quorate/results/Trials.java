@@ -16,7 +16,7 @@ public final class Trials {
     private Trials() {
     }
 
-    /** Appends to a file, and makes it with its header when there is none. */
+    /** Opens a file for appending trials; creates it with its header if it is missing. */
     public static Writer append(final Path file) {
         try {
             return new Writer(file);
@@ -25,7 +25,7 @@ public final class Trials {
         }
     }
 
-    /** Every trial of a finished file; anything else than a whole trial is an error. */
+    /** Reads all trials of a finished file; throws if any line is not a complete trial. */
     public static List<Trial> read(final Path file) {
         final String text = text(file);
         if (!text.endsWith("\n")) {
@@ -35,7 +35,9 @@ public final class Trials {
         return parse(file, text);
     }
 
-    /** Every whole line of a file that is still written, or whose writer was killed. */
+    /**
+     * Reads the complete lines of a file that is still being written, or whose writer was killed.
+     */
     public static List<Trial> readWhileWritten(final Path file) {
         final String text = text(file);
         return parse(file, text.substring(0, text.lastIndexOf('\n') + 1));

@@ -23,7 +23,10 @@ final class AddressUnavailableException extends RuntimeException {
         super(failure.getMessage());
     }
 
-    /** Whether a start failed for that reason. Aeron tells it in words only, so this tries UDP. */
+    /**
+     * Whether a start failed because the member cannot listen at its address. Aeron reports that
+     * only as text, so this tries the UDP address itself.
+     */
     static boolean isCauseOf(final TransportException failure, final NodeConfig config) {
         return failure.getCause() instanceof BindException
                 || failure.getCause() != null && config.wire().transport().equals("aeron-udp")

@@ -30,7 +30,9 @@ final class BackupText implements BackupProgress {
         }
     }
 
-    /** Prints the answer, which begins with that word. */
+    /**
+     * Prints a back-up's time and a table of its shards, beginning with the word {@code verdict}.
+     */
     static void print(final String verdict, final BackupInfo info, final Output out) {
         out.print(verdict + ": the back-up of " + info.time().truncatedTo(ChronoUnit.SECONDS));
         out.set("time", info.time().toString());

@@ -18,15 +18,15 @@ abstract class ChangeCommand extends ClientVerb {
 
     private boolean isChanged;
 
-    /** Returns the members as they are to be; its argument itself if they are so already. */
+    /** Returns the wanted membership; {@code members} itself if no change is needed. */
     abstract MembershipChange wanted(MembershipChange members);
 
-    /** Finds this member among those. */
+    /** Finds the member that this command changes in {@code members}. */
     final Optional<MembershipChange.Wanted> in(final MembershipChange members) {
         return members.members().stream().filter(member -> member.id() == id).findFirst();
     }
 
-    /** The members, with this one in that role. */
+    /** Returns {@code members} with this command's member in {@code role}. */
     final MembershipChange inRole(final MembershipChange members, final MemberRole role) {
         return in(members).filter(member -> member.role() == role).isPresent() ? members
                 : members.role(id, role);
@@ -55,7 +55,9 @@ abstract class ChangeCommand extends ClientVerb {
         return "the members were as wanted before";
     }
 
-    /** Returns whether a change was sent. */
+    /**
+     * Makes the membership change in one group, with retries; returns whether a change was sent.
+     */
     private boolean order(final ClusterAccess group) {
         final boolean isSent = new MembershipChangeRetries(this::wanted)
                 .run(next -> group.askLeader((leader, view) -> {

@@ -65,7 +65,10 @@ public final class ClientCommand extends Verb {
                 + "; \"quorate client --help\" tells more");
     }
 
-    /** The cluster of FILE, with {@code --timeout}, or this timeout if none was given. */
+    /**
+     * Returns access to the cluster of FILE, with {@code --timeout}, or {@code unlessGiven} if that
+     * is absent.
+     */
     ClusterAccess cluster(final Duration unlessGiven) {
         if (timeout != null) {
             return new ClusterAccess(file, Durations.parse(timeout));

@@ -22,14 +22,14 @@ abstract class ClientVerb implements Callable<Integer> {
     private CommandSpec spec;
 
     /**
-     * Does the action, and gives its answer as text and as JSON.
+     * Performs the action, and gives its result to {@code out} as text and as JSON.
      *
      * @throws NotDoneException  if it was not done, or the answer is a no
      * @throws BadInputException if the words do not fit the cluster
      */
     abstract void run(ClusterAccess cluster, Output out);
 
-    /** How long the action is tried without {@code --timeout}. */
+    /** Returns the timeout that applies if {@code --timeout} is not given. */
     Duration usualTimeout() {
         return TIMEOUT;
     }
@@ -55,7 +55,7 @@ abstract class ClientVerb implements Callable<Integer> {
         }
     }
 
-    /** The command that has the file and the common options. */
+    /** Returns the parent command, which holds the cluster file and the common options. */
     final ClientCommand client() {
         CommandSpec parent = spec.parent();
         while (!(parent.userObject() instanceof ClientCommand)) {

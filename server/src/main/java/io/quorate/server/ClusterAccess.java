@@ -42,7 +42,9 @@ final class ClusterAccess {
         this.shard = shard;
     }
 
-    /** The same with a longer timeout if the file has keys. */
+    /**
+     * Returns this access, with extra time for handshakes if the cluster file turns security on.
+     */
     ClusterAccess withTimeForHandshakes() {
         return hasKeys() ? new ClusterAccess(cluster, timeout.plus(HANDSHAKES), shard) : this;
     }
@@ -52,7 +54,7 @@ final class ClusterAccess {
         return cluster.hasKeys();
     }
 
-    /** How many shards there are; 1 for a cluster without. */
+    /** Returns the number of shards; 1 for an unsharded cluster. */
     int shards() {
         return cluster.shards();
     }
@@ -81,7 +83,7 @@ final class ClusterAccess {
     }
 
     /**
-     * Does the same for each shard, in order, and says how far it has come.
+     * Runs {@code action} on each shard in order, and prints each result.
      *
      * @param action returns what was done
      * @throws IllegalStateException if a shard refuses; the message names it and those done before
@@ -99,7 +101,7 @@ final class ClusterAccess {
         }
     }
 
-    /** All members that the file names, or the one of that id. */
+    /** Returns member {@code id} from the cluster file, or all its members if {@code id} is 0. */
     List<Peer> members(final int id) {
         final List<Peer> found = cluster.members().stream()
                 .filter(member -> id == 0 || member.id() == id).toList();
@@ -120,8 +122,8 @@ final class ClusterAccess {
     }
 
     /**
-     * Makes a call that only the leader takes, also if the file does not name it. The question is
-     * given the members as the leader's log has them.
+     * Makes a call that only the leader accepts, even if the cluster file does not list the leader.
+     * {@code question} receives the membership from the leader's log.
      */
     <T> T askLeader(
             final BiFunction<QuorateClient, MembershipView, CompletableFuture<T>> question) {
@@ -131,7 +133,9 @@ final class ClusterAccess {
         }
     }
 
-    /** The members as the leader's log has them, or another member's if there is no leader. */
+    /**
+     * Returns the membership from the leader's log, or from another member's if there is no leader.
+     */
     MembershipView membership() {
         try (LeaderSearch search = search()) {
             return search.newestView();
@@ -142,7 +146,7 @@ final class ClusterAccess {
         return new LeaderSearch(cluster.members(), member -> connect(List.of(member)), timeout);
     }
 
-    /** Asks that member. */
+    /** Makes a call to {@code member} only, and returns its result. */
     <T> T askMember(final Peer member,
             final Function<QuorateClient, CompletableFuture<T>> question) {
         try {
@@ -180,7 +184,10 @@ final class ClusterAccess {
                 ? NotDoneException.of(refusal) : failure;
     }
 
-    /** A client of all shards, which share their connections to the members of the log. */
+    /**
+     * Connects a client of all shards to the members listed in the log. The shards share
+     * connections.
+     */
     ShardedClient connectToAllShards() {
         try (LeaderSearch search = search()) {
             return cluster.connectToAll(search.addresses(search.newestView()), timeout);
@@ -192,7 +199,10 @@ final class ClusterAccess {
         return timeout;
     }
 
-    /** Asks all members that the file names for the status of all shards, and waits that long. */
+    /**
+     * Asks each member in the cluster file for the status of all shards; waits up to
+     * {@code silence}.
+     */
     List<MemberShardStatuses> answers(final Duration silence) {
         return MemberShardStatuses.ofAll(cluster, silence);
     }
@@ -202,7 +212,9 @@ final class ClusterAccess {
         return cluster.connectTo(member, timeout);
     }
 
-    /** A client of this shard that follows the members wherever they are. */
+    /**
+     * Connects a client of this shard, which follows changes of the members and their addresses.
+     */
     QuorateClient connect() {
         return connectThrough(cluster.members());
     }
@@ -218,7 +230,7 @@ final class ClusterAccess {
                 members);
     }
 
-    /** Reads that member's status again and again until the condition holds. */
+    /** Polls a member's status until {@code isSo} holds; throws after the timeout. */
     MemberStatus awaitMember(final Peer member, final Predicate<MemberStatus> isSo) {
         final long deadlineNs = System.nanoTime() + timeout.toNanos();
         return askMember(member, client -> {

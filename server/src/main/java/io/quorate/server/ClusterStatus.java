@@ -10,12 +10,12 @@ import java.util.stream.IntStream;
 
 /** What all members of a file have said of themselves, as {@code status} prints and judges it. */
 record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
-    /** Asks the members. */
+    /** Asks all members in the cluster file for their status. */
     static ClusterStatus of(final ClusterAccess cluster) {
         return new ClusterStatus(cluster.shards(), cluster.answers(cluster.timeout()));
     }
 
-    /** Gives the answer in both forms, and notes what an operator should look at. */
+    /** Prints the status as text or JSON, with notes on what an operator should look at. */
     void print(final Output out) {
         if (shards == 1) {
             out.print(MemberTable.of(answers));
@@ -40,7 +40,10 @@ record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
                 .with("leader", witness.map(MemberStatus::leaderId).orElse(null));
     }
 
-    /** The member that knows the leader of the newest term: the leader itself, if it answers. */
+    /**
+     * Returns the status of a member that knows the leader of the newest term; the leader's own if
+     * it answered.
+     */
     private Optional<MemberStatus> witness(final int shard) {
         return answers.stream().map(answer -> answer.of(shard))
                 .filter(copy -> copy != null && copy.leaderId() != 0)

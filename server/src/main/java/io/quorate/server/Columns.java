@@ -16,7 +16,7 @@ public final class Columns {
         row(heads);
     }
 
-    /** Adds a row of at most as many words as there are heads. */
+    /** Adds a row with at most as many cells as there are headings. */
     public void row(final Object... words) {
         rows.add(words);
         for (int i = 0; i < words.length; i++) {

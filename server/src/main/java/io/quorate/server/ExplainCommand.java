@@ -36,7 +36,7 @@ final class ExplainCommand extends InspectingVerb {
         question.requireAll();
     }
 
-    /** A paragraph for each answer. */
+    /** Formats the members' explanations, a paragraph for each. */
     static String text(final List<Said<Explanation>> answers, final int shards) {
         return answers.stream()
                 .map(said -> (shards == 1 ? "" : "shard      " + said.shard() + "\n")

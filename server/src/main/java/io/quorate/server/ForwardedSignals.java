@@ -58,7 +58,7 @@ final class ForwardedSignals implements AutoCloseable {
         }
     }
 
-    /** As a shell has it for the signal that has ended the wait. */
+    /** Returns the exit code that a shell would give for the signal that ended the wait. */
     int exitCode() {
         return exitCode;
     }

@@ -42,8 +42,8 @@ final class GuardedCommand {
     }
 
     /**
-     * Runs it with this process's streams until it ends, and returns its exit code. It is ended if
-     * {@code stop} completes or the thread is interrupted.
+     * Runs the command with this process's standard streams, and returns its exit code. Ends the
+     * command if {@code stop} completes or the thread is interrupted.
      */
     int run(final long token, final CompletableFuture<?> stop) throws InterruptedException {
         final Process process = start(token);

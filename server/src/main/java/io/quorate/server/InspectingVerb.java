@@ -26,7 +26,7 @@ abstract class InspectingVerb extends ClientVerb {
         return TIMEOUT;
     }
 
-    /** Asks the members and shards that were named. */
+    /** Sends {@code question} to the members and shards that the command line selects. */
     final <T> ParallelMemberQuery<T> ask(final ClusterAccess cluster,
             final Function<QuorateClient, CompletableFuture<T>> question) {
         if (shard != null) {

@@ -80,7 +80,7 @@ final class LeaderSearch implements AutoCloseable {
     }
 
     /**
-     * The members as the leader's log has them.
+     * Finds the leader, and returns the membership from its log.
      *
      * @throws IllegalStateException if no leader was found in time; the message says who was asked
      */
@@ -89,8 +89,8 @@ final class LeaderSearch implements AutoCloseable {
     }
 
     /**
-     * The members as the leader knows them or, if none is found soon, as the newest answering log
-     * has them.
+     * Returns the membership from the leader's log. If no leader is found soon, returns the newest
+     * one among the answers.
      */
     MembershipView newestView() {
         return search(Math.min(BRIEF_NS, timeout.toNanos() / 2));
@@ -158,7 +158,10 @@ final class LeaderSearch implements AutoCloseable {
         return List.copyOf(byId.values());
     }
 
-    /** The members of that view, each where it has answered, or else where the file or log says. */
+    /**
+     * Returns the members of {@code view}, each with the address at which it answered, or else the
+     * one from the file or log.
+     */
     List<Peer> addresses(final MembershipView view) {
         final Map<Integer, Peer> byId = new TreeMap<>();
         answering().forEach(peer -> byId.put(peer.id(), peer));

@@ -27,7 +27,7 @@ final class LeadershipTransfers {
     }
 
     /**
-     * Prints what was done.
+     * Transfers the leadership of the cluster or of all its shards, and prints the results.
      *
      * @throws IllegalStateException if something was not; the message says why
      */
@@ -57,7 +57,10 @@ final class LeadershipTransfers {
         }
     }
 
-    /** Leaves out which leader has refused, so that equal refusals of shards read alike. */
+    /**
+     * Waits for a call. Removes the leader's name from a refusal, so that equal refusals of
+     * different shards have the same text.
+     */
     private static <T> T await(final CompletableFuture<T> call) {
         try {
             return call.join();
@@ -83,8 +86,8 @@ final class LeadershipTransfers {
     }
 
     /**
-     * Whether no member answers, or the one that is to lead does not. Each further attempt would
-     * take a timeout, and a shard takes no commands during its attempt.
+     * Whether further attempts are pointless, as no member answers or the intended leader does not.
+     * Each attempt would last a timeout, during which its shard accepts no commands.
      */
     private boolean isHopeless(final String refusal) {
         if (!refusal.startsWith(Outcome.REFUSED + ":")) {

@@ -64,7 +64,10 @@ public final class Main {
         return new CommandLine(new Main());
     }
 
-    /** Writes {@code status FILE ...} as {@code client FILE status ...}; {@code members} too. */
+    /**
+     * Expands {@code status FILE ...} to {@code client FILE status ...}, and {@code members}
+     * likewise.
+     */
     private static String[] inFull(final String... arguments) {
         if (!SHORT_FORMS.contains(arguments[0])) {
             return arguments;

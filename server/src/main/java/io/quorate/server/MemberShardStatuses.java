@@ -118,7 +118,10 @@ record MemberShardStatuses(Peer member, List<MemberStatus> shards, String proble
         return shards.get(0) == null ? Map.of() : ofAddresses(client);
     }
 
-    /** A clone leaves the cluster green. All shards share their addresses, so one is asked. */
+    /**
+     * Returns shard 0's explanation if it reports an address problem, such as a cloned member,
+     * which leaves the health green. All shards share their addresses, so one is enough.
+     */
     private static Map<Integer, Explanation> ofAddresses(final ShardedClient client) {
         final Explanation why = client.shard(0).explain().exceptionally(silence -> null).join();
         return why != null && why.findings().stream()
@@ -126,7 +129,10 @@ record MemberShardStatuses(Peer member, List<MemberStatus> shards, String proble
                         ? Map.of(0, why) : Map.of();
     }
 
-    /** Looks the host up within the timeout. The JVM keeps the answer for the transport. */
+    /**
+     * Whether the member's host name resolves within {@code timeout}. The JVM caches the answer for
+     * the transport.
+     */
     private static boolean isResolved(final Peer member, final Duration timeout,
             final NameService names) {
         final String host =

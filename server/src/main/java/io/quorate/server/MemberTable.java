@@ -36,17 +36,23 @@ final class MemberTable {
             status.version().isEmpty() ? "-" : status.version()};
     }
 
-    /** The keys of a member's store; a dash if it does not tell. */
+    /** Returns the number of keys in a member's store; a dash if the member does not report it. */
     static Object keysOf(final MemberStatus status) {
         return status.state().limitBytes() == 0 ? "-" : status.state().items();
     }
 
-    /** The bytes of a member's store, which max-state limits; a dash if it does not tell. */
+    /**
+     * Returns the bytes in a member's store, which max-state limits; a dash if the member does not
+     * report them.
+     */
     static Object bytesOf(final MemberStatus status) {
         return status.state().limitBytes() == 0 ? "-" : status.state().bytes();
     }
 
-    /** The role in elections of a voter; of any other member, what it is in the configuration. */
+    /**
+     * Returns the role to print: a voter's Raft role, or any other member's role in the
+     * configuration.
+     */
     private static String roleOf(final MemberStatus status) {
         return status.role() != Role.FOLLOWER || status.memberRole() == MemberRole.VOTER
                 ? words(status.role())

@@ -23,7 +23,8 @@ final class MembershipChangeRetries {
     @FunctionalInterface
     interface Sender {
         /**
-         * Returns when the change is done, or at once if the function gives null.
+         * Sends the change that {@code change} computes, and waits until it is done. Returns at
+         * once if that change is null.
          *
          * @throws IllegalStateException if it is not done; the message begins with the outcome
          */
@@ -41,7 +42,7 @@ final class MembershipChangeRetries {
     }
 
     /**
-     * Returns when the members are as wanted.
+     * Sends the change, with retries, until the membership is as wanted.
      *
      * @param timeout no attempt begins after it
      * @return false if they were so before

@@ -36,7 +36,9 @@ final class NodeLog extends Handler {
         this.zone = zone;
     }
 
-    /** Takes the lines of the libraries, unless a logging configuration says where they go. */
+    /**
+     * Routes the libraries' log records to this log, unless a logging configuration file is set.
+     */
     void takeLibraries() {
         if (System.getProperty("java.util.logging.config.file") == null) {
             LIBRARIES.setUseParentHandlers(false);

@@ -14,7 +14,7 @@ final class NotDoneException extends IllegalStateException {
         this.failure = failure;
     }
 
-    /** The failure of a call. */
+    /** Creates the exception for a client call that failed with {@code refusal}. */
     static NotDoneException of(final ClientException refusal) {
         return new NotDoneException(switch (refusal.outcome()) {
             case NOT_LEADER -> Failure.NO_LEADER;

@@ -39,12 +39,15 @@ final class Output {
         }
     }
 
-    /** Sets a field of the answer for machines; {@link Json} tells what a value may be. */
+    /** Sets a field of the JSON answer; {@link Json} lists the allowed values. */
     void set(final String name, final Object value) {
         answer.with(name, value);
     }
 
-    /** Appends to a list of the answer for machines. Set it to an empty one first if it may be. */
+    /**
+     * Appends to a list in the JSON answer. If the list may stay empty, set the field to an empty
+     * list first.
+     */
     void add(final String name, final Object element) {
         if (isJson) {
             final List<Object> list = lists.computeIfAbsent(name, absent -> new ArrayList<>());
@@ -59,7 +62,7 @@ final class Output {
         out.flush();
     }
 
-    /** Whether standard output takes nothing more, as when the reader of its pipe has ended. */
+    /** Whether writing to standard output has failed, as when the reader of its pipe has ended. */
     boolean isBroken() {
         return out.checkError();
     }
@@ -71,7 +74,7 @@ final class Output {
         err.flush();
     }
 
-    /** Ends the answer of a verb that was done. */
+    /** Ends the output of a verb that has succeeded. */
     void endAsDone() {
         end(new Json().with("ok", true));
     }

@@ -78,7 +78,10 @@ final class ParallelMemberQuery<T> {
         }
     }
 
-    /** The failure of a verb that needs an answer of the members with those ids. */
+    /**
+     * Creates the failure of a verb that needed an answer from the members {@code ids} and got
+     * none.
+     */
     static NotDoneException silenceOf(final Collection<Integer> ids) {
         return new NotDoneException(Failure.MEMBER_DOWN, "no answer from "
                 + ids.stream().map(id -> "member " + id).collect(Collectors.joining(", "))

@@ -11,7 +11,7 @@ final class PublicSettings {
     private PublicSettings() {
     }
 
-    /** A line for each setting of a file that was accepted before. */
+    /** Returns a line for each setting of an already validated file, with secrets hidden. */
     static String of(final Path file) {
         final StringBuilder lines = new StringBuilder();
         ConfigFileReader.lines(file).forEach(line -> lines.append(line.key()).append(" = ")

@@ -83,7 +83,10 @@ public final class RecoverCommand extends Verb {
         }
     }
 
-    /** Which survivor has the longest log is another question for each shard. */
+    /**
+     * Returns the shards to recover. A new member list for a sharded cluster needs
+     * {@code --shards}, as the survivor with the longest log may differ by shard.
+     */
     private Collection<Integer> shardsOf(final NodeConfig config) {
         if (shards.isEmpty() && config.shards() > 1 && !members.isEmpty()) {
             throw new BadInputException("this cluster has " + config.shards() + " shards, and for"

@@ -65,7 +65,7 @@ public final class RemoteCluster {
         return config.wire().transport();
     }
 
-    /** How many shards its keys are spread over; 1 for a cluster without shards. */
+    /** Returns the number of shards; 1 for an unsharded cluster. */
     public int shards() {
         return config.shards();
     }
@@ -76,8 +76,9 @@ public final class RemoteCluster {
     }
 
     /**
-     * A client of one shard, from 0; its members must be named still. The clients of several shards
-     * would need links of their own, so such a client waits for answers only.
+     * Returns a client builder for {@code shard}, counted from 0, still without members. With
+     * several shards each client would need its own links to the members, so the clients use none
+     * and only wait for answers.
      */
     ClientBuilder client(final int shard) {
         return ShardConfig.client(config, shard)
@@ -112,7 +113,7 @@ public final class RemoteCluster {
     }
 
     /**
-     * Connects such a client to those members.
+     * Adds {@code members} to the builder {@code client}, and connects it.
      *
      * @throws BadInputException if that can't be; the message says why
      */

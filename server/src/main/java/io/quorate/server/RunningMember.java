@@ -13,18 +13,18 @@ interface RunningMember extends AutoCloseable {
     /** Runs a cycle of a member that has no thread of its own. */
     int doWork();
 
-    /** Its only group, or one for each shard. */
+    /** Returns the member's Raft groups: one, or one for each shard. */
     List<RaftNode> groups();
 
     boolean isRunning();
 
-    /** Whether it follows a leader; with shards, whether each of them has a leader. */
+    /** Whether the member follows a leader; with shards, whether each shard has a leader. */
     boolean isFollowing();
 
     /** The member's role in its cluster, in words. */
     String role();
 
-    /** Why it stopped; null while it runs, or after a clean stop. */
+    /** Returns why the member stopped; null while it runs, or after a clean stop. */
     Throwable failure();
 
     @Override

@@ -16,7 +16,9 @@ final class SecurityNotes {
     private SecurityNotes() {
     }
 
-    /** The lines; none while no member has keys. */
+    /**
+     * Returns the lines about security that {@code status} prints; none while no member has keys.
+     */
     static List<String> of(final List<MemberShardStatuses> answers) {
         final List<MemberShardStatuses> told =
                 answers.stream().filter(answer -> answer.security() != null).toList();
@@ -75,7 +77,9 @@ final class SecurityNotes {
                         : Optional.empty();
     }
 
-    /** Whether each member has answered, and all its connections have keys. */
+    /**
+     * Whether keys could be required: each member has answered, and all its connections have keys.
+     */
     static boolean couldRequire(final List<MemberShardStatuses> answers) {
         return all(answers,
                 security -> security.hasAllMembersSealed() && security.clearTextCount() == 0);

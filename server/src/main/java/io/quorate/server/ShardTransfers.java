@@ -30,7 +30,7 @@ final class ShardTransfers {
     }
 
     /**
-     * Prints a line for each shard as it is done.
+     * Transfers the leadership of each shard in turn, and prints a line as each is done.
      *
      * @throws IllegalStateException at the end, if some were not done, with a line for each reason
      */

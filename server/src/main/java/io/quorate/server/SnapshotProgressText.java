@@ -16,8 +16,8 @@ final class SnapshotProgressText {
     }
 
     /**
-     * A clause to follow the member's role, which changes with each tenth; empty if there is
-     * nothing to say.
+     * Returns the snapshot progress as a clause to print after the member's role. It changes in
+     * steps of a tenth, and is empty if there is nothing to report.
      *
      * @param groups the counters of its only group, or of each shard
      */
@@ -32,7 +32,9 @@ final class SnapshotProgressText {
                 : "; " + words(length, received, restored, STEP_PERCENT);
     }
 
-    /** What a member does whose shards tell that; empty if it loads no snapshot. */
+    /**
+     * Describes a member's progress in loading the snapshots of its shards; empty if it loads none.
+     */
     static Optional<String> words(final List<Loading> shards) {
         final long length = shards.stream().mapToLong(Loading::bytes).sum();
         return length == 0 ? Optional.empty() : Optional.of(words(length,

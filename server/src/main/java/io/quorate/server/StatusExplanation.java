@@ -11,7 +11,10 @@ final class StatusExplanation {
     private StatusExplanation() {
     }
 
-    /** Prints nothing if all members that answer see everything green, and no clone. */
+    /**
+     * Prints one member's explanation of the first shard with findings. Prints nothing if all
+     * answering members report green health and no cloned member.
+     */
     static void print(final List<MemberShardStatuses> answers, final int shards, final Output out) {
         IntStream.range(0, shards)
                 .filter(shard -> answers.stream().anyMatch(answer -> explains(answer, shard)))
@@ -25,7 +28,9 @@ final class StatusExplanation {
         return answer.why().containsKey(shard) && !answer.why().get(shard).findings().isEmpty();
     }
 
-    /** The answer of the leader; without one, that of the member with the longest log. */
+    /**
+     * Returns the leader's explanation of a shard, or else that of the member with the longest log.
+     */
     private static Explanation best(final List<MemberShardStatuses> answers, final int shard) {
         return answers.stream().filter(answer -> explains(answer, shard))
                 .max(Comparator.comparingLong(answer -> answer.of(shard).role() == Role.LEADER

@@ -36,7 +36,8 @@ final class TransferRetries {
     }
 
     /**
-     * Returns when the member leads; else throws what the last attempt has thrown.
+     * Attempts the transfer, with retries, until the member leads; else throws the last attempt's
+     * exception.
      *
      * @return false if it did so before
      */

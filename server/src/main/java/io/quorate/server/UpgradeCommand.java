@@ -41,7 +41,9 @@ final class UpgradeCommand extends ClientVerb {
         }
     }
 
-    /** What {@code status} says of old builds and of an upgrade that is still to be made. */
+    /**
+     * Returns the advice of {@code status} on old builds and on a pending upgrade, if there is any.
+     */
     static Optional<String> advice(final int shards, final List<MemberShardStatuses> answers) {
         final String old = answers.stream()
                 .filter(answer -> answer.shards().stream().filter(Objects::nonNull)
@@ -56,7 +58,10 @@ final class UpgradeCommand extends ClientVerb {
                 + " \"quorate client FILE upgrade\" ends that").filter(advice -> isDue);
     }
 
-    /** A leader that has committed nothing yet does not tell. */
+    /**
+     * Whether the member leads and reports that the cluster is not upgraded. False for a leader
+     * that has committed nothing yet.
+     */
     private static boolean leadsWithoutUpgrade(final MemberStatus status) {
         return status != null && status.leaderId() == status.id()
                 && status.positions().commit() > 0

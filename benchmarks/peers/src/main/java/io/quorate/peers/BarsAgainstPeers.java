@@ -45,7 +45,7 @@ final class BarsAgainstPeers {
         this.failovers = failovers;
     }
 
-    /** The bars that have a figure of Quorate and of another system. */
+    /** Returns the performance goals for which both Quorate and another system were measured. */
     List<PerformanceBar> held() {
         bars.clear();
         for (final PeerKind.Way way : List.of(PeerKind.Way.NETWORK, PeerKind.Way.IN_PROCESS)) {

@@ -50,7 +50,7 @@ final class CommitFigures {
                 .orElseThrow();
     }
 
-    /** The figures of each fork for a cell; none if the layout failed in any fork. */
+    /** Returns each fork's measurement of a cell; none if the layout failed in any fork. */
     List<CommitMeasurement> of(final Cell cell) {
         final List<ForkResult> forks = results.getOrDefault(cell.kind(), List.of());
         return forks.stream().anyMatch(fork -> !fork.commitError(cell.layout()).isEmpty())
@@ -62,7 +62,7 @@ final class CommitFigures {
                         .toList();
     }
 
-    /** A figure of the peer in its fastest layout, if there is one. */
+    /** Returns one metric of a system in its fastest layout; empty if it was not measured. */
     Optional<ForkFigure> figure(final PeerKind kind, final int payload, final int window,
             final ToDoubleFunction<CommitMeasurement> figure) {
         final List<CommitMeasurement> forks = of(fastest(kind, payload, window));
@@ -71,13 +71,13 @@ final class CommitFigures {
                         forks.stream().map(figure::applyAsDouble).toList()));
     }
 
-    /** The median over some forks, of which there must be one. */
+    /** Returns the median of a metric over the forks; {@code forks} must not be empty. */
     static double median(final List<CommitMeasurement> forks,
             final ToDoubleFunction<CommitMeasurement> figure) {
         return Quantiles.of(forks.stream().mapToDouble(figure).toArray()).exact(0.5);
     }
 
-    /** Why figures of that peer are missing, each reason once. */
+    /** Returns the distinct errors that explain a system's missing results. */
     List<String> errors(final PeerKind kind) {
         return kind.layouts().stream()
                 .flatMap(layout -> results.get(kind).stream().map(fork -> fork.commitError(layout))

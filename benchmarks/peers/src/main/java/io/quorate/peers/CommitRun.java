@@ -44,7 +44,7 @@ final class CommitRun {
         warmUp = new WarmUp(peer, Math.max(plan.warmUpNs(), kind.warmUpNs()));
     }
 
-    /** Warms up and measures; nothing is outstanding afterwards. */
+    /** Warms up and measures one payload and window; no command is outstanding afterwards. */
     CommitMeasurement measure(final int payload, final int window) {
         final ClosedLoop loop = new ClosedLoop(new PeerTarget(peer), window, payload);
         if (answered > 0) {
@@ -104,12 +104,12 @@ final class CommitRun {
         loop.endInterval();
     }
 
-    /** Answers that are only counted tell nothing of a single command. */
+    /** Returns a latency percentile; NaN for a peer whose answers are only counted. */
     private double percentile(final Histogram latency, final double percentile) {
         return peer.isOrdered() ? latency.getValueAtPercentile(percentile) : Double.NaN;
     }
 
-    /** Processor time that a node takes while it has no load, as a share of one processor. */
+    /** Measures the processor time of an idle node, as a share of one processor. */
     double idleShare() {
         final WarmUp afterLoad = new WarmUp(peer, REST_NS);
         while (!afterLoad.isOver()) {
@@ -122,7 +122,7 @@ final class CommitRun {
                 / Peer.NODES;
     }
 
-    /** Which share of the processors other work took during the last measurement. */
+    /** Returns the share of the processors that other work used in the last measurement. */
     double othersShare() {
         return othersShare;
     }
@@ -150,7 +150,7 @@ final class CommitRun {
     }
 
     /**
-     * Requires that the leader applied what was answered, and nothing else.
+     * Checks that the leader applied exactly the commands that were answered.
      *
      * @throws SafetyViolation if it did not
      */

@@ -15,17 +15,17 @@ record ComparisonContender(List<PeerKind> kinds, ForkPlan plan, int forks, Exter
         kinds = List.copyOf(kinds);
     }
 
-    /** The contenders that can be measured on this machine with this durability. */
+    /** Returns the systems that can be measured on this machine with the plan's durability. */
     List<PeerKind> able() {
         return kinds.stream().filter(kind -> kind.hindrance(plan.durability()).isEmpty()).toList();
     }
 
-    /** About how long all of it takes. */
+    /** Estimates how many seconds the whole comparison takes. */
     int seconds() {
         return forks * able().stream().mapToInt(plan::seconds).sum();
     }
 
-    /** Describes this contender in one line of progress. */
+    /** Describes this comparison in one line, for the progress output. */
     String describe() {
         return "Three nodes of each of " + able().size() + " peers on this machine, "
                 + plan.durability().label() + ", commands of "

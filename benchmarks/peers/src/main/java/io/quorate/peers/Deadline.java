@@ -17,7 +17,7 @@ public final class Deadline {
     }
 
     /**
-     * Returns once something holds.
+     * Waits until {@code condition} holds; throws on timeout, naming {@code what}.
      *
      * @param what names it, for the exception
      * @throws IllegalStateException if it does not within {@value #SECONDS} seconds

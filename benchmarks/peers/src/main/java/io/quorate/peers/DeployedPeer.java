@@ -29,8 +29,8 @@ public abstract class DeployedPeer<N extends ProcessNode> extends EmbeddedPeer<N
     }
 
     /**
-     * Starts a node again. Nodes are missing until it has applied what the leader has by now, and
-     * its JVM has warmed up after that.
+     * Restarts a node. The cluster is incomplete until the node has applied what the leader has
+     * applied by now, and its JVM has then warmed up.
      */
     @Override
     public final void restart(final int node) {

@@ -62,7 +62,7 @@ public abstract class EmbeddedPeer<N extends PeerNode> implements Peer {
         return leader() < 0 ? 0 : nodes.get(leader).applied();
     }
 
-    /** Ends the nodes that live. */
+    /** Kills all running nodes. */
     @Override
     public void close() {
         nodes.stream().filter(PeerNode::isAlive).forEach(PeerNode::kill);

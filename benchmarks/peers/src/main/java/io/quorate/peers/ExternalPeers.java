@@ -108,12 +108,12 @@ final class ExternalPeers {
                         .collect(Collectors.joining());
     }
 
-    /** Flags that tell a fork of the programs. */
+    /** Returns the JVM flags that pass the external programs to a fork. */
     List<String> flags() {
         return programs.stream().map(program -> "-D" + PROGRAM + program).toList();
     }
 
-    /** In a fork: the peer of that name, from its class path and properties. */
+    /** Finds the named peer in this fork's system properties or on its class path. */
     static PeerKind ofThisJvm(final String name) {
         final String command = System.getProperty(PROGRAM + name);
         if (command != null) {

@@ -53,8 +53,8 @@ final class FailoverRun {
     }
 
     /**
-     * Runs for at least that long, until all nodes take part, a leader is known and commands are
-     * answered.
+     * Runs the load for at least {@code forNs}, and until all nodes take part, a leader is known
+     * and commands are answered.
      */
     private void steady(final long forNs) {
         final long startNs = System.nanoTime();
@@ -65,7 +65,10 @@ final class FailoverRun {
         awaitAnswer(sent, "a command while nothing was amiss");
     }
 
-    /** Waits until a new leader answers a command from that number on; returns the time. */
+    /**
+     * Waits until a new leader answers a command numbered {@code from} or higher; returns the
+     * {@code System.nanoTime} of the answer.
+     */
     private long awaitSuccessor(final int victim, final long from) {
         long number = from;
         long answeredNs;

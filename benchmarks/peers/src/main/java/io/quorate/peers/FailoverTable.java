@@ -54,8 +54,8 @@ final class FailoverTable {
     }
 
     /**
-     * The median of a system's failover times in nanoseconds, if there are enough, and the mean of
-     * each fork.
+     * Returns a system's median failover time in nanoseconds, with the mean of each fork; empty if
+     * there are too few failovers.
      */
     Optional<ForkFigure> figure(final PeerKind kind, final TimingChoice setting) {
         final double[] ns = failoversNs(kind, setting);
@@ -77,7 +77,7 @@ final class FailoverTable {
                         .mapToDouble(Long::doubleValue).toArray();
     }
 
-    /** Why there are no figures of that peer, each reason once. */
+    /** Returns the distinct errors that explain a system's missing failover times. */
     List<String> errors(final PeerKind kind) {
         return Stream.of(TimingChoice.values()).flatMap(setting -> results.get(kind).stream()
                 .map(fork -> fork.failoverError(setting)).filter(error -> !error.isEmpty())

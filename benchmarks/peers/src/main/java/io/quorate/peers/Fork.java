@@ -64,7 +64,10 @@ final class Fork {
                 .orElseGet(() -> ExternalPeers.ofThisJvm(name));
     }
 
-    /** Runs a measurement. If it fails, reports the failure, so that the next one can run. */
+    /**
+     * Runs a measurement and returns 0. On failure, reports the error and returns 1, so that the
+     * next measurement can run.
+     */
     private int guarded(final String what, final Runnable measurement) {
         try {
             measurement.run();

@@ -15,12 +15,15 @@ record ForkFigure(double median, List<Double> forks) {
         return forks.stream().mapToDouble(Double::doubleValue).toArray();
     }
 
-    /** Holds the figure itself against a bound. */
+    /** Compares this figure with {@code bound}, a lower limit if {@code isAtLeast}. */
     PerformanceBar bar(final String what, final boolean isAtLeast, final double bound) {
         return PerformanceBar.of(what, isAtLeast, bound, median, ForkEstimate.of(byFork()));
     }
 
-    /** Holds its ratio to another peer's figure, whose forks ran in turns with these. */
+    /**
+     * Compares the ratio of this figure to {@code other} with {@code bound}. The forks of the two
+     * peers ran alternately.
+     */
     PerformanceBar bar(final String what, final boolean isAtLeast, final double bound,
             final ForkFigure other) {
         return PerformanceBar.of(what, isAtLeast, bound, median / other.median,

@@ -57,8 +57,8 @@ record ForkPlan(Durability durability, List<Integer> payloads, List<Integer> win
     }
 
     /**
-     * The lengths of commands that each cluster of a fork is measured with. Processes take long to
-     * start and to compile, so one cluster of them serves all lengths.
+     * Returns the command lengths to measure on each cluster of a fork. Processes are slow to start
+     * and to compile, so one cluster of processes serves all lengths.
      */
     List<List<Integer>> payloadsByCluster(final PeerKind kind) {
         return kind.equals(PeerKind.QUORATE_DEPLOYED)
@@ -77,7 +77,7 @@ record ForkPlan(Durability durability, List<Integer> payloads, List<Integer> win
                 : SETTINGS * (START_SECONDS + trials * (TRIAL_SECONDS + kind.warmUpNs() / 1e9))));
     }
 
-    /** Steps that a fork of that peer tells of. */
+    /** Returns how many progress steps a fork of the given system reports. */
     int steps(final PeerKind kind) {
         return payloads.size() * kind.layouts().size() * windows.size() + SETTINGS * trials;
     }

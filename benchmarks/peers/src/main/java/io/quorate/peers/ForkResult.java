@@ -29,12 +29,12 @@ final class ForkResult {
         return result;
     }
 
-    /** All lines that have a figure. */
+    /** Returns the lines of the fork's output that report results. */
     List<String> told() {
         return told;
     }
 
-    /** Which share of the processors other work took, in each measurement of commits. */
+    /** Returns the share of the processors that other work used in each commit measurement. */
     List<Double> othersShares() {
         return othersShares;
     }
@@ -111,12 +111,12 @@ final class ForkResult {
         return failoversNs.getOrDefault(setting, List.of());
     }
 
-    /** Why there are no commits in that layout; empty if there are. */
+    /** Returns why a layout has no commit results; empty if there was no error. */
     String commitError(final String layout) {
         return commitErrors.getOrDefault(layout, deathError);
     }
 
-    /** Why there are no failovers; empty if there are. */
+    /** Returns why a setting has no failover results; empty if there was no error. */
     String failoverError(final TimingChoice setting) {
         return failoverErrors.getOrDefault(setting, "");
     }

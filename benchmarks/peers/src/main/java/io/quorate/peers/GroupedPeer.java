@@ -42,7 +42,7 @@ public abstract class GroupedPeer implements Peer {
         return applied;
     }
 
-    /** Groups answer independently of each other. */
+    /** Returns false, as the groups answer independently of each other. */
     @Override
     public final boolean isOrdered() {
         return false;
@@ -53,7 +53,7 @@ public abstract class GroupedPeer implements Peer {
         return group % NODES;
     }
 
-    /** Names no node, as each group has its own leader. */
+    /** Returns -1, as each group has its own leader. */
     @Override
     public final int leader() {
         return -1;

@@ -29,7 +29,7 @@ public final class Inbox {
     private LongConsumer onAnswer;
     private volatile Thread sleeper;
 
-    /** Any thread: a command was answered. */
+    /** Queues the number of an answered command. Any thread may call this. */
     public void put(final long number) {
         final UnsafeBuffer letter = letters.get();
         letter.putLong(0, number);

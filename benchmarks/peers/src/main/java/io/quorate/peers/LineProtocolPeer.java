@@ -74,7 +74,7 @@ final class LineProtocolPeer implements Peer {
         }
     }
 
-    /** Sends an order and returns what follows the word in its reply. */
+    /** Sends a line to the program, and returns its reply without the prefix {@code word}. */
     private String ask(final String line, final String word) {
         write(line);
         flush();

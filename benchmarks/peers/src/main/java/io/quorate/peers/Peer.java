@@ -39,8 +39,8 @@ public interface Peer extends AutoCloseable {
     void restart(int node);
 
     /**
-     * Whether all nodes take part, and none has just been started. One that is a process needs some
-     * time, and the leader must not be killed before.
+     * Returns whether all nodes take part and none has just started. A node in its own process
+     * needs time to start, and the leader must not be killed until then.
      */
     default boolean isComplete() {
         return true;
@@ -52,7 +52,7 @@ public interface Peer extends AutoCloseable {
      */
     long applied();
 
-    /** Whether answers come in the order of the numbers. Otherwise they are only counted. */
+    /** Returns whether answers arrive in command order. Unordered answers are only counted. */
     default boolean isOrdered() {
         return true;
     }
@@ -70,7 +70,7 @@ public interface Peer extends AutoCloseable {
         return 0;
     }
 
-    /** Whether all that it allocates is allocated on the heap of this JVM. */
+    /** Returns whether the system allocates only on the heap of this JVM. */
     default boolean isOfThisJvm() {
         return true;
     }

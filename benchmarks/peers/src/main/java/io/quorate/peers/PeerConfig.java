@@ -37,7 +37,7 @@ public record PeerConfig(Durability durability, int payload, int window, int hea
                 timing.electionTimeoutMs(), true, directory);
     }
 
-    /** Whether an answer waits for the disk. */
+    /** Returns whether commands are synced to disk before they are answered. */
     public boolean isSynced() {
         return durability == Durability.FSYNC;
     }

@@ -161,12 +161,12 @@ public final class PeerKind implements Comparable<PeerKind> {
         return ALL.toArray(new PeerKind[0]);
     }
 
-    /** Its name on the command line and in tables. */
+    /** Returns the system's name on the command line and in tables. */
     public String label() {
         return label;
     }
 
-    /** How commands reach it. */
+    /** Returns how commands reach the system. */
     public Way way() {
         return way;
     }
@@ -178,9 +178,7 @@ public final class PeerKind implements Comparable<PeerKind> {
         return lowest;
     }
 
-    /**
-     * The mode of Quorate that is used in the same way as this system, and so is compared with it.
-     */
+    /** Returns the Quorate mode to compare this system with: the one used in the same way. */
     public PeerKind measure() {
         return switch (way) {
             case NETWORK -> QUORATE;
@@ -189,21 +187,21 @@ public final class PeerKind implements Comparable<PeerKind> {
         };
     }
 
-    /** How long each window, and each node that was restarted, warms up at least: nanoseconds. */
+    /** Returns the minimum warm-up of each window and of each restarted node, in nanoseconds. */
     long warmUpNs() {
         return way == Way.DEPLOYED ? TimeUnit.SECONDS.toNanos(DeployedPeer.WARM_UP_SECONDS) : 0;
     }
 
     /**
-     * The layouts in which it can run: its threads, media drivers and batch sizes. What is fastest
-     * for one outstanding command is not for a thousand, so all are measured. For failovers a peer
-     * runs in the first.
+     * Returns the system's layouts: its arrangements of threads, media drivers and batch sizes. All
+     * are measured, as the fastest for one outstanding command is not the fastest for a thousand.
+     * Failovers use the first layout.
      */
     List<String> layouts() {
         return layouts;
     }
 
-    /** Whether it has several Raft groups. */
+    /** Returns whether the system runs several Raft groups. */
     boolean isOfGroups() {
         return GROUPED.contains(this);
     }
@@ -213,7 +211,7 @@ public final class PeerKind implements Comparable<PeerKind> {
         return layouts.size() > 1;
     }
 
-    /** Starts three nodes of it; returns when one leads and the client is connected. */
+    /** Starts three nodes of the system; returns when one leads and the client is connected. */
     public Peer start(final PeerConfig config) {
         return start(config, layouts.get(0));
     }

@@ -2,7 +2,7 @@ package io.quorate.peers;
 
 /** One node of a system under comparison, across its restarts. One thread calls all methods. */
 public interface PeerNode {
-    /** Whether it was started, and not killed since. */
+    /** Returns whether the node was started and has not been killed since. */
     boolean isAlive();
 
     /** Whether the node considers itself the leader; false while it is down. */

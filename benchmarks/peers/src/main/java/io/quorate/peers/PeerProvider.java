@@ -7,7 +7,7 @@ import io.quorate.port.Durability;
  * through {@link java.util.ServiceLoader}. benchmarks/peers/examples has an example.
  */
 public interface PeerProvider {
-    /** Its name on the command line and in tables: lower-case letters, digits and dashes. */
+    /** Returns the system's name for commands and tables: lower-case letters, digits, dashes. */
     String name();
 
     /** How commands reach the system, which selects the mode of Quorate to compare it with. */
@@ -15,7 +15,7 @@ public interface PeerProvider {
         return PeerKind.Way.NETWORK;
     }
 
-    /** Returns why it cannot be measured with that durability; empty if it can. */
+    /** Returns why the system cannot be measured with {@code durability}; empty if it can. */
     default String hindrance(final Durability durability) {
         return "";
     }

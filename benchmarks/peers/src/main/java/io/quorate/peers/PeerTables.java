@@ -42,7 +42,7 @@ final class PeerTables {
         return figures.cells().findAny().isPresent();
     }
 
-    /** All tables, and the reasons for what is not in them. */
+    /** Formats all tables, followed by the reasons for any missing results. */
     String text() {
         final TextTable bars = PerformanceBar.table(new BarsAgainstPeers(plan, figures, failovers)
                 .held());

@@ -21,8 +21,8 @@ final class PeerTarget implements LoadTarget {
     }
 
     /**
-     * A target for commands that are due by the clock. While none is outstanding it sleeps for
-     * microseconds, where the peer's own wait would be up to a millisecond late for the next.
+     * Creates a target for an open loop. While no command is outstanding, the target sleeps for
+     * microseconds, as the peer's own wait could delay the next command by up to a millisecond.
      */
     static PeerTarget ofOpenLoop(final Peer peer) {
         final PeerTarget target = new PeerTarget(peer);

@@ -116,7 +116,7 @@ final class PeersRun implements AutoCloseable {
         return results;
     }
 
-    /** How many forks ended well before this run was resumed. */
+    /** Returns how many forks had succeeded before this run was resumed. */
     private int ended() {
         final String[] files = folder.path().resolve(FORKS).toFile().list();
         return files == null ? 0 : files.length;
@@ -130,10 +130,7 @@ final class PeersRun implements AutoCloseable {
         }
     }
 
-    /**
-     * Records a fork's result. That of a failed fork is set aside, so that a resumed run repeats
-     * it.
-     */
+    /** Stores a fork's result. A failed fork is set aside, so that a resumed run repeats it. */
     private void keep(final ForkResult result, final Instant start, final Path record) {
         if (result.hasError()) {
             InterruptedRun.setAside(folder.path(), start);

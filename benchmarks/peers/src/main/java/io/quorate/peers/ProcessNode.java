@@ -4,10 +4,10 @@ import io.quorate.benchmarks.process.ChildProcess;
 
 /** A node that is a process of its own. */
 public interface ProcessNode extends PeerNode {
-    /** Its process, across restarts. */
+    /** Returns the node's process, which is the same object across restarts. */
     ChildProcess process();
 
-    /** Throws, with the end of its log, if the process has ended by itself. */
+    /** Returns whether the process runs; throws, with the end of its log, if it ended by itself. */
     @Override
     default boolean isAlive() {
         process().checkFailure();

@@ -39,8 +39,8 @@ final class WarmUp {
     }
 
     /**
-     * Continues the warm-up for another load on the same JVMs, for at least that long. Earlier
-     * quiet seconds count, but the last one must be under the new load.
+     * Continues the warm-up for another load on the same JVMs, for at least {@code leastNs}.
+     * Earlier quiet seconds count, but the last one must be under the new load.
      */
     void resume(final long leastNs) {
         this.leastNs = leastNs;

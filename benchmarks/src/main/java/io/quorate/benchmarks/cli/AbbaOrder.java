@@ -22,7 +22,7 @@ public final class AbbaOrder {
         random = new Random(new SplittableRandom(seed).nextLong());  // mixes small seeds
     }
 
-    /** The sides of the next round, from 0. */
+    /** Returns the sides, numbered from 0, in the order in which they run in the next round. */
     public List<Integer> next() {
         final List<Integer> round = new ArrayList<>();
         if (last == null) {

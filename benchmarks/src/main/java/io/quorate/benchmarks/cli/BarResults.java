@@ -27,7 +27,7 @@ final class BarResults {
             return new Value(count / all, Arrays.stream(forks).map(time -> count / time).toArray());
         }
 
-        /** The sum of two figures; the forks of a run take turns, so that they meet by number. */
+        /** Adds two figures fork by fork; forks with the same number ran in the same round. */
         Value plus(final Value other) {
             return new Value(all + other.all,
                     IntStream.range(0, Math.min(forks.length, other.forks.length))
@@ -41,7 +41,7 @@ final class BarResults {
         this.latencies = latencies;
     }
 
-    /** The bars that this run has all figures for. */
+    /** Evaluates the performance goals for which this run has all figures. */
     List<PerformanceBar> held() {
         return PerformanceBars.ALL.stream().flatMap(this::hold).toList();
     }
@@ -81,7 +81,10 @@ final class BarResults {
         };
     }
 
-    /** The figure of a quantile; it has no interval if the forks have too few observations. */
+    /**
+     * Returns quantile {@code q} of a series; it has no interval if the forks have too few
+     * observations.
+     */
     private static Optional<Value> value(final Optional<Series> of, final double q) {
         return of.map(one -> {
             final double all = one.observations().quantile(q);

@@ -52,7 +52,7 @@ public final class BenchmarkCatalogue {
         return defaults;
     }
 
-    /** A benchmark's parameters, with typed values in place of the defaults. */
+    /** Returns a benchmark's parameters, with command-line values in place of the defaults. */
     public static SortedMap<String, List<String>> params(final BenchmarkListEntry benchmark,
             final Options typed) {
         final SortedMap<String, List<String>> params = defaults(benchmark);
@@ -68,7 +68,7 @@ public final class BenchmarkCatalogue {
         return benchmarks.stream().map(benchmark -> params(benchmark, typed)).toList();
     }
 
-    /** The parameters that all benchmarks have with one and the same value. */
+    /** Returns the parameters that have the same single value in all benchmarks. */
     static SortedMap<String, String> common(final List<SortedMap<String, List<String>>> all) {
         final SortedMap<String, String> common = new TreeMap<>();
         all.get(0).forEach((name, values) -> {
@@ -217,7 +217,8 @@ public final class BenchmarkCatalogue {
     }
 
     /**
-     * The parameters that the benchmark has; a closed loop, for example, has no rate of requests.
+     * Keeps only the parameters that the benchmark has; a closed loop, for example, has no request
+     * rate.
      */
     static Map<String, List<String>> known(final Map<String, List<String>> params,
             final String benchmark) {

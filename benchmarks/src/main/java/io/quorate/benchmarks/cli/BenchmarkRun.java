@@ -137,7 +137,7 @@ public final class BenchmarkRun implements AutoCloseable {
         }
     }
 
-    /** Runs the warm-up forks of {@code -wf} without recording anything of them. */
+    /** Runs the warm-up forks of {@code -wf} without recording them. */
     private static void warmUp(final Options options, final OutputFormat format)
             throws RunnerException {
         final int forks = options.getWarmupForkCount().orElse(0);
@@ -161,7 +161,10 @@ public final class BenchmarkRun implements AutoCloseable {
         }
     }
 
-    /** Does all of {@link #finish} that needs disk space; the folder stays marked as incomplete. */
+    /**
+     * Does the steps of {@link #finish} that need disk space; the folder stays marked as
+     * incomplete.
+     */
     void seal() {
         check();
         folder.seal();

@@ -17,7 +17,7 @@ final class ChartPictures {
     }
 
     /**
-     * A PNG and an SVG of each chart, light and dark.
+     * Writes a PNG and an SVG of each chart, in light and dark, and returns the files.
      *
      * @throws BadInputException if there is no chromium
      */
@@ -71,7 +71,7 @@ final class ChartPictures {
         }
     }
 
-    /** The drawing of a chart in a page, as a document of its own. */
+    /** Extracts a chart from an HTML page as a standalone SVG document. */
     static String svg(final String page, final String chart) throws IOException {
         final int section = page.indexOf("id=\"" + chart + "\"");
         final int begin = page.indexOf("<svg", Math.max(0, section));

@@ -211,7 +211,7 @@ final class CompareCommand extends Verb {
         return runs;
     }
 
-    /** The command line without {@code --resume}, by which an interrupted comparison is found. */
+    /** Returns the command line without {@code --resume}, to look up the interrupted comparison. */
     private List<String> typedAtFirst() {
         return typed().stream().filter(word -> !word.equals(RESUME)).toList();
     }

@@ -24,7 +24,7 @@ record ComparedBuild(String name, Path home, Path jar, Git git) {
     private static final int TOLD_LINES = 15;
     private static final String JAR = "benchmarks/target/benchmarks.jar";
 
-    /** The build that a word names; empty if it names none. */
+    /** Returns the build that a command-line argument names; empty if it names none. */
     static Optional<ComparedBuild> of(final String word) {
         final Path path = Path.of(word);
         if (word.endsWith(".jar") && Files.isRegularFile(path)) {
@@ -59,7 +59,7 @@ record ComparedBuild(String name, Path home, Path jar, Git git) {
         return Optional.of(new ComparedBuild(git.label(), home, home.resolve(JAR), git));
     }
 
-    /** Checks it out if it is a commit, and builds what is missing or older than its sources. */
+    /** Checks out this build if it is a commit, and builds whatever is missing or out of date. */
     void prepare() {
         if (home == null) {
             return;
@@ -102,7 +102,10 @@ record ComparedBuild(String name, Path home, Path jar, Git git) {
         }
     }
 
-    /** The exit code of a command, whose lines are kept; 127 if there is no such program. */
+    /**
+     * Runs a command, adds its output to {@code lines}, and returns its exit code; 127 if there is
+     * no such program.
+     */
     private static int call(final Path directory, final List<String> lines,
             final List<String> command) {
         try {

@@ -39,7 +39,7 @@ record ComparedStages(String benchmark, Map<String, List<String>> typed, Iterati
      */
     record Iterations(Integer trials, Integer warmups, Integer measured, Double warmupSeconds,
             Double seconds) {
-        /** The stage with the typed options in place of its own. */
+        /** Returns a copy of the stage in which command-line options replace the stage's own. */
         JmhStage applyTo(final JmhStage stage, final boolean isOfTrials) {
             if (isOfTrials && trials != null) {
                 return new JmhStage(stage.title(), stage.benchmark(), stage.params(), 1,
@@ -55,7 +55,7 @@ record ComparedStages(String benchmark, Map<String, List<String>> typed, Iterati
     }
 
     /**
-     * The stages of a side, each of one fork.
+     * Returns the stages of one side of the comparison, each with one fork.
      *
      * @throws BadInputException for a parameter that none of the benchmarks has
      */
@@ -108,7 +108,7 @@ record ComparedStages(String benchmark, Map<String, List<String>> typed, Iterati
                 .toList();
     }
 
-    /** Raises the values of a parameter to a minimum; what is no number is refused later. */
+    /** Raises a parameter's values to {@code least}; non-numeric values are refused later. */
     private static void raise(final Map<String, List<String>> params, final String key,
             final int least) {
         params.put(key, params.getOrDefault(key, List.of("0")).stream()

@@ -80,7 +80,10 @@ final class ExperimentCommand extends Verb {
         return ExitCode.OK;
     }
 
-    /** All rounds; every other one runs backwards, so that a drift falls on all cells alike. */
+    /**
+     * Returns the stages of all rounds. Every second round runs in reverse, so that a drift of the
+     * machine affects all cells alike.
+     */
     List<JmhStage> stages() {
         final int rounds = requireNonNullElse(forks, isShort ? 3 : 5);
         if (rounds < 1) {

@@ -45,7 +45,10 @@ record ExperimentGrid(List<Integer> heartbeatsMs, List<Integer> checksMs, int tr
         });
     }
 
-    /** One fork each; throws a {@link BadInputException} if one could not run. */
+    /**
+     * Returns the stages of one round, each with one fork; throws a {@link BadInputException} if a
+     * stage cannot run.
+     */
     List<JmhStage> round() {
         final List<JmhStage> stages = new ArrayList<>();
         for (final int heartbeatMs : heartbeatsMs) {

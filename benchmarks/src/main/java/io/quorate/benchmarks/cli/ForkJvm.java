@@ -46,7 +46,7 @@ final class ForkJvm {
                 typed, Stream.concat(Jmh.flags().stream(), typed.stream()).toList());
     }
 
-    /** The flags of every fork: Quorate's, then those that were typed. */
+    /** Returns the JVM flags of every fork: Quorate's, then those from the command line. */
     List<String> flags() {
         return all;
     }
@@ -65,7 +65,9 @@ final class ForkJvm {
         }
     }
 
-    /** What the JVM says of itself when it has these flags; names as in {@link Environment}. */
+    /**
+     * Starts the JVM with these flags and returns its description, named as in {@link Environment}.
+     */
     Map<String, String> facts() {
         Path file = null;
         try {
@@ -89,7 +91,10 @@ final class ForkJvm {
         }
     }
 
-    /** Flags of the heap, the collector and the compiler; no agent, and nothing that writes. */
+    /**
+     * Returns whether a flag configures the heap, collector or compiler; false for agents and for
+     * flags that write output.
+     */
     private static boolean isSetting(final String flag) {
         return flag.startsWith("-XX:") && !flag.contains("FlightRecord")
                 || flag.startsWith("--") || flag.matches("-X(m[snx]|ss|int|comp|mixed|batch).*");
@@ -124,7 +129,7 @@ final class ForkJvm {
         }
     }
 
-    /** What a JVM prints before it says that it cannot start. */
+    /** Extracts from a JVM's output the reason why it could not start. */
     static String reason(final List<String> lines) {
         final List<String> said = lines.stream().filter(line -> !line.contains("warning"))
                 .map(line -> line.replaceFirst("Error: (Could not|A fatal exc).*", "").strip())

@@ -26,7 +26,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 final class ForkSchedule {
     private final Map<BenchmarkParams, List<BenchmarkResult>> results = new LinkedHashMap<>();
 
-    /** The JMH options of each fork; the typed ones if there are to be no forks. */
+    /** Returns the JMH options of each fork; only {@code typed} if the fork count is 0. */
     static List<Options> of(final Options typed, final Collection<BenchmarkListEntry> chosen) {
         final int rounds = chosen.stream().mapToInt(each -> forks(typed, each)).max().orElse(1);
         if (rounds == 0) {

@@ -54,7 +54,7 @@ final class InterleavedRun {
         stages = sides.stream().map(plan.stages()::of).toList();
     }
 
-    /** Refuses what can't be run, before anything is started. */
+    /** Validates all stages before anything is started, and throws if one cannot run. */
     void check() {
         for (final List<JmhStage> of : stages) {
             for (final JmhStage stage : of) {
@@ -64,13 +64,13 @@ final class InterleavedRun {
         }
     }
 
-    /** How long it should take, in seconds, if the budget does not end it. */
+    /** Estimates how many seconds the run takes, unless its time budget ends it early. */
     int seconds() {
         return plan.forks() * stages.stream().flatMap(List::stream)
                 .mapToInt(JmhStage::allSeconds).sum();
     }
 
-    /** Runs it; returns the folder of each side, in their order. */
+    /** Runs the comparison, and returns the folder of each side, in order. */
     List<Path> run(final ProgressLine progress) {
         final List<BenchmarkRun> sessions = new ArrayList<>();
         try {
@@ -94,7 +94,7 @@ final class InterleavedRun {
         return new BenchmarkRun(folders[side]);
     }
 
-    /** The interrupted runs that the same words began, one of each side; else bad input. */
+    /** Finds each side's interrupted run with this command line; throws if a side has none. */
     List<InterruptedRun> interrupted() {
         final List<InterruptedRun> runs = IntStream.range(0, sides.size()).mapToObj(side ->
                 InterruptedRun.newest(RunRecorder.results(), sides.get(side).name(), commandLine,
@@ -169,7 +169,7 @@ final class InterleavedRun {
         }
     }
 
-    /** Stages still to run, for the line of progress. */
+    /** Returns how many stages are still to run, for the progress line. */
     int allStages() {
         return plan.forks() * stages.stream().mapToInt(List::size).sum()
                 - IntStream.of(ended).sum();

@@ -129,7 +129,8 @@ public final class Jmh {
     }
 
     /**
-     * Options with Quorate's flags, then {@code more}, then those typed as {@code -jvmArgsPrepend}.
+     * Returns options whose JVM flags are Quorate's, then {@code more}, then the user's
+     * {@code -jvmArgsPrepend}.
      */
     static ChainedOptionsBuilder withFlags(final Options typed, final List<String> more) {
         final Collection<String> flags = new ArrayList<>(flags());

@@ -37,7 +37,7 @@ public record JmhStage(String title, String benchmark, Map<String, List<String>>
         return combinations() * forks * (warmups + iterations);
     }
 
-    /** The expected time. */
+    /** Estimates how many seconds this stage takes. */
     public int allSeconds() {
         return (int) Math.ceil(combinations() * forks
                 * (START_SECONDS + warmups * warmupSeconds + iterations * seconds));
@@ -47,7 +47,7 @@ public record JmhStage(String title, String benchmark, Map<String, List<String>>
         return params.values().stream().mapToInt(List::size).reduce(1, (a, b) -> a * b);
     }
 
-    /** The benchmarks that it runs. */
+    /** Returns the benchmarks that this stage runs. */
     Set<BenchmarkListEntry> chosen() {
         return BenchmarkCatalogue.matching(List.of(benchmark), List.of());
     }

@@ -116,7 +116,7 @@ final class PerformanceBars {
                 List.of(sync, commit(storage, CACHED, 1, Statistic.P50)), false, 1.5);
     }
 
-    /** The bars that compare Chronicle's log with the mapped one. */
+    /** Returns the performance goals that compare Chronicle's log with the mapped log. */
     private static List<Rule> storage() {
         return List.of(
                 ofChronicle("append, a batch of 128", APPEND, Map.of("batch", "128"), 1.25),
@@ -135,7 +135,7 @@ final class PerformanceBars {
                 part(title, MAPPED, params), bound);
     }
 
-    /** The return of a member, and long logs. */
+    /** Returns the performance goals for a member that rejoins, and for long logs. */
     private static List<Rule> returns() {
         return List.of(
                 opening("10^7 entries opened, mapped log, seconds", "afterClose", MAPPED),

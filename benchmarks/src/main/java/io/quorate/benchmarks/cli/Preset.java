@@ -143,7 +143,7 @@ public record Preset(String name, SortedMap<String, List<String>> params) {
         }
     }
 
-    /** The values, for commands that take one value for each parameter. */
+    /** Returns the single value of each parameter; throws if a parameter has several. */
     public SortedMap<String, String> single() {
         final SortedMap<String, String> single = new TreeMap<>();
         params.forEach((key, values) -> {

@@ -68,7 +68,7 @@ final class PublishCommand extends Verb {
         return ExitCode.OK;
     }
 
-    /** Each page that has figures, as the recorded runs would have it. */
+    /** Returns the text of each page with figures, generated from the recorded runs. */
     static SortedMap<Path, String> pages(final Path home) throws IOException {
         final List<RunSummary> newestFirst = new ArrayList<>();
         try (Stream<Path> runs = Files.list(home.resolve(RECORDED))) {
@@ -90,7 +90,7 @@ final class PublishCommand extends Verb {
         pages.put(page, withFigures(page, Files.readString(page), figures));
     }
 
-    /** The text of a page with other figures between the marks. */
+    /** Returns {@code text} with the part between the two markers replaced by {@code figures}. */
     static String withFigures(final Path page, final String text, final String figures) {
         final int begin = text.indexOf(BEGIN);
         final int end = text.indexOf(END);

@@ -114,7 +114,7 @@ public final class Quorate {
         }
     }
 
-    /** {@code tune} with a grid is {@code sweep}; all else is meant as it was typed. */
+    /** Replaces {@code tune} by {@code sweep} if the arguments contain a grid. */
     static String[] meant(final String... typed) {
         final String[] words = typed.clone();
         if (Stream.of(words).anyMatch(SweepGrid::isAxis) && words[0].equals("tune")) {
@@ -123,7 +123,7 @@ public final class Quorate {
         return words;
     }
 
-    /** Refuses a plain word that is no verb and in no benchmark's name, and names the nearest. */
+    /** Refuses a plain word that matches no command or benchmark, and suggests the nearest. */
     private static void refuseUnknown(final String word) {
         if (word.matches("\\w[\\w-]*") && BenchmarkCatalogue.matching(List.of(word), List.of())
                 .isEmpty()) {
@@ -141,7 +141,10 @@ public final class Quorate {
         return verb.getAnnotation(Command.class).name();
     }
 
-    /** The commands that may be meant: loading one takes time. */
+    /**
+     * Builds the parser with only the commands that {@code isAskedFor} accepts, as loading a
+     * command takes time.
+     */
     CommandLine commands(final Predicate<String> isAskedFor) {
         final CommandLine commands = new CommandLine(this);
         for (final Class<? extends Verb> verb : VERBS) {
@@ -154,7 +157,10 @@ public final class Quorate {
         return commands.setUsageHelpWidth(CommandRunner.HELP_WIDTH);
     }
 
-    /** Takes unreadable results for bad input, and leaves out a cause that JMH says twice. */
+    /**
+     * Converts an error about unreadable results into bad input, and drops a JMH cause that would
+     * be printed twice.
+     */
     private static Throwable explain(final Throwable failure) {
         return failure instanceof ResultsException
                 ? new BadInputException(failure.getMessage(), failure)

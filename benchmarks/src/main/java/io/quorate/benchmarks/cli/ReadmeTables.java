@@ -19,7 +19,7 @@ final class ReadmeTables {
     private ReadmeTables() {
     }
 
-    /** The table, each row out of the first of these runs that has it. */
+    /** Formats the table, taking each row from the first of {@code runs} that has it. */
     static String of(final List<RunSummary> runs) {
         final TextTable table = new TextTable().left("").right("Quorate").right("Aeron Cluster");
         for (final Row row : rows()) {

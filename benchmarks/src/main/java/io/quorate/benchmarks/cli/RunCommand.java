@@ -163,7 +163,9 @@ final class RunCommand extends Verb {
                 + " \"quorate doctor\" lists what works"));
     }
 
-    /** Whether commits and the floor are selected, without any parameters. */
+    /**
+     * Returns whether the arguments select the commit and floor benchmarks, and set no parameters.
+     */
     static boolean isForBars(final List<String> arguments) {
         final CommandLineOptions typed = Jmh.parse(arguments.toArray(String[]::new));
         return !typed.getIncludes().isEmpty() && paramNames(arguments).isEmpty()
@@ -173,8 +175,8 @@ final class RunCommand extends Verb {
     }
 
     /**
-     * The preset's values as {@code -p} options, without parameters that were typed or that no
-     * selected benchmark has.
+     * Converts a preset to {@code -p} options. Omits parameters that are on the command line, or
+     * that no selected benchmark has.
      */
     private List<String> configured(final Preset preset) {
         final CommandLineOptions typed = Jmh.parse(arguments.toArray(String[]::new));
@@ -192,8 +194,9 @@ final class RunCommand extends Verb {
     }
 
     /**
-     * Election timeouts for heartbeats that are too slow for the default ones, unless a timeout was
-     * typed. All heartbeats get the same, so that they alone differ.
+     * Returns {@code -p} options for longer election timeouts if a heartbeat is too slow for the
+     * defaults and the user gave no timeout. All heartbeats get the same timeouts, so that only the
+     * heartbeat varies.
      */
     static List<String> timeoutsThatFit(final List<String> words) {
         final CommandLineOptions typed = Jmh.parse(words.toArray(String[]::new));

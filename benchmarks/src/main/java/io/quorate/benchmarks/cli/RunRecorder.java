@@ -31,7 +31,7 @@ public final class RunRecorder implements AutoCloseable {
     }
 
     /**
-     * Creates a folder.
+     * Creates the folder of a new run, and returns its recorder.
      *
      * @param plan     what is to be run
      * @param dir      where the members keep their logs; empty for the usual place
@@ -41,7 +41,7 @@ public final class RunRecorder implements AutoCloseable {
         return begin(plan, dir, versions, Map.of());
     }
 
-    /** Creates a folder, with facts about the JVM of the forks. */
+    /** Creates the folder of a new run; {@code jvm} holds facts about the JVM of the forks. */
     static RunRecorder begin(final RunPlan plan, final String dir, final String versions,
             final Map<String, String> jvm) {
         final Environment here = Environment.capture(DataDirectory.parent(dir), read(versions));
@@ -97,7 +97,9 @@ public final class RunRecorder implements AutoCloseable {
         return !commandLine.isEmpty() && List.of("compare", "sweep").contains(commandLine.get(0));
     }
 
-    /** The end of a sentence that says how to resume a run; empty if that is impossible. */
+    /**
+     * Returns the end of a message that says how to resume the run; empty if it cannot be resumed.
+     */
     public static String resumeHint(final List<String> commandLine) {
         return switch (commandLine.isEmpty() ? "" : commandLine.get(0)) {
             case "compare", "peers", "quick", "run" ->

@@ -63,7 +63,7 @@ final class RunSummary {
         run = RecordedRun.open(folder);
     }
 
-    /** The run's name as a heading, where it comes from, and its tables, for a page of Markdown. */
+    /** Formats the run as a Markdown page: its name as the heading, its origin, and its tables. */
     String markdown() {
         final StringBuilder out = new StringBuilder();
         out.append("# ").append(name()).append("\n\n").append(origin()).append("\n\n");
@@ -81,12 +81,12 @@ final class RunSummary {
         return run.path().getFileName().toString();
     }
 
-    /** The value of a setting of the run, or nothing. */
+    /** Returns the value of one of the run's settings; empty if it has none. */
     String setting(final String name) {
         return run.info().settings().getOrDefault(name, "");
     }
 
-    /** The machine, and the command that makes the run's figures again. */
+    /** Describes the machine, and the command that reproduces the run. */
     String origin() {
         return run.environment().fact("cpu", "model") + ", "
                 + run.environment().fact("cpu", "logical_count") + " processors, hypervisor: "
@@ -95,7 +95,9 @@ final class RunSummary {
                 + RunRecorder.typed(run.info().commandLine()) + "`";
     }
 
-    /** The tables of other systems beside Quorate as they were printed, or nothing. */
+    /**
+     * Returns the printed tables that compare Quorate with other systems; empty if there are none.
+     */
     String peers() {
         final Path file = run.path().resolve(PEERS);
         try {
@@ -105,12 +107,12 @@ final class RunSummary {
         }
     }
 
-    /** Prints what there is. */
+    /** Prints the run's figures, and how they compare with the performance goals. */
     void print(final PrintWriter out) {
         print(out, true);
     }
 
-    /** Prints the figures, without the bars that the authors hold them against. */
+    /** Prints the run's figures without the performance goals. */
     void printFigures(final PrintWriter out) {
         print(out, false);
     }
@@ -188,7 +190,10 @@ final class RunSummary {
         return table;
     }
 
-    /** The median by the thesis' reasoning, and what was measured above it, in milliseconds. */
+    /**
+     * Formats the median that the thesis' model predicts, and the measured median's excess over it,
+     * in milliseconds.
+     */
     private static List<String> besideModel(final Series series) {
         final Quantile median = series.quantile(0.5);
         final OptionalDouble model = ElectionModel.of(series.params()).stream()
@@ -301,7 +306,9 @@ final class RunSummary {
                 });
     }
 
-    /** Latencies span microseconds to seconds: each carries its own unit. */
+    /**
+     * Formats a latency percentile with its own unit, as latencies span microseconds to seconds.
+     */
     private static String time(final Optional<Histogram> latency, final double percentile) {
         return latency.map(histogram -> histogram.getValueAtPercentile(percentile)).map(nanos -> {
             final DisplayUnit scale = DisplayUnit.ofNanos(nanos);

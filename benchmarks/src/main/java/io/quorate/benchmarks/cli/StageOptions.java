@@ -40,7 +40,7 @@ final class StageOptions {
     }
 
     /**
-     * What the options say.
+     * Validates the options, and returns the stages that they describe.
      *
      * @param sides as they were typed
      * @throws BadInputException for a wrong value, or a parameter that a side has typed as well
@@ -64,7 +64,7 @@ final class StageOptions {
         return typed != null && typed < least;
     }
 
-    /** Reads a time as JMH does. */
+    /** Parses a duration in JMH's syntax into seconds; null for null. */
     private static Double seconds(final String typed) {
         return typed == null ? null : Jmh.parse("-r", typed).getMeasurementTime().get()
                 .convertTo(TimeUnit.MILLISECONDS) / 1e3;

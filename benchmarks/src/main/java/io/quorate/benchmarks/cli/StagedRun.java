@@ -6,13 +6,13 @@ import org.openjdk.jmh.runner.options.Options;
 
 /** Runs stages one after another into one folder, with a line of progress. */
 record StagedRun(List<JmhStage> stages) {
-    /** How long it should take. */
+    /** Estimates how many seconds all stages take. */
     int seconds() {
         return stages.stream().mapToInt(JmhStage::allSeconds).sum();
     }
 
     /**
-     * Runs it, and returns the finished folder.
+     * Runs or resumes the stages, and returns the finished folder.
      *
      * @param words     what was typed
      * @param isResumed whether to go on with the interrupted run of these words

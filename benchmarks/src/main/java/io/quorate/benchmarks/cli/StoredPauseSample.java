@@ -43,12 +43,14 @@ final class StoredPauseSample {
         this.out = out;
     }
 
-    /** What was sampled in the last 30 days. */
+    /** Reads the pauses that were sampled in the last 30 days. */
     PauseSample read() {
         return PauseSample.read(hlog).since(Instant.now().minus(OLDEST));
     }
 
-    /** Samples what is missing of that length, unless another process is sampling. */
+    /**
+     * Samples pauses until the sample covers {@code wanted}, unless another process is sampling.
+     */
     void fill(final Duration wanted) throws IOException {
         final Path lockFile = hlog.resolveSibling(hlog.getFileName() + ".lock");
         try (FileChannel channel = FileChannel.open(lockFile, StandardOpenOption.CREATE,
@@ -72,7 +74,10 @@ final class StoredPauseSample {
         }
     }
 
-    /** Starts a process that fills the sample to that length, and answers with these options. */
+    /**
+     * Starts a background process that extends the sample to {@code length}, and then writes its
+     * recommendation for {@code options}.
+     */
     void fillInBackground(final String length, final List<String> options) throws IOException {
         final Path answer = hlog.resolveSibling(isBusy ? "tune-busy.txt" : "tune.txt");
         final List<String> command = new ArrayList<>(List.of("nohup",

@@ -27,12 +27,15 @@ record SweepCellRunner(boolean isSimulated, int elections, long seed, PauseSampl
     private static final double NANOS_PER_MILLI = 1e6;
     private static final int SIMULATED_BESIDE = 500;
 
-    /** The key of a cell that is measured so. */
+    /** Returns the key of the cell that this runner would measure for {@code point}. */
     String key(final SweepGrid.Point point) {
         return cell(point, 0, Double.NaN, Double.NaN, Double.NaN, Double.NaN).key();
     }
 
-    /** Earlier versions took pauses to be independent: their cells have {@code pauses=} here. */
+    /**
+     * Describes how a cell is measured. Cells of earlier versions, which assumed independent
+     * pauses, have {@code pauses=} here.
+     */
     private String mode(final SweepGrid.Point point) {
         return SweepCell.mode(isSimulated, point.rate(), "elections=" + elections, "seed=" + seed,
                 "bursts=" + pauses.id());
@@ -42,7 +45,10 @@ record SweepCellRunner(boolean isSimulated, int elections, long seed, PauseSampl
         return isSimulated ? simulated(point) : real(point);
     }
 
-    /** A leader under load sends a message for each command, if these are more frequent. */
+    /**
+     * Returns the simulator's settings for a point. Under load the leader sends a message for each
+     * command, if commands are more frequent than heartbeats.
+     */
     private VirtualSettings settings(final SweepGrid.Point point) {
         return VirtualSettings.of(point.nodes(), point.timeoutMinMs(), point.timeoutMaxMs(),
                 VirtualSettings.Wire.of(DELAY_MS)).heartbeatMs(point.model().heartbeat())
@@ -64,7 +70,10 @@ record SweepCellRunner(boolean isSimulated, int elections, long seed, PauseSampl
                 needless.hours(), needless.atMost());
     }
 
-    /** An idle cluster has no client; one under load has one that a crash interrupts. */
+    /**
+     * Measures a point in real time. An idle cluster has no client; a cluster under load has one,
+     * which the crash interrupts.
+     */
     private SweepCell real(final SweepGrid.Point point) {
         final Map<String, List<String>> params = point.params();
         params.put("seed", List.of("" + seed));

@@ -107,7 +107,7 @@ final class SweepCommand extends Verb {
         return ExitCode.OK;
     }
 
-    /** The sample that this sweep began with, so that all its cells are counted alike. */
+    /** Returns the pause sample that this sweep began with, so that all cells use the same one. */
     private PauseSample pauses(final Path folder) {
         final Path own = folder.resolve("pauses.hlog");
         if (pauseFile == null && !Files.exists(own)) {

@@ -22,7 +22,7 @@ final class SweepGrid {
      * @param rate commands a second; 0 for an idle cluster
      */
     record Point(int nodes, int heartbeatMs, int timeoutMinMs, int timeoutMaxMs, int rate) {
-        /** The grid as parameters of a benchmark. */
+        /** Returns this point of the grid as benchmark parameters. */
         Map<String, List<String>> params() {
             final Map<String, List<String>> params = new TreeMap<>(Map.of(
                     "nodes", List.of("" + nodes),
@@ -35,7 +35,7 @@ final class SweepGrid {
             return params;
         }
 
-        /** What a follower of this cluster notices of its leader, by the thesis' reasoning. */
+        /** Returns the thesis' model of elections for this point's settings. */
         ElectionModel model() {
             final Map<String, String> params = new TreeMap<>();
             params().forEach((name, values) -> params.put(name, values.get(0)));
@@ -48,7 +48,7 @@ final class SweepGrid {
                     + ".." + timeoutMaxMs + " ms, " + (rate == 0 ? "idle" : rate + " commands/s");
         }
 
-        /** Why it cannot be run; empty if it can. */
+        /** Returns why this point cannot be run; empty if it can. */
         String obstacle() {
             if (timeoutMinMs <= heartbeatMs) {
                 return "the timeout must be above the heartbeat";

@@ -147,7 +147,10 @@ final class TuneCommand extends Verb {
         return NeedlessElections.of(pauses, point(timeoutMs).model());
     }
 
-    /** The shortest timeout that is likely, or proven, to be calm enough; else the longest. */
+    /**
+     * Chooses the shortest timeout that is likely, or proven, to cause few enough needless
+     * elections; otherwise the longest.
+     */
     private int choose(final PauseSample pauses) {
         for (int i = 0; i < TIMEOUTS_MS.length; i++) {
             final NeedlessElections needless = needless(TIMEOUTS_MS[i], pauses);
@@ -213,7 +216,9 @@ final class TuneCommand extends Verb {
         return perDay >= 10 ? Long.toString((long) Math.ceil(perDay)) : FigureFormat.ratio(perDay);
     }
 
-    /** A time in the largest unit of which there are two: {@code 10 minutes}, {@code 3 days}. */
+    /**
+     * Formats a duration in the largest unit that fits twice: {@code 10 minutes}, {@code 3 days}.
+     */
     static String time(final double hours) {
         final double seconds = 3600 * hours;
         return seconds < 120 ? FigureFormat.ratio(seconds).replaceFirst("\\.0+$", "") + " seconds"

@@ -17,7 +17,7 @@ public final class TypoSuggestion {
                 word.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT)))).orElseThrow();
     }
 
-    /** Letters to insert, delete or replace (Levenshtein). */
+    /** Returns the Levenshtein distance between two words. */
     static int slips(final String a, final String b) {
         int[] above = new int[b.length() + 1];
         for (int j = 0; j < above.length; j++) {

@@ -24,9 +24,8 @@ public final class AdminClient implements AutoCloseable {
     }
 
     /**
-     * Asks the leader to transfer its leadership to the best candidate. A status request is sent
-     * first, as the client may send that to the next member if one does not answer; a transfer is
-     * sent only once.
+     * Asks the leader to transfer its leadership to the best candidate. Sends a status request
+     * first, which the client may retry at the next member; the transfer is sent only once.
      */
     public void transfer() {
         ordered = client.status().thenCompose(status -> client.transfer(0));

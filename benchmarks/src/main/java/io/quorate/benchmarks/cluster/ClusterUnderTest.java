@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
  * With shards, it is observed as the first of them. One thread calls all methods.
  */
 public interface ClusterUnderTest extends ObservedGroup, AutoCloseable {
-    /** A description for the output. */
+    /** Describes the cluster, for printed output. */
     String label();
 
     /**
@@ -39,7 +39,7 @@ public interface ClusterUnderTest extends ObservedGroup, AutoCloseable {
         strike(member, fault, FaultStrength.usual(fault), TimeUnit.DAYS.toNanos(1));
     }
 
-    /** The longest time that a restarted member needs to be back. */
+    /** Returns the longest time that a restarted member needs to rejoin, in nanoseconds. */
     default long startingNs() {
         return TimeUnit.MINUTES.toNanos(2);
     }
@@ -59,8 +59,8 @@ public interface ClusterUnderTest extends ObservedGroup, AutoCloseable {
     }
 
     /**
-     * A number above all values that earlier scenarios wrote here, so that old values are not taken
-     * for new ones.
+     * Returns a number above all values that earlier scenarios wrote to this cluster, so that old
+     * values are not mistaken for new ones.
      */
     default long firstNumber() {
         return TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());

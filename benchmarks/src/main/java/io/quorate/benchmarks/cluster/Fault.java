@@ -48,7 +48,7 @@ public enum Fault {
         return label;
     }
 
-    /** A description that follows the member's name in a sentence. */
+    /** Returns a phrase that describes the fault, to be printed after the member's name. */
     public String sentence() {
         return sentence;
     }
@@ -58,7 +58,7 @@ public enum Fault {
         return this == CRASH || this == KILL9 || replacesDisk();
     }
 
-    /** Whether its end needs an operator's steps, which only {@code endure} takes. */
+    /** Returns whether recovery needs an operator's steps, which only {@code endure} takes. */
     private boolean replacesDisk() {
         return this == REPLACED_DISK || this == RESTORED_COPY;
     }
@@ -68,22 +68,22 @@ public enum Fault {
         return this == PARTITION || this == ONE_WAY || this == ONE_WAY_OUT || this == LOSSY_LINK;
     }
 
-    /** The share of the member's own messages that a fault of links loses. */
+    /** Returns the share of a member's outgoing messages that this link fault drops. */
     public double sentLoss(final FaultStrength by) {
         return this == LOSSY_LINK ? by.share() : this == ONE_WAY_OUT ? 0 : 1;
     }
 
-    /** The share of the messages to the member that a fault of links loses. */
+    /** Returns the share of a member's incoming messages that this link fault drops. */
     public double receivedLoss(final FaultStrength by) {
         return this == LOSSY_LINK ? by.share() : this == ONE_WAY ? 0 : 1;
     }
 
-    /** The error of a cluster that is asked for a fault which it can't have. */
+    /** Creates the error for a cluster, named by {@code where}, that cannot inject this fault. */
     public IllegalArgumentException impossibleIn(final String where) {
         return new IllegalArgumentException("fault " + label + " can't be injected in " + where);
     }
 
-    /** Whether the fault is over at once and needs no end. */
+    /** Returns whether the fault is instantaneous, so that nothing has to end it. */
     public boolean isMomentary() {
         return this == CLOCK_STEP || this == TRANSFER;
     }

@@ -13,8 +13,8 @@ public record FaultStrength(long byNs, double share) {
     private static final double SHARE = 0.3;
 
     /**
-     * A strength that makes the leader useless to a cluster with that longest election timeout:
-     * duty cycles take four times as long, and hardly a message arrives.
+     * Returns a strength that makes a leader useless: duty cycles take four times the longest
+     * election timeout, and hardly any message arrives.
      */
     public static FaultStrength crippling(final Fault fault, final long electionTimeoutNsMax) {
         return new FaultStrength(fault == Fault.SLOW_NODE ? 4 * electionTimeoutNsMax : STEP_NS,

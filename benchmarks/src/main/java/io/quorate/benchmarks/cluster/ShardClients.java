@@ -28,12 +28,12 @@ public final class ShardClients implements AutoCloseable {
         this.sharded = sharded;
     }
 
-    /** Inline clients, one for each shard. */
+    /** Wraps inline clients, one for each shard. */
     public static ShardClients inline(final List<QuorateClient> clients) {
         return new ShardClients(List.copyOf(clients), null);
     }
 
-    /** A client with a thread of its own. */
+    /** Wraps a sharded client that runs on its own thread. */
     public static ShardClients of(final ShardedClient client, final int shards) {
         return new ShardClients(IntStream.range(0, shards).mapToObj(client::shard).toList(),
                 client);
@@ -64,7 +64,7 @@ public final class ShardClients implements AutoCloseable {
         return sharded == null ? onReply : reply -> arrived.add(() -> onReply.accept(reply));
     }
 
-    /** Runs the clients and tells handlers what has arrived; returns how much was done. */
+    /** Runs the clients and passes replies to their handlers; returns the amount of work done. */
     public int doWork() {
         int work = 0;
         if (sharded == null) {
@@ -79,7 +79,7 @@ public final class ShardClients implements AutoCloseable {
         return work;
     }
 
-    /** What the client of each shard has sent. */
+    /** Returns the send and retry counters of each shard's client. */
     public List<ClientEffort> effort() {
         return clients.stream().map(QuorateClient::effort).toList();
     }

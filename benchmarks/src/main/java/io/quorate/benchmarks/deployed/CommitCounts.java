@@ -30,9 +30,9 @@ public final class CommitCounts {
     }
 
     /**
-     * Starts a cluster, counts for a thousand commits, and ends the cluster. Each count is the
-     * least of several rounds: other work of the processes, and of the host, only adds to it.
-     * System calls are left out where strace is missing or not allowed to trace.
+     * Starts a cluster, counts system calls and wake-ups per thousand commits, and stops the
+     * cluster. Each count is the lowest of several rounds, as other work of the processes or the
+     * host only adds to it. System calls are omitted if strace is missing or may not trace.
      */
     public static SortedMap<String, Long> count() {
         try (ProcessCluster cluster = new ProcessCluster(ProcessPlan.ofExamples(SIZE))) {

@@ -93,14 +93,17 @@ public class DeployedFailoverBenchmark {
         trials.recover(iteration.getType() == IterationType.WARMUP);
     }
 
-    /** The least of several measurements: whatever else the host does only adds to it. */
+    /**
+     * Measures the idle processor time of the busiest member. Returns the lowest of several rounds,
+     * as other work on the host only adds to it.
+     */
     private ProcessorTime idleTime() {
         return IntStream.range(0, IDLE_ROUNDS)
                 .mapToObj(round -> ProcessorTime.ofBusiest(cluster, IDLE_NS))
                 .min(Comparator.comparingLong(ProcessorTime::allNs)).orElseThrow();
     }
 
-    /** Prints what a member needs while there is no load, and ends the cluster. */
+    /** Prints the resources that an idle member uses, and stops the cluster. */
     @TearDown(Level.Trial)
     public void stop() {
         kills.awaitRest();

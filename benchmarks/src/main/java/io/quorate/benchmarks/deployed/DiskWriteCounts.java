@@ -28,9 +28,9 @@ public final class DiskWriteCounts {
     }
 
     /**
-     * Starts a cluster, counts for a thousand commits of each length, and ends the cluster. Each
-     * count is the leader's in the least of several rounds. There is none where the kernel does
-     * not count, or the directory is in memory.
+     * Starts a cluster, counts the bytes that the leader writes per thousand commits of each
+     * length, and stops the cluster. Each count is the lowest of several rounds. There are no
+     * counts if the kernel keeps none, or if the directory is in memory.
      */
     public static SortedMap<String, Long> count() {
         final SortedMap<String, Long> counts = new TreeMap<>();
@@ -65,7 +65,10 @@ public final class DiskWriteCounts {
         return least * 1000 / commands;
     }
 
-    /** Counts a page whenever the process makes it dirty, so again after each sync. */
+    /**
+     * Returns the bytes that a process has written. The kernel counts a page whenever it becomes
+     * dirty, and so again after each sync.
+     */
     private static long writtenBytes(final long pid) {
         try {
             return Files.readAllLines(Path.of("/proc", Long.toString(pid), "io")).stream()

@@ -59,9 +59,9 @@ final class KillTrial implements Experiment, AutoCloseable {
     }
 
     /**
-     * Waits until all members follow the leader and have applied what it had committed, and until
-     * none needs a twentieth of a processor: one that has just started still compiles its code,
-     * which slows all the others.
+     * Waits until all members follow the leader, have applied what it had committed, and use less
+     * than 5 % of a processor each. A member that has just started still compiles its code, which
+     * slows the others.
      */
     void awaitRest() {
         final long committed = cluster.awaitLeader().counter(NodeCounter.COMMIT_INDEX);
@@ -100,13 +100,16 @@ final class KillTrial implements Experiment, AutoCloseable {
         victim.start();
     }
 
-    /** Waits until the new leader has published its times. */
+    /** Waits until the new leader has published the timestamps of its election. */
     void awaitTimes() {
         cluster.await("the new leader tells when it was established",
                 () -> successor.counter(NodeCounter.ESTABLISHED_NS) - killedNs > 0);
     }
 
-    /** What a survivor's announcement takes is part of {@link Measure#ESTABLISH_NS} here. */
+    /**
+     * Adds the phases of the failover to a trial. The time to announce the new leader to a survivor
+     * is part of {@link Measure#ESTABLISH_NS} here.
+     */
     @Override
     public Trial measured(final Trial trial) {
         final long stoodNs = successor.counter(NodeCounter.STOOD_NS);
@@ -125,7 +128,9 @@ final class KillTrial implements Experiment, AutoCloseable {
                 : told.with(Measure.STREAM_END_NS, streamEndNs.getAsLong() - killedNs);
     }
 
-    /** The first of these times of the survivors since the kill. */
+    /**
+     * Returns the earliest time after the kill that a survivor published in counter {@code time}.
+     */
     private OptionalLong first(final NodeCounter time) {
         final List<MemberProcess> members = cluster.members();
         return members.stream().filter(member -> member != victim)

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 public record ProcessorTime(long otherNs, long compilerNs) {
     static final ProcessorTime NONE = new ProcessorTime(0, 0);
 
-    /** The time since the process was started, of threads that still run. */
+    /** Reads the processor time that a process's live threads have used since it started. */
     public static ProcessorTime of(final long pid) {
         return WaitAndCallCounts.threads(pid).stream().map(ProcessorTime::ofThread)
                 .reduce(NONE, ProcessorTime::plus);
@@ -37,7 +37,9 @@ public record ProcessorTime(long otherNs, long compilerNs) {
         return process.info().totalCpuDuration().map(Duration::toNanos).orElse(0L);
     }
 
-    /** What the JIT compiler of a process has taken; 0 if it has none, or that is not known. */
+    /**
+     * Returns the processor time of a process's JIT compiler; 0 if it has none or it is unknown.
+     */
     public static long compilerNsOf(final ProcessHandle process) {
         try {
             return of(process.pid()).compilerNs();

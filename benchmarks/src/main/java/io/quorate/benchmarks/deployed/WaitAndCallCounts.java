@@ -27,10 +27,7 @@ final class WaitAndCallCounts {
     private WaitAndCallCounts() {
     }
 
-    /**
-     * How often the threads of a process have waited in the kernel, each of which ends with a
-     * wake-up.
-     */
+    /** Returns how often a process's threads have waited in the kernel, and so were woken up. */
     static long waits(final long pid) {
         return threads(pid).stream().flatMap(thread -> status(thread).stream())
                 .filter(line -> line.startsWith(WAITS))
@@ -56,8 +53,8 @@ final class WaitAndCallCounts {
     }
 
     /**
-     * Counts the system calls to send, receive and wait during some work. Returns -1, without the
-     * work, if strace is missing or not allowed to trace.
+     * Runs {@code work} and counts the process's system calls that send, receive or wait. Returns
+     * -1, without running it, if strace is missing or may not trace.
      */
     static long calls(final long pid, final Runnable work) {
         if (InstalledProgram.find("strace").isEmpty()) {
@@ -93,7 +90,7 @@ final class WaitAndCallCounts {
         return Long.parseLong(total.strip().split(" +", -1)[CALLS_COLUMN]);
     }
 
-    /** Waits until strace traces all threads; false if it ended because it may not. */
+    /** Waits until strace traces all threads; false if strace exited for lack of permission. */
     private static boolean isTraced(final long pid, final Process strace) {
         final long deadlineNs = System.nanoTime() + PATIENCE_NS;
         while (threads(pid).stream().anyMatch(thread -> status(thread).contains(NOT_TRACED))) {

@@ -57,7 +57,7 @@ public record ComparedDetector(String label, DetectorSettings settings, int time
                 retries, phi, pause * MS, losses);
     }
 
-    /** The contender of that name. */
+    /** Returns the detector with the given label. */
     public static ComparedDetector ofLabel(final String label) {
         return ALL.stream().filter(contender -> contender.label.equals(label)).findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("there is no contender '" + label

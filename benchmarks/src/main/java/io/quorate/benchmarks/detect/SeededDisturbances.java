@@ -29,7 +29,7 @@ public final class SeededDisturbances {
         return atNs >= pauseFromNs && atNs < pauseToNs ? pauseToNs : atNs;
     }
 
-    /** How long a frame takes that is sent then; -1 if it is lost. */
+    /** Returns the delay of a frame sent at {@code atNs}; -1 if the frame is lost. */
     long delayNs(final long atNs, final SplittableRandom random) {
         final boolean isLost = random.nextDouble() < weather.loss;
         final double jitter = -Math.log(1 - random.nextDouble()) * weather.jitterMs;

@@ -52,7 +52,9 @@ public final class WatchedLeader {
         }
     }
 
-    /** Lets time pass until the leader is suspected, or up to there. */
+    /**
+     * Advances until the leader is suspected, at most to {@code untilNs}; returns the time then.
+     */
     public long suspectedNs(final long untilNs) {
         while (nowNs < untilNs && !isSuspicious) {
             step(untilNs);

@@ -34,7 +34,7 @@ final class BusyCluster implements AutoCloseable {
         client.setDaemon(true);
     }
 
-    /** Returns once it has a leader and is busy. */
+    /** Waits until the cluster has a leader, and starts the load. */
     void start() {
         rig.awaitLeader();
         client.start();

@@ -15,7 +15,7 @@ public record RecommendedTimeouts(long heartbeatMs, long timeoutMsMin, long time
     private static final int STANDSTILLS = 10;
     private static final int HEARTBEATS = 10;
 
-    /** What that standstill, in nanoseconds, allows. */
+    /** Derives the recommendation from the host's longest pause, in nanoseconds. */
     public static RecommendedTimeouts of(final long standstillNs) {
         final long shortestNs = STANDSTILLS * standstillNs;
         final long heartbeatMs = Math.max(1,

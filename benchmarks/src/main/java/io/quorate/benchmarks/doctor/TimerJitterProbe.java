@@ -42,7 +42,7 @@ public record TimerJitterProbe(long stepNs, Histogram overshootNs) {
         return smallest;
     }
 
-    /** The longest time that a wait was overslept by, in nanoseconds. */
+    /** Returns the longest oversleep of a wait, in nanoseconds. */
     public long hiccupNs() {
         return overshootNs.getMaxValue();
     }

@@ -141,7 +141,7 @@ final class CheckedLoad implements AutoCloseable {
                 writers.stream().flatMap(writer -> writer.ledger.problems().stream()).toList());
     }
 
-    /** The results so far; problems are up to five seconds late. */
+    /** Returns the results so far; a problem may appear up to five seconds late. */
     Figures figures() {
         if (failure != null) {
             throw new IllegalStateException("the clients' thread failed", failure);
@@ -150,7 +150,8 @@ final class CheckedLoad implements AutoCloseable {
     }
 
     /**
-     * A number of commands: once that many more are answered, one at least was submitted after now.
+     * Returns how many more answers prove that at least one command submitted after now was
+     * answered.
      */
     static int allUnderWay() {
         return CLIENTS * BURST + 1;

@@ -48,7 +48,10 @@ public final class Endurance {
      */
     public record Plan(Duration length, int strikes, long seed, String storage,
             String electionTimeout, Duration recovery, Path directory) {
-        /** Members with short logs, so that snapshots are taken and sent all the time. */
+        /**
+         * Returns the cluster's plan. Logs are short, so that snapshots are taken and sent all the
+         * time.
+         */
         ProcessPlan processes() {
             return ProcessPlan.ofExamples(SIZE).in(directory).timeout(recovery)
                     .set("heartbeat", "100ms").set("election-timeout", electionTimeout)
@@ -156,8 +159,8 @@ public final class Endurance {
     }
 
     /**
-     * The next kind of fault: each kind once in a round. The first round begins with a kill, which
-     * makes a copy of a directory.
+     * Chooses the next fault; each kind occurs once in a round. The first round begins with a kill,
+     * during which a member's directory is copied.
      */
     private Fault nextStrike() {
         if (next.isEmpty()) {
@@ -178,7 +181,9 @@ public final class Endurance {
                 .toList();
     }
 
-    /** The member to hit: the leader half of the time, unless the fault decides. */
+    /**
+     * Chooses the member for a fault: the leader half of the time, unless the fault dictates one.
+     */
     private int anyMember(final Fault strike) {
         if (strike == Fault.RESTORED_COPY) {
             final List<Integer> choice = withCopy();

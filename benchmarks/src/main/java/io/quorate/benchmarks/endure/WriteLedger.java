@@ -80,7 +80,7 @@ final class WriteLedger {
         random = new SplittableRandom(seed);
     }
 
-    /** The next command, which the client submits after all before it. */
+    /** Creates the next command; the client submits commands in this order. */
     Write next() {
         number++;
         final int place = number % 3 == 0 ? KEYS : random.nextInt(KEYS);
@@ -132,8 +132,8 @@ final class WriteLedger {
     }
 
     /**
-     * The wrong answers so far. One counts only when all earlier commands are answered: until then
-     * the outcome of one of them may turn out to be unknown, which explains it.
+     * Returns the wrong answers so far. An answer counts as wrong only once all earlier commands
+     * are answered, as an earlier command with an unknown outcome could explain it.
      */
     List<Problem> problems() {
         return suspicions.stream()
@@ -148,7 +148,7 @@ final class WriteLedger {
     }
 
     /**
-     * Compares what a key holds with what was written, when all is answered.
+     * Compares a key's value with what was written. Call it when all commands are answered.
      *
      * @param found null if there is no such key
      * @return null if that is right
@@ -165,17 +165,17 @@ final class WriteLedger {
                 + " was acknowledged");
     }
 
-    /** Commands that have no answer yet. */
+    /** Returns how many commands have no answer yet. */
     int unanswered() {
         return unanswered.size();
     }
 
-    /** Commands that were executed, as their answers say. */
+    /** Returns how many commands were acknowledged as executed. */
     long acknowledged() {
         return done;
     }
 
-    /** Commands that may have been executed or not. */
+    /** Returns how many commands have an unknown outcome. */
     long inDoubt() {
         return inDoubt;
     }

@@ -52,9 +52,7 @@ final class FloorLeader {
         return true;
     }
 
-    /**
-     * Whether the log has room for that many bytes without overwriting what is still to be sent.
-     */
+    /** Returns whether {@code bytes} fit into the log without overwriting unsent data. */
     boolean hasRoom(final int bytes) {
         for (final long position : shipped) {
             if (log.position() + bytes - position > log.capacity()) {
@@ -64,7 +62,7 @@ final class FloorLeader {
         return true;
     }
 
-    /** Sends what was not sent yet: whole frames, straight from the log. */
+    /** Sends each follower the whole frames that it has not been sent, straight from the log. */
     void ship() {
         for (int i = 0; i < followers.length; i++) {
             boolean accepted = true;
@@ -93,7 +91,7 @@ final class FloorLeader {
         count();
     }
 
-    /** Counts the commands that one follower, and so a majority, has completely. */
+    /** Counts as committed the commands that one follower, and so a majority, holds completely. */
     private void count() {
         long furthest = 0;
         for (final long position : acknowledged) {

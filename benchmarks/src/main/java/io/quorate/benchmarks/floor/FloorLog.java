@@ -72,7 +72,7 @@ final class FloorLog implements AutoCloseable {
         return capacity - offsetOf(at);
     }
 
-    /** The bytes of a command with its length. */
+    /** Returns the size in bytes of one command in the log, including its length prefix. */
     int frameLength() {
         return frameLength;
     }

@@ -53,7 +53,7 @@ final class FaultCycle {
         }
     }
 
-    /** Injects the next fault: into the leader half of the time, as most depends on it. */
+    /** Injects the next fault. Half of the time it picks the leader, which matters most. */
     private void strike() {
         final Member leader = rig.leader();
         victim = leader != null && random.nextBoolean() ? leader.id()

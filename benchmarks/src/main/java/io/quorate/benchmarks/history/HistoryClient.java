@@ -46,7 +46,7 @@ final class HistoryClient {
         target = number % rig.members().size();
     }
 
-    /** Does the next step. */
+    /** Polls for an answer, and starts, retries or gives up the current operation. */
     int turn(final long nowNs) {
         final int polled = submitter == null ? 0 : submitter.poll(onAnswer, 1);
         if (call != null && nowNs - callNs > PATIENCE_NS) {
@@ -97,7 +97,7 @@ final class HistoryClient {
         return true;
     }
 
-    /** Turns to the next member, after a pause. */
+    /** Switches to the next member, and delays the next attempt. */
     private void moveOn(final long nowNs) {
         leave((target + 1) % rig.members().size());
         nextNs = nowNs + RETRY_NS;

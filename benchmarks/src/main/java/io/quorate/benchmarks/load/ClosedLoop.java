@@ -62,7 +62,7 @@ public final class ClosedLoop {
         }
     }
 
-    /** Completes what is outstanding and offers no more. */
+    /** Completes the outstanding commands and offers no more. */
     public void drain() {
         begin();
         while (completed < offered) {
@@ -101,7 +101,10 @@ public final class ClosedLoop {
         }
     }
 
-    /** Commands of one cycle have the same two time stamps, and are recorded together. */
+    /**
+     * Records latencies until {@code total} commands are completed. Commands of one cycle share
+     * both timestamps, and are recorded together.
+     */
     private void record(final long total) {
         while (completed < total) {
             final long stampNs = offeredAtNs[slot(completed)];

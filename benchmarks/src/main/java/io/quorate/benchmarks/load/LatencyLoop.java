@@ -90,7 +90,7 @@ public final class LatencyLoop {
         elapsedNs = System.nanoTime() - startNs;
     }
 
-    /** Schedules what is due by then, as far as there is room. */
+    /** Issues the commands that are due by {@code untilNs}, as far as there is room. */
     private void schedule(final long untilNs) {
         loop.issue(untilNs, completed + outstanding);
     }
@@ -123,7 +123,9 @@ public final class LatencyLoop {
         }
     }
 
-    /** Commands a second from the beginning of the interval until {@link #drain} had ended. */
+    /**
+     * Returns the commands per second from the start of the interval to the end of {@link #drain}.
+     */
     public double achievedPerSecond() {
         return (completed - completedAtStart) * (double) TimeUnit.SECONDS.toNanos(1) / elapsedNs;
     }

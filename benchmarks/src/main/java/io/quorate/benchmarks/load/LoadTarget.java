@@ -14,7 +14,7 @@ public interface LoadTarget {
      */
     boolean offer(DirectBuffer command, int offset, int length);
 
-    /** Does a unit of work or, if it has threads of its own, idles for a moment. */
+    /** Runs one duty cycle of the target, or idles briefly if the target has its own threads. */
     void turn();
 
     /** How many commands were completed since the target was created. */

@@ -35,7 +35,10 @@ public final class OpenLoop {
         this.sender = sender;
     }
 
-    /** Begins a schedule and forgets all answers; numbers go on. Nothing may be outstanding. */
+    /**
+     * Starts a new schedule and forgets all answers; request numbers continue. No request may be
+     * outstanding.
+     */
     public void start(final long firstDueNs, final int perSecond) {
         part = new Part(issued, firstDueNs, 1e9 / perSecond, null);
         first = issued;
@@ -49,7 +52,7 @@ public final class OpenLoop {
         part = new Part(issued, dueNs(issued), 1e9 / perSecond, part);
     }
 
-    /** Issues nothing more; what was issued is still offered. */
+    /** Stops issuing requests; those already issued are still offered. */
     public void stop() {
         isIssuing = false;
     }
@@ -62,7 +65,7 @@ public final class OpenLoop {
         return (int) (issued - before);
     }
 
-    /** Issues the requests that are due by then, as far as their numbers are below the limit. */
+    /** Issues the requests that are due by {@code untilNs} and numbered below {@code limit}. */
     void issue(final long untilNs, final long limit) {
         while (isIssuing && issued < limit && dueNs(issued) - untilNs <= 0) {
             issued++;
@@ -100,7 +103,7 @@ public final class OpenLoop {
         return LongStream.range(first, issued);
     }
 
-    /** Keeps the answer to a request. */
+    /** Records the outcome of a request and the time of its answer. */
     public void onAnswer(final long number, final Outcome outcome, final long nowNs) {
         while (outcomes.size() <= number - first) {
             outcomes.add(null);
@@ -131,7 +134,10 @@ public final class OpenLoop {
         return outcome(number) == null ? otherwiseNs : answeredNs.getLong((int) (number - first));
     }
 
-    /** How long after a time the first of some requests due since then was committed; else -1. */
+    /**
+     * Returns the time from {@code fromNs} to the first commit of a request that was due since then
+     * and matches {@code some}; -1 if there is none.
+     */
     public long firstCommitAfterNs(final long fromNs, final LongPredicate some) {
         return requests().filter(some).filter(i -> dueNs(i) - fromNs >= 0 && isCommitted(i))
                 .map(i -> answeredNs(i, 0) - fromNs).min().orElse(-1);

@@ -38,7 +38,7 @@ public final class Params {
                 .collect(Collectors.joining());
     }
 
-    /** The names that a recorded run may have: earlier builds left the directory out. */
+    /** Returns the file names that a recorded run may use; earlier builds omitted the directory. */
     public static List<String> recordedNames(final String prefix,
             final Map<String, String> params) {
         final Map<String, String> earlier = new TreeMap<>(params);

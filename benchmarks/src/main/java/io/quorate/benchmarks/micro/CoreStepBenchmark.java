@@ -112,7 +112,7 @@ public class CoreStepBenchmark extends MicroBenchmark {
         return message;
     }
 
-    /** All other members grant the requested vote. */
+    /** Makes all other members grant the requested vote. */
     private void grant() {
         for (int id = 2; id <= nodes; id++) {
             final VoteReply reply = speaking(id, VoteReply.allocated());
@@ -141,7 +141,7 @@ public class CoreStepBenchmark extends MicroBenchmark {
         return raft.commitIndex();
     }
 
-    /** All other members acknowledge the whole log. */
+    /** Makes all other members acknowledge the whole log. */
     private void confirm() {
         for (final AppendReply reply : replies) {
             reply.term(raft.term()).match(raft.lastIndex(), raft.lastIndex()).round(peers.round)

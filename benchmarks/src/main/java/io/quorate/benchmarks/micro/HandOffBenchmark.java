@@ -104,7 +104,7 @@ public class HandOffBenchmark extends MicroBenchmark {
         }
     }
 
-    /** The node's thread: an operation lasts as long as the iteration. */
+    /** Runs the node on this thread until the iteration ends, as one JMH operation. */
     @Benchmark
     @Group("take")
     @GroupThreads(1)

@@ -88,7 +88,7 @@ public class LogBenchmark extends MicroBenchmark {
         return log.lastIndex();
     }
 
-    /** Writes the frames too, as their indexes must continue the log. */
+    /** Appends runs of entries. Encodes their frames too, as the indexes must continue the log. */
     @Benchmark
     @OperationsPerInvocation(ENTRIES)
     public long appendRun() {
@@ -101,7 +101,7 @@ public class LogBenchmark extends MicroBenchmark {
         return log.lastIndex();
     }
 
-    /** The part of {@link #appendRun} that is not done by the log. */
+    /** Encodes and copies runs of entries: the work of {@link #appendRun} without the log. */
     @Benchmark
     @OperationsPerInvocation(ENTRIES)
     public UnsafeBuffer writeRunAndCopy() {

@@ -97,7 +97,10 @@ final class LogFiller {
         }
     }
 
-    /** Arguments: name of the storage, its directory, entries, payload, how to end. */
+    /**
+     * Fills a log. The arguments are the storage's name, its directory, the number of entries, the
+     * payload size, and how the process ends.
+     */
     public static void main(final String[] args) {
         final Storage storage = open(args[0], Path.of(args[1]));
         new LogFiller(storage.log(), Integer.parseInt(args[3])).fill(Long.parseLong(args[2]));

@@ -46,7 +46,10 @@ public class ChildProcess {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
     }
 
-    /** The command that runs a class of this JVM, with Quorate's flags and then these. */
+    /**
+     * Builds the command that runs {@code main} with this JVM's class path, Quorate's flags and
+     * then {@code flags}.
+     */
     public static List<String> java(final List<String> flags, final Class<?> main,
             final List<String> arguments) {
         return Stream.of(
@@ -68,12 +71,12 @@ public class ChildProcess {
                 .isAlive();
     }
 
-    /** The environment of the next start, to be changed. */
+    /** Returns the modifiable environment variables for the next start of the process. */
     final Map<String, String> environment() {
         return builder.environment();
     }
 
-    /** Removes what a process that has ended left behind, if that would disturb the next one. */
+    /** Removes leftovers of an ended process that would disturb the next one. */
     protected void clean() {
         // most programs cope with what they left
     }
@@ -108,7 +111,7 @@ public class ChildProcess {
         end(Process::destroyForcibly);
     }
 
-    /** Asks the process to end in order, by SIGTERM, without waiting. */
+    /** Asks the process to shut down with SIGTERM, without waiting. */
     public final void stop() {
         end(Process::destroy);
     }
@@ -153,7 +156,7 @@ public class ChildProcess {
     }
 
     /**
-     * Pauses the process for that long in each period; 0 ends the throttling. See
+     * Pauses the process for {@code byNs} in each period; 0 ends the throttling. See
      * {@link ProcessThrottle}.
      */
     final void slow(final long byNs) {
@@ -200,17 +203,17 @@ public class ChildProcess {
         }
     }
 
-    /** The file with all that it has printed. */
+    /** Returns the file that holds the process's output. */
     public final Path log() {
         return log;
     }
 
-    /** The process since the last start. */
+    /** Returns the handle of the most recently started process. */
     public final ProcessHandle handle() {
         return process.toHandle();
     }
 
-    /** The process id since the last start. */
+    /** Returns the id of the most recently started process. */
     public final long pid() {
         return process.pid();
     }

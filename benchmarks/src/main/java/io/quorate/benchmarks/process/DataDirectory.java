@@ -43,7 +43,7 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Where it is. */
+    /** Returns the directory's path. */
     public Path path() {
         return path;
     }

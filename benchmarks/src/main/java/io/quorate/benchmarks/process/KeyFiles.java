@@ -9,7 +9,7 @@ import java.util.Map;
 
 /** The keys of a {@link ProcessCluster}: one for each member, one for its clients, and the list. */
 record KeyFiles(Path directory) {
-    /** Draws and stores the keys of members 1 to {@code members}, and of an administrator (0). */
+    /** Generates and stores keys for members 1 to {@code members}, and for an administrator (0). */
     static KeyFiles write(final Path directory, final int members) {
         final KeyFiles files = new KeyFiles(directory.toAbsolutePath());
         KeyList list = KeyList.EMPTY;

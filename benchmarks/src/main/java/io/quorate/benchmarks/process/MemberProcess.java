@@ -40,23 +40,23 @@ public final class MemberProcess extends ChildProcess {
         return parent.resolve("member-" + id + suffix);
     }
 
-    /** Writes the settings for its next start, and adds its directory to them. */
+    /** Writes the settings for the member's next start, adding the member's directory. */
     void configure(final String settings) {
         DirectoryTree.write(file, settings + "directory = \""
                 + directory.toString().replaceAll("[\\\\$]", "\\\\$0") + "\"\n");
     }
 
-    /** Its file of settings. */
+    /** Returns the member's settings file. */
     public Path file() {
         return file;
     }
 
-    /** Its directory. */
+    /** Returns the member's directory. */
     public Path directory() {
         return directory;
     }
 
-    /** Deletes the counters, which could be taken for those of the next process. */
+    /** Deletes the counters, which could be mistaken for those of the next process. */
     @Override
     protected void clean() {
         if (clock != null) {
@@ -76,7 +76,7 @@ public final class MemberProcess extends ChildProcess {
         DirectoryTree.copy(directory, copy());
     }
 
-    /** Whether there is a copy of its directory. */
+    /** Returns whether a copy of the member's directory exists. */
     public boolean hasCopy() {
         return Files.exists(copy());
     }
@@ -113,7 +113,9 @@ public final class MemberProcess extends ChildProcess {
         return runs() && counter(NodeCounter.ROLE) == Role.LEADER.ordinal();
     }
 
-    /** The value of a counter; 0 while none are published. With shards, of the first one. */
+    /**
+     * Returns a counter's value, of the first shard if there are several; 0 if none is published.
+     */
     public long counter(final NodeCounter counter) {
         return counter(0, counter);
     }

@@ -21,7 +21,7 @@ final class MembershipChanges {
         this.cluster = cluster;
     }
 
-    /** Returns when the change is made; throws if the cluster's timeout is over first. */
+    /** Retries a membership change until it is made; throws after the cluster's timeout. */
     void make(final String what, final UnaryOperator<MembershipChange> wanted) {
         refusal = "";
         try (QuorateClient operator = cluster.connect(cluster.client().callTimeout(TIMEOUT))) {

@@ -18,12 +18,18 @@ public final class OrphanGuard implements AutoCloseable {
         this.shell = shell;
     }
 
-    /** Kills that child once this JVM is gone. Close the guard when the child has ended. */
+    /**
+     * Starts a guard that kills {@code child} when this JVM ends. Close it once the child has
+     * ended.
+     */
     public static OrphanGuard killing(final Process child) {
         return start("kill -9 \"$1\"", Long.toString(child.pid()));
     }
 
-    /** Removes that directory once this JVM is gone, and the children that wrote to it. */
+    /**
+     * Starts a guard that removes {@code directory} after this JVM, and the children that wrote to
+     * it, have ended.
+     */
     static OrphanGuard removing(final Path directory) {
         return start("sleep 2; rm -rf -- \"$1\"", directory.toAbsolutePath().toString());
     }
@@ -39,7 +45,7 @@ public final class OrphanGuard implements AutoCloseable {
         }
     }
 
-    /** Ends the guard without its action. Idempotent. */
+    /** Stops the guard without running its clean-up. Idempotent. */
     @Override
     public void close() {
         if (shell != null) {

@@ -109,7 +109,10 @@ public final class ProcessCluster implements ClusterUnderTest {
         return members.get(id - 1);
     }
 
-    /** What a client needs to know; its {@code file()} is for {@code quorate client}. */
+    /**
+     * Returns the connection details for clients; their {@code file()} is for
+     * {@code quorate client}.
+     */
     public RemoteCluster remote() {
         return remote;
     }
@@ -170,7 +173,10 @@ public final class ProcessCluster implements ClusterUnderTest {
         }
     }
 
-    /** The id of the leader of the newest term; 0 for none. With shards, of the first one. */
+    /**
+     * Returns the id of the newest term's leader, of the first shard if there are several; 0 for
+     * none.
+     */
     public int leaderId() {
         return IntStream.rangeClosed(1, members.size()).filter(id -> member(id).leads()).boxed()
                 .max(Comparator.comparingLong(id -> counter(id, NodeCounter.TERM))).orElse(0);
@@ -200,7 +206,9 @@ public final class ProcessCluster implements ClusterUnderTest {
         }
     }
 
-    /** Connects the client that asks for transfers, so that the first need not wait for that. */
+    /**
+     * Connects the client for leadership transfers now, so that the first transfer need not wait.
+     */
     public void prepareTransfers() {
         if (operator == null) {
             operator = new AdminClient(connect(client().callTimeout(AdminClient.TIMEOUT).inline()));
@@ -255,7 +263,7 @@ public final class ProcessCluster implements ClusterUnderTest {
         }
     }
 
-    /** Takes the steps of docs/OPERATIONS.md for a voter that has lost its disk. */
+    /** Removes and re-adds a voter that has lost its disk, as docs/OPERATIONS.md describes. */
     private void addAgain(final int id) {
         final MembershipChanges changes = new MembershipChanges(this);
         changes.make("member " + id + " is removed", change -> change.remove(id));
@@ -275,7 +283,9 @@ public final class ProcessCluster implements ClusterUnderTest {
         return RemoteCluster.connect(direct(builder), remote.members());
     }
 
-    /** Keeps a client from the relay's names in the log, which only the members can resolve. */
+    /**
+     * Stops a client from using the relay's host names in the log, which only members can resolve.
+     */
     private ClientBuilder direct(final ClientBuilder builder) {
         return relay == null ? builder : builder.onlyListedMembers();
     }

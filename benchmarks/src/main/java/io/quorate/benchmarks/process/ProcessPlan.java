@@ -49,7 +49,7 @@ public final class ProcessPlan {
                 .set("election-timeout", "500ms..1s").set("detector.link", "tcp");
     }
 
-    /** Adds observers, whose ids follow those of the voters. */
+    /** Sets the number of observers, whose ids follow those of the voters. */
     public ProcessPlan observers(final int count) {
         observers = count;
         return this;
@@ -61,7 +61,7 @@ public final class ProcessPlan {
         return this;
     }
 
-    /** Sets a key in the file of one member, whatever {@link #set} says. */
+    /** Sets a key in the file of one member, overriding {@link #set}. */
     public ProcessPlan setForMember(final int id, final String key, final String value) {
         own.computeIfAbsent(id, none -> new TreeMap<>()).put(key, value);
         return this;
@@ -73,7 +73,7 @@ public final class ProcessPlan {
         return this;
     }
 
-    /** Sets a key in the file of the clients, whatever {@link #set} says. */
+    /** Sets a key in the clients' file, overriding {@link #set}. */
     public ProcessPlan setForClients(final String key, final String value) {
         return setForMember(CLIENTS, key, value);
     }
@@ -96,31 +96,37 @@ public final class ProcessPlan {
         return this;
     }
 
-    /** Adds flags of the members' JVMs, which replace those that they have otherwise. */
+    /** Adds flags to the members' JVMs; they override conflicting default flags. */
     public ProcessPlan jvm(final List<String> more) {
         flags.addAll(more);
         return this;
     }
 
-    /** Starts members by this command and its JVM flags, as users do, instead of by this JVM's. */
+    /**
+     * Starts members with {@code command} and its JVM flags, as users do, instead of with this
+     * JVM's.
+     */
     public ProcessPlan launcher(final List<String> command) {
         launcher = command;
         return this;
     }
 
-    /** Whether a relay is between the members, as faults of links need. */
+    /** Sets whether members communicate through a relay, which link faults need. */
     public ProcessPlan relayed(final boolean has) {
         isRelayed = has;
         return this;
     }
 
-    /** Whether libfaketime is between members and their clocks, as a clock step needs. */
+    /** Sets whether members read their clocks through libfaketime, which a clock step needs. */
     public ProcessPlan fakedClocks(final boolean has) {
         hasFakedClocks = has;
         return this;
     }
 
-    /** Keeps all files in this directory, which exists and stays; else in a temporary one. */
+    /**
+     * Keeps all files in an existing directory, which is not deleted. The default is a temporary
+     * one.
+     */
     public ProcessPlan in(final Path existing) {
         directory = existing;
         return this;
@@ -167,7 +173,7 @@ public final class ProcessPlan {
     }
 
     /**
-     * The text of a member's file, but for its directory.
+     * Returns the text of a member's settings file, except for the directory setting.
      *
      * @param beginning how an empty directory begins: {@code bootstrap} or {@code join}
      */
@@ -228,7 +234,7 @@ public final class ProcessPlan {
         }
     }
 
-    /** What is special about the members' JVMs, to follow a label. */
+    /** Describes the special settings of the members' JVMs, as text to append to a label. */
     String describeJvm() {
         return (touchedBytes == 0 ? "" : ", with " + (touchedBytes >> 20)
                 + " MiB of heap touched in each")

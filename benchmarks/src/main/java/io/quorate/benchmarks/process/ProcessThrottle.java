@@ -49,7 +49,7 @@ final class ProcessThrottle implements AutoCloseable {
         }
     }
 
-    /** Pauses the process for that long, again and again; 0 ends that. */
+    /** Pauses the process repeatedly for {@code byNs} each time; 0 ends the throttling. */
     void slow(final long byNs) {
         slownessNs = byNs;
         if (byNs > 0 && turns == null) {

@@ -30,7 +30,10 @@ public final class FlameGraphs {
         this.event = event;
     }
 
-    /** The first event that works on this host; empty if async-profiler does not support it. */
+    /**
+     * Sets up async-profiler with the first event that works on this host; empty if the host is not
+     * supported.
+     */
     public static Optional<FlameGraphs> ofThisHost() {
         final Path library = library();
         if (library == null) {
@@ -40,7 +43,10 @@ public final class FlameGraphs {
         return event(event -> works(profiler, event)).map(event -> new FlameGraphs(library, event));
     }
 
-    /** The first event that truly works, by whether the profiler starts with a given one. */
+    /**
+     * Returns the first event that works; {@code starts} tests whether the profiler starts with
+     * one.
+     */
     static Optional<String> event(final Predicate<String> starts) {
         return EVENTS.stream().filter(event -> starts.test(event.equals("cpu") ? PERF_ONLY : event))
                 .findFirst();
@@ -82,12 +88,15 @@ public final class FlameGraphs {
         return event;
     }
 
-    /** The options that make {@link FlameProfiler} write one flame graph for each fork there. */
+    /**
+     * Returns the options that make {@link FlameProfiler} write each fork's flame graph to
+     * {@code directory}.
+     */
     public String options(final Path directory) {
         return library + ";" + event + ";" + directory.toAbsolutePath();
     }
 
-    /** The flame graphs that were written there. */
+    /** Lists the flame graphs in {@code directory}. */
     public static List<Path> in(final Path directory) {
         return ProfileFiles.in(directory, "html");
     }

@@ -18,20 +18,20 @@ public final class ProfileFiles {
     private ProfileFiles() {
     }
 
-    /** Whether a profiler is to work in this iteration: in measured ones of forks that count. */
+    /** Returns whether to profile this iteration: it is measured, and not in a warm-up fork. */
     static boolean isMeasured(final IterationParams iteration) {
         return iteration.getType() == IterationType.MEASUREMENT
                 && !Boolean.getBoolean("quorate.warm-up");
     }
 
-    /** {@code FailoverTime.failover} of {@code io.quorate.benchmarks.FailoverTimeBenchmark...}. */
+    /** Shortens a benchmark's full name, for example to {@code FailoverTime.failover}. */
     static String shortName(final BenchmarkParams benchmark) {
         final String full = benchmark.getBenchmark();
         return full.substring(full.lastIndexOf('.', full.lastIndexOf('.') - 1) + 1)
                 .replace("Benchmark.", ".");
     }
 
-    /** The first number that no other fork has taken. */
+    /** Returns the path of the next profile file, with the lowest number that no fork has used. */
     static Path next(final Path directory, final BenchmarkParams benchmark, final String ending) {
         for (int number = 1;; number++) {
             final Path file = directory.resolve(

@@ -42,7 +42,9 @@ final class RelayedConnection {
         isWatchedGone = !isHeld && !pass(watched, watcher);
     }
 
-    /** Passes data on; returns whether the sending end is still open. */
+    /**
+     * Forwards data from {@code by} to {@code to}; returns whether the sending end is still open.
+     */
     private boolean pass(final SocketChannel by, final SocketChannel to) {
         try {
             if (by.read(buffer.clear()) < 0) {
@@ -69,7 +71,7 @@ final class RelayedConnection {
         watched.keyFor(selector).interestOps(isToBe ? 0 : SelectionKey.OP_READ);
     }
 
-    /** Closes both ends if one is closed; returns whether it was. */
+    /** Closes both ends if either has closed; returns whether the connection is over. */
     boolean closeIfOver() {
         if (isWatchedGone || isWatcherGone) {
             close();

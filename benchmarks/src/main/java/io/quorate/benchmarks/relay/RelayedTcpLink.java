@@ -62,7 +62,7 @@ final class RelayedTcpLink implements Relay.Ready {
         connections.add(new RelayedConnection(watcher, watched, selector));
     }
 
-    /** Checks whether the watched member listens, and passes ends on. */
+    /** Checks whether the watched member listens, and propagates closed connections. */
     void check(final long nowNs) throws IOException {
         if (isHeld != isCut()) {
             hold(!isHeld);

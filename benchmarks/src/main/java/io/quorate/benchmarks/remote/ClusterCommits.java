@@ -49,7 +49,7 @@ public abstract class ClusterCommits {
         this.histogram = histogram;
     }
 
-    /** The cluster to measure, which runs. */
+    /** Returns the running cluster to measure. */
     protected abstract RemoteCluster open();
 
     /** Ends the cluster, if this benchmark has started it. */

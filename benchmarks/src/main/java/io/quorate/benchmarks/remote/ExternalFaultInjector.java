@@ -83,7 +83,7 @@ public final class ExternalFaultInjector implements AutoCloseable {
         return faults.contains(fault.label());
     }
 
-    /** Orders a fault of a member. */
+    /** Tells the program to inject a fault into a member. */
     public void strike(final int member, final Fault fault, final FaultStrength by) {
         give("strike " + fault.label() + " " + member + " " + switch (fault) {
             case SLOW_NODE, CLOCK_STEP -> Long.toString(by.byNs());
@@ -92,7 +92,7 @@ public final class ExternalFaultInjector implements AutoCloseable {
         });
     }
 
-    /** Orders the end of a fault. */
+    /** Tells the program to end a member's fault. */
     public void mend(final int member, final Fault fault) {
         give("mend " + fault.label() + " " + member);
     }
@@ -109,7 +109,7 @@ public final class ExternalFaultInjector implements AutoCloseable {
     }
 
     /**
-     * Reads the answers to orders.
+     * Reads the program's answers to pending commands.
      *
      * @throws IllegalStateException if one could not be carried out, or was not within a minute
      */
@@ -127,7 +127,7 @@ public final class ExternalFaultInjector implements AutoCloseable {
         }
     }
 
-    /** Sends an order and returns what follows {@code done} in the answer. */
+    /** Sends a command to the program, and returns what follows {@code done} in its answer. */
     private String ask(final String words) {
         give(words);
         try {
@@ -152,9 +152,7 @@ public final class ExternalFaultInjector implements AutoCloseable {
                 + "\": " + why, cause);
     }
 
-    /**
-     * Waits until the program has ended all faults and itself, for a minute at most. Idempotent.
-     */
+    /** Waits up to a minute for the program to end all faults and exit. Idempotent. */
     @Override
     public void close() {
         try {

@@ -32,7 +32,7 @@ public final class RemoteStatusPoller implements AutoCloseable {
     }
 
     /**
-     * Sends and receives; returns how much work was done.
+     * Requests the status every {@code everyNs} and reads the answer; returns the work done.
      *
      * @param everyNs from an answer to the next question: a node works for each
      */

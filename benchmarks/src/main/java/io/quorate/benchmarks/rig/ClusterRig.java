@@ -107,7 +107,10 @@ public final class ClusterRig extends RigMembers implements ClusterUnderTest {
         return parts.client();
     }
 
-    /** Connects the one client that reaches the members by calls, whatever their transport. */
+    /**
+     * Connects the rig's one in-process client, which calls the members directly, whatever their
+     * transport.
+     */
     @Override
     public QuorateClient connect(final ClientBuilder builder) {
         channel = new InProcessChannel(this);
@@ -230,7 +233,10 @@ public final class ClusterRig extends RigMembers implements ClusterUnderTest {
         }
     }
 
-    /** Faults that a member survives need a rig that was launched with {@link InjectedFaults}. */
+    /**
+     * Injects a fault into a member. Faults that a member survives need a rig that was launched
+     * with {@link InjectedFaults}.
+     */
     @Override
     public void strike(final int id, final Fault fault, final FaultStrength by, final long forNs) {
         restarts.join();                                 // a fault needs a running member

@@ -5,8 +5,8 @@ import io.quorate.benchmarks.load.LoadTarget;
 /** Hands a closed loop's commands to a rig's leader, in its process or over the network. */
 public interface CommandTarget extends LoadTarget, AutoCloseable {
     /**
-     * Makes the client that the parameter names: {@code in-process} with the leader, or over the
-     * members' {@code network}.
+     * Creates the target that {@code client} names: {@code in-process} submits in the leader's
+     * process, {@code network} over the members' network.
      *
      * @throws IllegalArgumentException if it is neither
      */
@@ -22,7 +22,9 @@ public interface CommandTarget extends LoadTarget, AutoCloseable {
     /** The member that takes the commands. */
     Member leader();
 
-    /** Commands that were offered again though the first attempt may have been executed. */
+    /**
+     * Returns how many commands were offered again though the first attempt may have been executed.
+     */
     default long repeated() {
         return 0;
     }

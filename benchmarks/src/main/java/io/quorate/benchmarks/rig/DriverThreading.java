@@ -13,7 +13,7 @@ public enum DriverThreading {
         this.label = label;
     }
 
-    /** What the parameter calls it. */
+    /** Returns this value's name as a JMH parameter. */
     public String label() {
         return label;
     }

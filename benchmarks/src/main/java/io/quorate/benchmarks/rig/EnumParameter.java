@@ -10,7 +10,7 @@ final class EnumParameter {
     }
 
     /**
-     * The value of that label.
+     * Returns the value with the given label; the error for an unknown label names {@code param}.
      *
      * @throws IllegalArgumentException naming the parameter and its words if there is none
      */

@@ -40,10 +40,10 @@ public class InjectedFaults implements RigCustomizer {
     }
 
     /**
-     * What a rig needs for repeated faults of one kind. For a crash the members are the same as in
-     * any other measurement. For a disk stall they have its health limit, after which a leader
-     * transfers its leadership, and no other: on a busy machine all members have late duty cycles,
-     * and would hesitate to start an election.
+     * Returns the customizer for repeated faults of one kind. For a crash, members are set up as in
+     * any other measurement. For a disk stall they get only the disk's health limit, after which a
+     * leader transfers its leadership. Other limits stay off: on a busy machine all members have
+     * late duty cycles, and would delay their elections.
      */
     public static RigCustomizer of(final RigConfig config, final Fault fault) {
         final HealthLimits usual = HealthLimits.of(
@@ -60,7 +60,7 @@ public class InjectedFaults implements RigCustomizer {
         };
     }
 
-    /** How many messages the faults of links have lost. */
+    /** Returns how many messages the link faults have dropped. */
     public long lost() {
         return links.lost();
     }
@@ -124,7 +124,7 @@ public class InjectedFaults implements RigCustomizer {
         return StallingStorage.of(bare, () -> stalls(member));
     }
 
-    /** A probe of a stalled disk does not return before the stall ends. */
+    /** Wraps a member's disk probe so that it blocks while the disk is stalled. */
     @Override
     public FileProbe.Question disk(final int member, final FileProbe.Question bare) {
         return () -> {

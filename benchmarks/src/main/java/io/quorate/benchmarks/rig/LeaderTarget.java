@@ -18,7 +18,7 @@ public final class LeaderTarget extends MemberTarget implements CommandTarget {
         this(rig, window, null);
     }
 
-    /** A target for another thread than the one that runs the rig and calls this. */
+    /** Creates a target for use on another thread. Call this on the thread that runs the rig. */
     static LeaderTarget ofAnotherThread(final ClusterRig rig, final int window) {
         return new LeaderTarget(rig, window, new YieldingIdleStrategy());
     }

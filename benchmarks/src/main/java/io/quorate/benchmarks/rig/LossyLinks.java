@@ -27,7 +27,7 @@ public final class LossyLinks {
         return (from - 1) * members + to - 1;
     }
 
-    /** Loses that share of the messages from one member to another, from 0 to 1. */
+    /** Sets the share of messages to drop from one member to another, from 0 to 1. */
     public void lose(final int from, final int to, final double share) {
         shares.set(way(from, to), Double.doubleToLongBits(share));
     }

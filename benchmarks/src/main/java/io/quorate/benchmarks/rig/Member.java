@@ -133,7 +133,8 @@ public final class Member implements Agent {
     }
 
     /**
-     * Keeps the log short, as snapshots do, so that no run measures the write-back of old pages.
+     * Purges the log up to {@code allowed} at most, as snapshots would, so that no run measures the
+     * write-back of old pages.
      */
     private void purge(final long allowed) {
         purgedTo = allowed;
@@ -141,8 +142,8 @@ public final class Member implements Agent {
     }
 
     /**
-     * Asks for a snapshot if many entries have come since the last one. From now on only snapshots
-     * purge its log, as a restart needs.
+     * Requests a snapshot if many entries were applied since the last one. From now on only
+     * snapshots purge the member's log, as a restart requires.
      *
      * @return the entry that the snapshot will cover at least; 0 if none is due
      */
@@ -156,12 +157,12 @@ public final class Member implements Agent {
         return applied;
     }
 
-    /** Whether it has a link that would tell it that the other process has ended. */
+    /** Returns whether this member has a link that would report the end of {@code other}. */
     boolean isWatching(final Member other) {
         return links != null && links.isWatching(other.id());
     }
 
-    /** Stops the member between two duty cycles and ends its links. For the rig's thread. */
+    /** Stops the member between two duty cycles and ends its links. Call it on the rig's thread. */
     void crash() {
         isCrashed = true;
         if (links != null) {
@@ -169,7 +170,7 @@ public final class Member implements Agent {
         }
     }
 
-    /** Ends its thread, if it has one, and closes its transport and storage. */
+    /** Ends the member's thread, if it has one, and closes its transport and storage. */
     void releaseResources() {
         if (runner != null) {
             runner.close();
@@ -190,17 +191,17 @@ public final class Member implements Agent {
         return "quorate-member-" + config.self();
     }
 
-    /** Its id, from 1. */
+    /** Returns the member's id, from 1. */
     public int id() {
         return config.self();
     }
 
-    /** Whether it was started and has not been crashed. */
+    /** Returns whether the member was started and has not crashed. */
     public boolean isAlive() {
         return !isCrashed;
     }
 
-    /** Its role; that of a crashed member is follower. */
+    /** Returns the member's role; a crashed member counts as a follower. */
     public Role role() {
         return isCrashed ? Role.FOLLOWER : counters.role();
     }
@@ -210,67 +211,67 @@ public final class Member implements Agent {
         return counters.get(counter);
     }
 
-    /** Asks it to transfer its leadership, if it leads. Any thread. */
+    /** Asks the member to transfer its leadership, if it leads. Any thread may call this. */
     public void transfer() {
         final var unused = node.transfer(0);             // what came of it is seen in its role
     }
 
-    /** Its current term. */
+    /** Returns the member's current term. */
     public long term() {
         return counters.get(NodeCounter.TERM);
     }
 
-    /** The id of the leader that it knows; 0 for none. */
+    /** Returns the id of the leader that this member knows; 0 for none. */
     public int leaderId() {
         return (int) counters.get(NodeCounter.LEADER);
     }
 
-    /** The lowest entry in its log; inline only, or while it rests. */
+    /** Returns the first index of the log. Call it only if the member is inline or at rest. */
     long firstIndex() {
         return log.firstIndex();
     }
 
-    /** The highest entry in its log. */
+    /** Returns the last index of the member's log. */
     public long lastIndex() {
         return counters.get(NodeCounter.LAST_INDEX);
     }
 
-    /** The highest entry that it knows to be committed. */
+    /** Returns the member's commit index. */
     public long commitIndex() {
         return counters.get(NodeCounter.COMMIT_INDEX);
     }
 
-    /** The highest entry that it has applied. */
+    /** Returns the index of the last entry that the member has applied. */
     public long appliedIndex() {
         return counters.get(NodeCounter.APPLIED_INDEX);
     }
 
-    /** The highest entry that it has both made durable and applied. */
+    /** Returns the highest index that the member has both made durable and applied. */
     long settledIndex() {
         return Math.min(counters.get(NodeCounter.DURABLE_INDEX), appliedIndex());
     }
 
-    /** Asks it to take a snapshot. Any thread. */
+    /** Asks the member to take a snapshot. Any thread may call this. */
     public void takeSnapshot() {
         node.takeSnapshot();
     }
 
-    /** The last entry that its newest snapshot covers; 0 while there is none. */
+    /** Returns the last index that the member's newest snapshot covers; 0 if there is none. */
     public long snapshotIndex() {
         return counters.get(NodeCounter.SNAPSHOT_INDEX);
     }
 
-    /** The first entry of its log, as last published. */
+    /** Returns the first index of the member's log, as last published. */
     public long lowestIndex() {
         return counters.get(NodeCounter.FIRST_INDEX);
     }
 
-    /** The record of what it applied. */
+    /** Returns the state machine that records what the member applied. */
     public RecordingStateMachine history() {
         return history;
     }
 
-    /** The last entry that it had before it was elected last. */
+    /** Returns the last index of the member's log just before it was last elected. */
     long lastIndexBeforeElection() {
         return trace.lastIndexBeforeElection();
     }
@@ -279,18 +280,18 @@ public final class Member implements Agent {
         return trace.since(fromNs);
     }
 
-    /** Whether its configuration names that member. */
+    /** Returns whether this member's configuration includes the id {@code member}. */
     boolean isInConfiguration(final int member) {
         final NodeAgent alive = node;
         return alive != null && alive.membership().configuration().member(member) != null;
     }
 
-    /** The configuration that it knows. */
+    /** Returns the cluster configuration that this member knows. */
     public MembershipView membership() {
         return node.membership();
     }
 
-    /** Changes the configuration, if it leads. */
+    /** Requests a membership change, which succeeds only if this member leads. */
     public CompletableFuture<ChangeAnswer> change(final MembershipChange change) {
         return node.change(change);
     }
@@ -300,7 +301,7 @@ public final class Member implements Agent {
         return node.submitter(window);
     }
 
-    /** The error that stopped it; null if there was none. */
+    /** Returns the error that stopped the member; null if there was none. */
     Throwable failure() {
         final NodeAgent alive = node;
         return alive == null ? null : alive.failure();

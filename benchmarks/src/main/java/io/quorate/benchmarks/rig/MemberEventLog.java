@@ -75,7 +75,10 @@ final class MemberEventLog {
         });
     }
 
-    /** Called before the fields change: the leader's last message may have come in this cycle. */
+    /**
+     * Records when the member last heard from the leader that it lost. Call it before the fields
+     * change, as that leader's last message may have come in this cycle.
+     */
     private void onLost(final Raft raft) {
         final boolean isAnotherHeard = raft.leaderId() != 0 && raft.leaderId() != member;
         note(Kind.LAST_HEARD, (isAnotherHeard ? heardNs : raft.status().leaderHeardNs())
@@ -106,7 +109,9 @@ final class MemberEventLog {
         return events[at + 1] == Kind.LAST_HEARD.ordinal();
     }
 
-    /** The last entry that the member had before it was elected last; any thread. */
+    /**
+     * Returns the last log index just before the member was last elected. Any thread may call this.
+     */
     long lastIndexBeforeElection() {
         return lastIndexBeforeElection;
     }

@@ -123,7 +123,9 @@ abstract class MemberTarget implements LoadTarget, AutoCloseable {
         return completed;
     }
 
-    /** Requests that were offered again though the first attempt may have been executed. */
+    /**
+     * Returns how many requests were offered again though the first attempt may have been executed.
+     */
     public final long repeated() {
         return repeated;
     }

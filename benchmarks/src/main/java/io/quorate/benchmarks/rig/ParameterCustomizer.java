@@ -22,8 +22,8 @@ public final class ParameterCustomizer implements RigCustomizer {
     }
 
     /**
-     * Reads both parameters. A benchmark without them has no added latency and no circuit breakers;
-     * those that are {@code on} have a node's default limits.
+     * Reads {@code roundTripMs} and {@code breakers}. Without them there is no added latency and no
+     * circuit breaker. Breakers that are {@code on} use a node's default limits.
      *
      * @throws IllegalArgumentException if one of them cannot be
      */

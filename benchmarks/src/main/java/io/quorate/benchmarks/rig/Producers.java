@@ -37,7 +37,7 @@ public final class Producers implements AutoCloseable {
         }
     }
 
-    /** How many they have completed so far. */
+    /** Returns how many commands the producers have completed so far. */
     public long completed() {
         long completed = 0;
         for (int i = 0; i < producers.size(); i++) {
@@ -58,7 +58,9 @@ public final class Producers implements AutoCloseable {
         completed();                                     // or throws what one of them met
     }
 
-    /** Commands that were offered again though the first attempt may have been executed. */
+    /**
+     * Returns how many commands were offered again though the first attempt may have been executed.
+     */
     public long repeated() {
         return producers.stream().mapToLong(producer -> producer.target.repeated()).sum();
     }

@@ -102,7 +102,7 @@ public final class RecordingStateMachine implements StateMachine {
         return state;
     }
 
-    /** Takes over the state of a snapshot. */
+    /** Restores the state from a snapshot. */
     void restore(final DirectBuffer state, final int offset) {
         lastIndex = state.getLong(offset);
         applied = state.getLong(offset + 8);
@@ -122,7 +122,8 @@ public final class RecordingStateMachine implements StateMachine {
     }
 
     /**
-     * Requires that the member applied a command at the index in the client's answer.
+     * Checks that the member applied command {@code number} at {@code index}, as the client was
+     * told.
      *
      * @throws SafetyViolation if it is another, or none
      */
@@ -140,7 +141,7 @@ public final class RecordingStateMachine implements StateMachine {
     }
 
     /**
-     * Requires that both members applied the same commands, up to the lower last index.
+     * Checks that both members applied the same commands, up to the lower of their last indexes.
      *
      * @throws SafetyViolation if they did not
      */

@@ -53,7 +53,7 @@ public interface RigCustomizer {
         throw fault.impossibleIn("a rig without InjectedFaults");
     }
 
-    /** Ends such a fault. */
+    /** Ends an injected fault that the member survived. */
     default void mend(final int member, final Fault fault) {
         // none was injected
     }

@@ -67,14 +67,19 @@ public abstract class RigMembers implements ObservedGroup {
     }
 
     /**
-     * Whether the newest leader wrote the entry at that index itself, in a later term than that.
+     * Returns whether the newest leader appended entry {@code index} itself, in a term after
+     * {@code term}.
      */
     public boolean isOfLaterTerm(final long index, final long term) {
         final Member leader = leader();
         return leader != null && leader.term() > term && index > leader.lastIndexBeforeElection();
     }
 
-    /** Allocates nothing: it runs in every cycle, and some runs measure allocation. */
+    /**
+     * Returns whether all live members follow one leader, have applied its whole log, and have
+     * their TCP links if configured. Allocates nothing without such links, as it runs in every
+     * cycle and some runs measure allocation.
+     */
     final boolean isSettled() {
         final Member leader = leader();
         if (leader == null || leader.commitIndex() != leader.lastIndex()) {

@@ -104,7 +104,7 @@ final class RigResources implements AutoCloseable {
         return storage;
     }
 
-    /** Opens the probe of a member's disk, if its customizer asks for one. */
+    /** Opens the probe of a member's disk, if the customizer asks for one. */
     DiskProbe probe(final int member, final RigCustomizer customizer) {
         if (customizer.probeNs() == 0 || config.durability() == Durability.MEMORY) {
             return DiskProbe.NONE;
@@ -148,7 +148,7 @@ final class RigResources implements AutoCloseable {
                         incarnation, peers.get(member - 1).address());
     }
 
-    /** Backs off, as there may be fewer cores than threads. */
+    /** Returns an idle strategy that backs off, as there may be fewer cores than threads. */
     IdleStrategy idleStrategy() {
         return Idle.BACKOFF.strategy();
     }

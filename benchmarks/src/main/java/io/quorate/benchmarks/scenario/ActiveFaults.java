@@ -83,7 +83,7 @@ final class ActiveFaults {
         return member;
     }
 
-    /** The id of a running voter that does not lead, by its place in the list of them. */
+    /** Returns the id of the running non-leader voter at position {@code place}, from 0. */
     private int standby(final int place) {
         int passed = 0;
         for (int id = 1; id <= scenario.nodes(); id++) {
@@ -94,7 +94,7 @@ final class ActiveFaults {
         return 0;
     }
 
-    /** Whether a restarted member is still on its way up. */
+    /** Returns whether a restarted member is still starting up. */
     boolean isAnyStartedAgain() {
         return isAnyStartedAgain;
     }

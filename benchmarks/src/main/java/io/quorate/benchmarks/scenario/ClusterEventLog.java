@@ -136,7 +136,7 @@ final class ClusterEventLog extends EventLog {
         }
     }
 
-    /** Records when the member received the end of a stream; the time is on the host's clock. */
+    /** Records when a member saw another process's stream end, by the host's clock. */
     private void endOfStream(final int id) {
         final long sinceStartNs = linkEndedNs[id] - startNs();
         if (sinceStartNs >= 0) {
@@ -233,7 +233,10 @@ final class ClusterEventLog extends EventLog {
         return electedTerms.size();
     }
 
-    /** The events of all elections since that time, with the last contact to the lost leaders. */
+    /**
+     * Returns the election events since {@code fromNs}, including the last contacts with lost
+     * leaders.
+     */
     @Override
     List<ElectionEvent> eventsSince(final long fromNs) {
         final List<ElectionEvent> since = new ArrayList<>(contacts.since(fromNs));

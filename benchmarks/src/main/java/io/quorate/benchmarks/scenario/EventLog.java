@@ -29,7 +29,7 @@ abstract class EventLog {
         this.clock = clock;
     }
 
-    /** Begins anew, at this moment. */
+    /** Clears the log, and counts time from now. */
     final void begin() {
         startNs = clock.nowNs();
         entries.clear();
@@ -50,7 +50,7 @@ abstract class EventLog {
         }
     }
 
-    /** Records an event of that time since the load began. */
+    /** Records an event; {@code atNs} is the time since the load began. */
     final void note(final long atNs, final String what) {
         entries.add(new Entry(atNs, what));
     }
@@ -59,7 +59,7 @@ abstract class EventLog {
         note(clock.nowNs() - startNs, what);
     }
 
-    /** Starts recording, with the present roles as given. */
+    /** Starts recording changes from the members' current roles. */
     abstract void start();
 
     /** Records what has changed since the last call. */
@@ -75,7 +75,7 @@ abstract class EventLog {
     /** Whether the cluster is ready for the load: GREEN, and led by the members that it prefers. */
     abstract boolean isReady();
 
-    /** The member that leads, with shards the one that leads most of them; 0 for none. */
+    /** Returns the leader's id; with shards, the member that leads most shards; 0 for none. */
     abstract int leader();
 
     abstract boolean runs(int member);
@@ -101,13 +101,15 @@ abstract class EventLog {
     /** How many leaders were elected since {@link #start}. */
     abstract int elections();
 
-    /** The events of all elections since that time; none with shards, which elect side by side. */
+    /**
+     * Returns the election events since {@code fromNs}; none with shards, whose elections overlap.
+     */
     List<ElectionEvent> eventsSince(final long fromNs) {
         return List.of();
     }
 
     /**
-     * When a member first received the end of another process's stream after that time; else -1.
+     * Returns when a member first saw another process's stream end after {@code afterNs}; else -1.
      */
     long streamEndNs(final long afterNs) {
         return -1;

@@ -47,7 +47,7 @@ public final class FailoverTimesReport {
         return outcome.addTo(Trial.of("", Map.of(), 0, 0));
     }
 
-    /** The phases of one failover. */
+    /** Formats the phases of one failover as lines of text. */
     static List<String> course(final ScenarioOutcome outcome) {
         final Trial trial = trial(outcome);
         final List<String> lines = new ArrayList<>();

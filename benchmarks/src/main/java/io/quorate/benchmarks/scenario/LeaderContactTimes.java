@@ -30,7 +30,7 @@ final class LeaderContactTimes {
         contacts.clear();
     }
 
-    /** Takes a member's counters; one that does not run has no leader. */
+    /** Updates from a member's counters; a member that is down has no leader. */
     void see(final int id, final int leader, final long term, final long nowHeardNs) {
         final boolean isLost = leaders[id] != 0 && leaders[id] != id
                 && (leader != leaders[id] || term != terms[id]);

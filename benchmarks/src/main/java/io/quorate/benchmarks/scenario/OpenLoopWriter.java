@@ -71,8 +71,8 @@ final class OpenLoopWriter implements AutoCloseable {
     }
 
     /**
-     * Writes values that do not count, so that the faults meet a client that has found its leader
-     * and code that has run before. Call it until it returns true.
+     * Writes unmeasured values, so that the client has found the leader and the code is warm before
+     * the faults begin. Call it until it returns true.
      *
      * @return whether that is over
      */
@@ -92,7 +92,7 @@ final class OpenLoopWriter implements AutoCloseable {
         loop.start(cluster.nowNs() + SECOND_NS / perSecond, perSecond);
     }
 
-    /** The schedule, and what became of each request. */
+    /** Returns the open loop, which holds the schedule and each request's outcome. */
     OpenLoop loop() {
         return loop;
     }
@@ -132,7 +132,8 @@ final class OpenLoopWriter implements AutoCloseable {
     }
 
     /**
-     * Reads every key, with {@code isLate} as a limit.
+     * Reads back every acknowledged key, and returns the lost writes; null if {@code isLate}
+     * becomes true first.
      *
      * @return what was lost, one sentence each; null if not all could be read in time
      */
@@ -175,7 +176,7 @@ final class OpenLoopWriter implements AutoCloseable {
         });
     }
 
-    /** Reads a key from the next shard, which must not know it. */
+    /** Reads a key from the shard after its own, which must not hold the key. */
     private void readElsewhere(final int key, final int[] left, final List<String> lost) {
         final int other = (shardOf[key] + 1) % clients.shards();
         clients.read(other, KeyValue.get(key(key)), reply -> {
@@ -211,7 +212,7 @@ final class OpenLoopWriter implements AutoCloseable {
         return refusedBy;
     }
 
-    /** What the client of each shard has sent. */
+    /** Returns the send and retry counters of each shard's client. */
     List<ClientEffort> effort() {
         return clients.effort();
     }

@@ -12,7 +12,7 @@ final class ProcessFaultValidator {
     }
 
     /**
-     * Checks each fault of a scenario.
+     * Refuses a scenario with a fault that cannot be injected into a process.
      *
      * @param hasFakeTime whether this host has libfaketime
      * @throws BadInputException with the reason, and what can be run instead

@@ -163,7 +163,8 @@ final class RemoteMembers implements ClusterUnderTest {
     }
 
     /**
-     * Does nothing: the members' states are not accessible, and the written values were read back.
+     * Only runs the cluster once: the members' states are not accessible, and the written values
+     * were read back.
      */
     @Override
     public void verify() {

@@ -131,7 +131,10 @@ public final class ScenarioFile {
         return value;
     }
 
-    /** The touched part of the heap; a node needs a minimum, and a JVM's heap has whole pages. */
+    /**
+     * Reads {@code touched-heap} in bytes. It must be whole MiB, as a JVM's heap has whole pages,
+     * and either 0 or at least what a node needs.
+     */
     private static int heapBytes(final TomlTable table) {
         final int bytes = table.size("touched-heap", 0);
         if (bytes != 0 && bytes < HEAP_MIN || bytes % (1 << 20) != 0) {

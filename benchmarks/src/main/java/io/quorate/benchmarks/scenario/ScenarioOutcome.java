@@ -54,8 +54,8 @@ public record ScenarioOutcome(boolean isGood, List<String> lines, long failoverN
     }
 
     /**
-     * When a stream ended after the fault, if that was before the suspicion; later ones did not
-     * cause it.
+     * Returns the time from the fault to the end of a stream; -1 if none ended before the leader
+     * was suspected, as a later end did not cause the suspicion.
      */
     private static long streamEndNs(final EventLog timeLine, final ElectionPhases phases,
             final long faultNs) {

@@ -22,7 +22,7 @@ public final class Scenarios {
     }
 
     /**
-     * The scenario of that name, or in that file, whose name ends in {@code .toml}.
+     * Loads a built-in scenario by name, or a scenario file whose name ends in {@code .toml}.
      *
      * @throws BadInputException with one sentence
      */

@@ -109,7 +109,7 @@ final class ShardEventLog extends EventLog {
         return IntStream.range(0, leaders.length).filter(holds).boxed().toList();
     }
 
-    /** Names shards for people: all of them, one, or a list. */
+    /** Formats a set of shards for output: as all shards, one shard, or a list. */
     private String names(final Collection<Integer> some) {
         return some.size() == leaders.length ? "all " + leaders.length + " shards"
                 : (some.size() == 1 ? "shard " : "shards ") + list(some);
@@ -155,7 +155,7 @@ final class ShardEventLog extends EventLog {
 
     // ---- results --------------------------------------------------------------------------------
 
-    /** The shards that were led by a member when it was struck. */
+    /** Returns the shards whose leader was hit by a fault. */
     NavigableSet<Integer> touched() {
         return touched;
     }

@@ -47,7 +47,7 @@ final class ShardImpact {
         return loop.requests().filter(i -> shards.contains(traffic.shard(i)));
     }
 
-    /** The longest time that a request waited for its answer, whatever that was. */
+    /** Returns the longest time that a request to these shards waited for any answer. */
     long waitNs(final NavigableSet<Integer> shards) {
         return requests(shards).map(i -> loop.answeredNs(i, endNs) - loop.dueNs(i)).max().orElse(0);
     }
@@ -59,8 +59,8 @@ final class ShardImpact {
     }
 
     /**
-     * The time from the first fault until each touched shard had acknowledged a later write; -1 if
-     * one never did, or if none was touched.
+     * Returns the time from the first fault until every shard whose leader was hit had acknowledged
+     * a later write; -1 if one never did, or if no leader was hit.
      */
     long failoverNs() {
         final List<Long> each = failoversNs();

@@ -40,7 +40,9 @@ final class SimulatedCluster implements ClusterUnderTest {
         }
     }
 
-    /** The settings of a shard's group. It learns of lost processes by the links of its node. */
+    /**
+     * Returns the settings of a shard's group, which detects lost processes by its node's links.
+     */
     private static NodeConfig config(final NodeConfig node, final int shard) {
         final NodeConfig group = ShardConfig.of(node, shard);
         return new NodeConfig(group.clusterId(), group.memberId(), group.members(), group.roles(),
@@ -113,7 +115,7 @@ final class SimulatedCluster implements ClusterUnderTest {
         }
     }
 
-    /** Loses shares of what the member sends and receives. */
+    /** Drops the given shares of the messages that a member sends and receives. */
     private void lose(final Rehearsal rehearsal, final int member, final double sentShare,
             final double receivedShare) {
         for (int other = 1; other <= members; other++) {
@@ -168,13 +170,13 @@ final class SimulatedCluster implements ClusterUnderTest {
                 .map(group -> connect(settings.apply(client()), group.rehearsal)).toList());
     }
 
-    /** Starts at the same number for each run, as every cluster is new. */
+    /** Returns 0 for each run, as every simulated cluster is new. */
     @Override
     public long firstNumber() {
         return 0;
     }
 
-    /** Does nothing: the simulator's checkers have run after every event. */
+    /** Only runs the cluster once: the simulator's checkers have run after every event. */
     @Override
     public void verify() {
         turn(false);

@@ -42,7 +42,7 @@ final class TomlLineNumbers {
         return table.isEmpty() ? key : table + '.' + key;
     }
 
-    /** The line of a key; of its table, if the key is not there; else 1. */
+    /** Returns a key's line number, or its table's if the key is missing, or else 1. */
     int of(final String table, final String key) {
         return lines.getOrDefault(join(table, key), lines.getOrDefault(table, 1));
     }

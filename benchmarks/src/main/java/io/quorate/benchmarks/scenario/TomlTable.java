@@ -71,7 +71,7 @@ final class TomlTable {
         return value.asText();
     }
 
-    /** A text, or several in a list. */
+    /** Reads a key whose value is one string or a list of strings. */
     List<String> texts(final String key) {
         known.add(key);
         final JsonNode value = node.path(key);
@@ -118,12 +118,12 @@ final class TomlTable {
         return value.asBoolean();
     }
 
-    /** Nanoseconds. */
+    /** Reads a duration in nanoseconds; {@code otherwise} if the key is missing. */
     long duration(final String key, final long otherwise) {
         return quantity(key, otherwise, Units::parseDuration);
     }
 
-    /** Bytes. */
+    /** Reads a size in bytes; {@code otherwise} if the key is missing. */
     int size(final String key, final int otherwise) {
         return (int) Math.min(Integer.MAX_VALUE, quantity(key, otherwise, Units::parseSize));
     }
@@ -148,7 +148,7 @@ final class TomlTable {
         }
     }
 
-    /** All values that were not read yet, with nested tables as paths. */
+    /** Returns all values that were not read yet; keys of nested tables appear as paths. */
     Map<String, String> others() {
         final Map<String, String> values = new TreeMap<>();
         node.properties().forEach(entry -> {

@@ -45,7 +45,7 @@ public final class SeedRangeRunner {
     }
 
     /**
-     * Runs them all, and tells now and then how far it has come.
+     * Simulates all seeds, and reports to {@code progress} from time to time.
      *
      * @throws SimulationFailure the first one; no more seeds are begun then
      */

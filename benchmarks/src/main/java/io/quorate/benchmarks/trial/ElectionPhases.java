@@ -26,7 +26,7 @@ public record ElectionPhases(long faultNs, long lastHeardNs, long suspectedNs, l
     static final long UNHEARD = Long.MIN_VALUE;
 
     /**
-     * Finds the last election that was won before the end.
+     * Returns the phases of the last election that was won by {@code endNs}.
      *
      * @param events all events since the fault, in order
      * @param endNs when the client saw the first commit, or when the election was over
@@ -56,8 +56,9 @@ public record ElectionPhases(long faultNs, long lastHeardNs, long suspectedNs, l
     }
 
     /**
-     * When the winner last heard from the leader of the time of the fault. That leader has the
-     * oldest term of all that were lost since: the winner may have followed others in between.
+     * Returns when the winner last heard from the member that led at the time of the fault. That
+     * leader has the oldest term of all leaders lost since; the winner may have followed others in
+     * between.
      */
     private static long lastHeard(final List<ElectionEvent> events, final int winner) {
         final List<ElectionEvent> contacts =
@@ -68,8 +69,8 @@ public record ElectionPhases(long faultNs, long lastHeardNs, long suspectedNs, l
     }
 
     /**
-     * The phases of the election after a fault; null if none ended in time, as the struck member
-     * had just lost its leadership.
+     * Returns the phases of the election after a fault. Returns null if none was won by
+     * {@code endNs}, as when the faulted member had just lost its leadership.
      */
     static ElectionPhases ofFault(final List<ElectionEvent> events, final long faultNs,
             final long endNs) {
@@ -78,7 +79,7 @@ public record ElectionPhases(long faultNs, long lastHeardNs, long suspectedNs, l
                         : of(events, faultNs, endNs);
     }
 
-    /** Whether the events contain a complete election that was won before the end. */
+    /** Returns whether the events contain a complete election that was won by {@code endNs}. */
     public static boolean areWhole(final List<ElectionEvent> events, final long endNs) {
         final ElectionEvent elected = events.stream().filter(event -> event.kind() == Kind.ELECTED
                 && event.atNs() - endNs <= 0).reduce((earlier, later) -> later).orElse(null);

@@ -101,8 +101,8 @@ public final class ElectionTrial implements Experiment {
     }
 
     /**
-     * Waits for the first commit of the new leader, restarts the crashed member, waits until it has
-     * caught up, and checks that all members applied the same.
+     * Waits for the new leader's first commit, restarts the crashed member, and waits until it has
+     * caught up. Then checks that all members applied the same commands.
      *
      * @throws io.quorate.benchmarks.rig.SafetyViolation if they did not
      */

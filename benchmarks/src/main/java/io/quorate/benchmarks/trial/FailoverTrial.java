@@ -98,9 +98,9 @@ public final class FailoverTrial implements Experiment {
     }
 
     /**
-     * Keeps the load running until latency is normal again, repairs the fault, waits until the
-     * member has caught up, and checks that no acknowledged write is lost and that all members
-     * applied the same.
+     * Keeps the load running until latency is normal, repairs the fault, and waits until the member
+     * has caught up. Then checks that no acknowledged write is lost and that all members applied
+     * the same commands.
      *
      * @throws io.quorate.benchmarks.rig.SafetyViolation if a promise of Raft was broken
      */
@@ -125,7 +125,8 @@ public final class FailoverTrial implements Experiment {
     }
 
     /**
-     * Gives up after the longest election timeout, or a second; the trial has no drain time then.
+     * Waits until latency is normal again. Gives up after the longest election timeout or a second,
+     * whichever is longer; the trial then has no drain time.
      */
     private void awaitUsualLatency() {
         final RecoveryTimeMeter brownout = client.brownout();

@@ -97,7 +97,7 @@ public final class OpenLoopClient {
         return Math.max(widestGapNs, nowNs - committedNs);
     }
 
-    /** Issues what is due and lets the client work; returns how much was done. */
+    /** Issues the requests that are due and runs the client; returns the amount of work done. */
     public int step() {
         loop.step(System.nanoTime());
         if (loop.unanswered() > UNANSWERED_MAX) {
@@ -151,19 +151,19 @@ public final class OpenLoopClient {
         return hasRecovered;
     }
 
-    /** When that was first seen. */
+    /** Returns when a request issued after the fault was first seen to be committed. */
     public long firstAfterFaultNs() {
         return firstAfterFaultNs;
     }
 
-    /** How long the outage is felt after that. */
+    /** Returns the meter of how long latency stays high after the outage. */
     RecoveryTimeMeter brownout() {
         return brownout;
     }
 
     /**
-     * Tells when each request was due and answered that was answered since the fault, or never; of
-     * the latter it tells 0.
+     * Passes {@code to} the due time and answer time of each request that was committed since the
+     * fault, or never. The answer time is 0 for a request that was never committed.
      */
     void tellRequests(final LongLongConsumer to) {
         loop.requests().forEach(i -> {
@@ -174,7 +174,7 @@ public final class OpenLoopClient {
         });
     }
 
-    /** Requests that were given up or are in doubt for good; after {@link #drain}. */
+    /** Returns how many requests were given up or remain in doubt. Call it after {@link #drain}. */
     int unanswered() {
         return (int) loop.requests().filter(i -> !loop.isCommitted(i)).count();
     }
@@ -184,7 +184,7 @@ public final class OpenLoopClient {
         return loop.unanswered() > UNANSWERED_MAX / 2;
     }
 
-    /** Issues nothing more until {@link #start}, and waits until every request has ended. */
+    /** Stops issuing requests until {@link #start}, and waits until every request has ended. */
     public void drain() {
         loop.stop();
         rig.await("answers to all requests", () -> {
@@ -200,7 +200,7 @@ public final class OpenLoopClient {
     }
 
     /**
-     * Requires of every member that it has applied all that was acknowledged since the last call.
+     * Checks that every member has applied all commands acknowledged since the last call.
      *
      * @throws io.quorate.benchmarks.rig.SafetyViolation if an acknowledged command was lost
      */

@@ -32,7 +32,7 @@ final class RecoveryTimeMeter {
         this.isAnyDueBefore = isAnyDueBefore;
     }
 
-    /** Begins a trial. Requests that are due before its first commit are no samples. */
+    /** Begins a trial. Requests that are due before its first commit are not sampled. */
     void start() {
         isCalm = false;
         isOutage = false;
@@ -51,12 +51,12 @@ final class RecoveryTimeMeter {
                 : USUAL * calm.getValueAtPercentile(99);
     }
 
-    /** The fault is injected. */
+    /** Records that the fault was injected, which begins the outage. */
     void onFault() {
         isOutage = true;
     }
 
-    /** A request was committed. */
+    /** Records a committed request, and samples its latency if the cluster is undisturbed. */
     void onCommit(final long dueNs, final long nowNs) {
         if (!isCalm) {
             isCalm = true;
@@ -66,7 +66,7 @@ final class RecoveryTimeMeter {
         }
     }
 
-    /** A request was committed after the outage had ended. */
+    /** Records a commit after the outage, and checks whether latency is normal again. */
     void onCommitAfter(final long dueNs, final long nowNs) {
         if (canEnd() && !isOver && nowNs - dueNs <= usualNs
                 && !isAnyDueBefore.test(nowNs - usualNs)) {
@@ -85,7 +85,7 @@ final class RecoveryTimeMeter {
         return isOver;
     }
 
-    /** When it became normal again. */
+    /** Returns when latency became normal again. */
     long overNs() {
         return overNs;
     }

@@ -82,7 +82,7 @@ public final class ReplacementTrial implements Experiment {
     }
 
     /**
-     * Checks that the new members hold all that was acknowledged, and applied the same.
+     * Checks that the new members hold all acknowledged commands and applied the same ones.
      *
      * @throws io.quorate.benchmarks.rig.SafetyViolation if a promise of Raft was broken
      */

@@ -23,7 +23,10 @@ final class TrialStartWaiter {
         heartbeatNs = TimeUnit.MILLISECONDS.toNanos(rig.config().heartbeatMs());
     }
 
-    /** Waits for that moment, and runs {@code load} in every cycle; returns the leader. */
+    /**
+     * Waits for the moment to start a trial, running {@code load} in every cycle; returns the
+     * leader.
+     */
     Member await(final Runnable load) {
         rig.prepareRestarts(load);
         Member leader = rig.awaitLeader();

@@ -41,7 +41,7 @@ public enum WarmupMode {
                 "warm must be none, commits, elections or hot, not '" + label + "'");
     }
 
-    /** Executes it on a cluster. */
+    /** Warms up a cluster with this mode's commits and trials. */
     public void warm(final ClusterRig rig, final Experiment experiment) {
         if (this != NONE) {
             commit(rig);

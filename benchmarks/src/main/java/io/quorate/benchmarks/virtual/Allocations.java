@@ -74,8 +74,8 @@ final class Allocations implements AutoCloseable {
     }
 
     /**
-     * The bytes that a thousand commands allocate on three nodes, in the round of 10,000 that
-     * allocated least. That leaves out the rare allocations for new segments.
+     * Measures the bytes that a thousand commands allocate on three nodes. Uses the round of 10,000
+     * commands that allocated least, which omits the rare allocations for new segments.
      *
      * @param storage {@code memory} or {@code mapped}
      */
@@ -100,8 +100,8 @@ final class Allocations implements AutoCloseable {
     }
 
     /**
-     * Bytes that a thousand puts allocate, which overwrite one key with values of that length: in
-     * their client and on three members together, of the least of several rounds.
+     * Measures the bytes that a thousand puts to one key allocate, in the client and three members
+     * together. Returns the lowest of several rounds.
      */
     static long perThousandPuts(final int valueLength) {
         try (ServedPuts puts = new ServedPuts(new byte[valueLength], part -> {})) {

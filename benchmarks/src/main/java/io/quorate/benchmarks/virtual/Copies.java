@@ -23,14 +23,20 @@ public final class Copies implements IntFunction<Map<String, Long>> {
     private final Map<String, Long> copies = new TreeMap<>();
     private ServedPuts.Part running = ServedPuts.Part.CLIENT;
 
-    /** Called before each copy, with its source as Agrona's {@code UnsafeApi} takes it. */
+    /**
+     * Counts the marked values in a memory copy. Called before each copy, with the source as
+     * Agrona's {@code UnsafeApi} takes it.
+     */
     public static void onCopy(final Object base, final long offset, final long bytes) {
         for (long at = 0; at + Long.BYTES <= bytes; at++) {
             marks += UnsafeApi.getLong(base, offset + at) == MARK ? 1 : 0;
         }
     }
 
-    /** The copies of a thousand puts whose values have that length, by the name of the part. */
+    /**
+     * Counts how often the values of a thousand puts are copied, by the name of the part that
+     * copies.
+     */
     @Override
     public Map<String, Long> apply(final int valueLength) {
         final byte[] value = new byte[valueLength];

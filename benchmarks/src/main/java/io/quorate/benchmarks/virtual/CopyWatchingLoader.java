@@ -26,7 +26,7 @@ final class CopyWatchingLoader extends ClassLoader {
         super(CopyWatchingLoader.class.getClassLoader());
     }
 
-    /** A {@link Copies} that sees all copies. */
+    /** Loads a {@link Copies} in a class loader that reports every memory copy to it. */
     @SuppressWarnings("unchecked")
     static IntFunction<Map<String, Long>> copies() {
         try {

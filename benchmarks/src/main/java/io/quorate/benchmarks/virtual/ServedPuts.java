@@ -103,7 +103,9 @@ final class ServedPuts implements AutoCloseable {
         return nodes.get(nth).raft().role() == Role.LEADER;
     }
 
-    /** The client has the machine's clock, so its timeouts are too long for any stall. */
+    /**
+     * Connects the client. It uses the real clock, so its timeouts are set longer than any stall.
+     */
     private QuorateClient connect(final LoopbackNetwork network) {
         final TransportFactory factory = new TransportFactory() {
             @Override
@@ -134,7 +136,10 @@ final class ServedPuts implements AutoCloseable {
         refusal = outcome == Outcome.COMMITTED ? refusal : outcome;
     }
 
-    /** Has that many puts, a multiple of the window, answered and applied by every member. */
+    /**
+     * Commits {@code count} puts, a multiple of the window, and waits until all are answered and
+     * applied by every member.
+     */
     void commit(final int count) {
         final long target = committed + count;
         long offered = committed;

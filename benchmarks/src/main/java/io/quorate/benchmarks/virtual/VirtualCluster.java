@@ -144,7 +144,7 @@ public final class VirtualCluster implements ExactTiming {
         return clients;
     }
 
-    /** Calls that with each member that has just worked. */
+    /** Sets a listener that is called with each member that has just done work. */
     public void watch(final Consumer<SimulatedNode> by) {
         watcher = by;
     }
@@ -196,7 +196,7 @@ public final class VirtualCluster implements ExactTiming {
                         : 0);
     }
 
-    /** Lets things happen until something holds. */
+    /** Runs the simulation until {@code holds} is true. */
     public void until(final BooleanSupplier holds) {
         for (int i = 0; !holds.getAsBoolean(); i++) {
             if (i == QUIET_EVENTS_MAX) {
@@ -207,7 +207,7 @@ public final class VirtualCluster implements ExactTiming {
         }
     }
 
-    /** Lets that much time pass. */
+    /** Runs the simulation for {@code durationNs} of virtual time. */
     public void pass(final long durationNs) {
         final long untilNs = nowNs() + durationNs;
         boolean goesOn = true;
@@ -228,7 +228,7 @@ public final class VirtualCluster implements ExactTiming {
         return leader;
     }
 
-    /** Whether there is a leader, and every member that is up has committed all that it has. */
+    /** Returns whether there is a leader, and every running member has committed its whole log. */
     public boolean isSettled() {
         final SimulatedNode leader = leader();
         if (leader == null) {

@@ -23,7 +23,7 @@ public final class VirtualCommits {
     private VirtualCommits() {
     }
 
-    /** All numbers, by name. */
+    /** Runs the simulations, and returns all counts by name. */
     public static SortedMap<String, Long> count() {
         final SortedMap<String, Long> counts = new TreeMap<>();
         for (final int nodes : new int[] {3, 5}) {

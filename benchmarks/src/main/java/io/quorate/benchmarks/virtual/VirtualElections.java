@@ -68,7 +68,8 @@ public final class VirtualElections {
     }
 
     /**
-     * Restarts all members with terms up to that far apart; the whole time counts as detection.
+     * Restarts all members with terms that differ by up to {@code apart}; the whole time counts as
+     * detection.
      *
      * @param apart by how many terms at most what the members remember differs
      */

@@ -36,7 +36,7 @@ public record VirtualSettings(int nodes, int dead, long heartbeatNs, long timeou
             return of(delayMs, delayMs);
         }
 
-        /** Delays drawn between two, nothing lost. */
+        /** Returns a lossless network whose delays are random between the two bounds. */
         public static Wire of(final double delayMsMin, final double delayMsMax) {
             return new Wire(nanos(delayMsMin), nanos(delayMsMax), 0, 1, 0, 0);
         }
@@ -46,7 +46,7 @@ public record VirtualSettings(int nodes, int dead, long heartbeatNs, long timeou
             return new Wire(delayNsMin, delayNsMax, share, slowness, drift, voteDelayNs);
         }
 
-        /** A copy that is that many times slower in one direction. */
+        /** Returns a copy that is slower in one direction by the factor {@code times}. */
         public Wire uneven(final double times) {
             return new Wire(delayNsMin, delayNsMax, loss, times, drift, voteDelayNs);
         }

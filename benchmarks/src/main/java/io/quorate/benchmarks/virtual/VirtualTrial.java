@@ -14,7 +14,10 @@ package io.quorate.benchmarks.virtual;
  */
 public record VirtualTrial(long detectNs, long standNs, long voteNs, long announceNs,
         long establishNs, int rounds, long messages) {
-    /** From the crash until another member hears the new leader: the thesis' metric. */
+    /**
+     * Returns the time from the crash until another member hears from the new leader, as in the
+     * thesis.
+     */
     public long electionNs() {
         return detectNs + standNs + voteNs + announceNs;
     }

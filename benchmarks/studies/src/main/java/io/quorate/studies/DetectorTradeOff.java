@@ -28,7 +28,7 @@ public final class DetectorTradeOff {
     }
 
     /**
-     * Measures in virtual time.
+     * Measures a detector's false suspicions and detection times, in virtual time.
      *
      * @param hours  for which a living leader is watched
      * @param deaths how many leaders die, each at a random moment of its second minute
@@ -68,12 +68,15 @@ public final class DetectorTradeOff {
         return falsePerHour;
     }
 
-    /** From each death to suspicion, sorted; 0 where suspicion was there already. */
+    /**
+     * Returns the sorted times from each leader's death to its suspicion, in milliseconds; 0 if it
+     * was already suspected.
+     */
     double[] detectMs() {
         return detectMs.clone();
     }
 
-    /** The time within which that part of the deaths was noticed, from 0 to 1. */
+    /** Returns a quantile of the detection times in milliseconds; {@code part} is from 0 to 1. */
     public double detectMs(final double part) {
         return detectMs[(int) Math.min(detectMs.length - 1L, Math.round(part * detectMs.length))];
     }

@@ -68,7 +68,9 @@ public enum OpenQuestion {
         return text;
     }
 
-    /** The benchmarks that measure it in real time; none if only the simulator can. */
+    /**
+     * Returns the real-time benchmarks for this question; none if only the simulator can answer it.
+     */
     public List<String> benchmarks() {
         return benchmarks.isEmpty() ? List.of() : List.of(benchmarks.split(" ", -1));
     }

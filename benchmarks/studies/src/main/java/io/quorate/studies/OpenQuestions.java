@@ -135,7 +135,8 @@ public final class OpenQuestions {
     }
 
     /**
-     * Adds rows for the time of a change and for its widest gap between commits; returns the gap.
+     * Adds rows for the duration of a membership change and for its widest gap between commits;
+     * returns the gap's statistics.
      */
     private ElectionStatistics change(final VirtualMembershipChanges.Replaced replaced,
             final String name) {

@@ -60,9 +60,9 @@ public final class PaperReproductions {
     }
 
     /**
-     * Figure 16, above: little randomness makes split votes. The paper's logs were of unequal
-     * length, so that some candidates could not win; here a pre-vote turns those away, and more
-     * elections may be over in one round.
+     * Reproduces the top of Figure 16: little randomness causes split votes. The paper's logs had
+     * unequal lengths, so some candidates could not win. Here a pre-vote rejects those, so more
+     * elections may end in one round.
      */
     public List<PublishedClaim> raft16a() {
         final ElectionStatistics least = raft(150, 151);
@@ -87,7 +87,10 @@ public final class PaperReproductions {
                 PublishedClaim.near("150-300 ms: median, ms", 170, usual.median(), 0.2));
     }
 
-    /** Figure 16, below: elections scale with the timeout, until the network shows. */
+    /**
+     * Reproduces the bottom of Figure 16: election time scales with the timeout, until network
+     * delay matters.
+     */
     public List<PublishedClaim> raft16b() {
         final List<PublishedClaim> claims = new ArrayList<>();
         for (final PublishedElectionTimes published : PublishedElectionTimes.RAFT_16) {
@@ -108,7 +111,9 @@ public final class PaperReproductions {
         return claims;
     }
 
-    /** Section 9.2: the share of split votes by latency, for timeouts that spread over 100 ms. */
+    /**
+     * Reproduces section 9.2: the share of split votes by latency, for timeouts spread over 100 ms.
+     */
     public List<PublishedClaim> thesisSplit() {
         final List<PublishedClaim> claims = new ArrayList<>();
         final double[][] published = {{1, 0.06}, {10, 5.2}, {20, 18.1}};
@@ -121,7 +126,10 @@ public final class PaperReproductions {
         return claims;
     }
 
-    /** Section 9.4: across a continent, with all the others alive and with a bare majority. */
+    /**
+     * Reproduces section 9.4: elections across a continent, with one failed member and with a bare
+     * majority.
+     */
     public List<PublishedClaim> thesisWan() {
         final VirtualSettings wan = VirtualSettings.of(5, 300, 600, Wire.of(30, 40));
         final ElectionStatistics one = row("one of five failed", wan);

@@ -23,7 +23,7 @@ public record PublishedClaim(String what, double published, double ours, double 
         return new PublishedClaim(what, published, ours, published - margin, published + margin);
     }
 
-    /** Whether ours agrees. */
+    /** Returns whether our figure is within the range accepted for the published one. */
     public boolean holds() {
         return low <= ours && ours <= high;
     }

@@ -60,9 +60,9 @@ public final class SelfTest {
     }
 
     /**
-     * So many comparisons of two equal things. Intervals of 95 % call them different in one case of
-     * twenty on average. The control fails if it happens so often that chance explains it in one of
-     * a thousand such tests at most.
+     * Compares two identical configurations {@code comparisons} times. On average, 95 % intervals
+     * report a difference in one case of twenty. The test fails if they do so often that chance
+     * would explain it in at most one of a thousand such tests.
      */
     public Outcome equalThings(final int comparisons) {
         long different = 0;

@@ -28,7 +28,7 @@ public final class TradeOffTables {
                 cell.detectMs(0.5), cell.detectMs(0.99)));
     }
 
-    /** Suspicions of a living leader in an hour. */
+    /** Returns the table of false suspicions of a live leader per hour. */
     public TextTable falseSuspicions() {
         return table("false suspicions / h",
                 cell -> String.format(Locale.ROOT, "%.2f", cell.falsePerHour()));

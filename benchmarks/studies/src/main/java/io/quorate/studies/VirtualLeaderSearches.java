@@ -76,7 +76,7 @@ final class VirtualLeaderSearches {
         return foundNs;
     }
 
-    /** Measures the time from a new client's first request to the answer. */
+    /** Measures the time from a new client's first request to its answer. */
     long newcomer() {
         client.close();
         cluster.pass(SETTLED_NS + cluster.random().nextLong(cluster.settings().heartbeatNs()));

@@ -120,7 +120,10 @@ final class VirtualMembershipChanges {
                 Configuration.DEFAULT_PRIORITY, "")).toList();
     }
 
-    /** Lets a moment pass, and proposes a command to the leader. */
+    /**
+     * Advances time by one step and proposes a command to the leader; throws after too many
+     * {@code turns}.
+     */
     private void load(final int turns) {
         if (turns == TURNS_MAX) {
             throw new IllegalStateException("a change of members does not end");

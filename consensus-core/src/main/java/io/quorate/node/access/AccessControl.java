@@ -55,12 +55,15 @@ public final class AccessControl {
                 : keyring.clients() == SecurityMode.ACCEPTED ? Right.WRITE : null;
     }
 
-    /** The key behind a client's connection; null for clear text. */
+    /** Returns the key that authenticates a client's connection; null for clear text. */
     public TrustedKey keyOf(final long client) {
         return transport.clientKey(client);
     }
 
-    /** Whether that member has proved a key, and so is of a build that knows names. */
+    /**
+     * Whether the member has authenticated with a key, which shows that its build supports sender
+     * names.
+     */
     public boolean hasKey(final int memberId) {
         return transport.memberKey(memberId) != null;
     }
@@ -89,8 +92,8 @@ public final class AccessControl {
     }
 
     /**
-     * Checks a write that a member has forwarded. Without a name it counts as clear text, never as
-     * that member's own.
+     * Checks the rights of a write that a member has forwarded. A write without a sender's name
+     * gets the rights of clear text, never those of the forwarding member.
      *
      * @return null if the request is allowed
      */
@@ -133,7 +136,7 @@ public final class AccessControl {
                 + "; use a key that has this right in the members' security.keys");
     }
 
-    /** Logs each order, but the same one of the same client once a second at most. */
+    /** Logs an operator's request. Repeats by the same client are logged once a second at most. */
     private void logOrder(final String sender, final ClientRequest request) {
         final String order = "is asked by " + sender + " to "
                 + RequiredRights.describe(request.kind(), request.session())

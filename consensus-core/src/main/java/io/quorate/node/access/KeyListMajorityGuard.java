@@ -71,7 +71,8 @@ final class KeyListMajorityGuard implements ListGuard {
     }
 
     /**
-     * Whether these members are a majority: during a change, of both the old and the new voters.
+     * Whether the voters that {@code list} accepts are a majority: during a change, of both the old
+     * and the new voters.
      */
     private boolean hasMajority(final View known, final KeyList list) {
         return hasMajority(known, list, Member::before) && hasMajority(known, list, Member::after);

@@ -60,7 +60,7 @@ public final class MemberSecurity implements AutoCloseable {
         endWatch = keyring.watch(guard);
     }
 
-    /** What checks the rights of requests. */
+    /** Returns the part that checks the rights of requests. */
     public AccessControl access() {
         return access;
     }
@@ -85,13 +85,13 @@ public final class MemberSecurity implements AutoCloseable {
         }
     }
 
-    /** Members come before clients. */
+    /** Returns the first few clear-text connections, members before clients. */
     private static List<ClearText> firstOf(final List<ClearText> clear) {
         return clear.stream().sorted(Comparator.comparing(other -> other.memberId() == 0))
                 .limit(NAMED_MAX).toList();
     }
 
-    /** The state of this moment. */
+    /** Returns the current security status. */
     public SecurityStatus status() {
         final List<ClearText> clear = transport.clearText();
         final List<Integer> unproved = raft.configuration().members().stream()
@@ -104,7 +104,7 @@ public final class MemberSecurity implements AutoCloseable {
                 keyring.refusal().orElse(""));
     }
 
-    /** Ends the watch of the list. Idempotent. */
+    /** Stops watching the list of keys for changes. Idempotent. */
     @Override
     public void close() {
         endWatch.run();

@@ -18,8 +18,9 @@ final class RequiredRights {
     }
 
     /**
-     * The right that a request needs. A command without a session has no owner in the log, and
-     * state machines take it for a member's own. A report has the member's settings and log.
+     * Returns the right that a request needs. A command without a session needs a member's right:
+     * it has no owner in the log, so state machines treat it as a member's own. A report needs the
+     * admin right, as it contains the member's settings and log.
      */
     static Right of(final int kind, final int level, final long session) {
         return switch (kind) {
@@ -38,7 +39,7 @@ final class RequiredRights {
         };
     }
 
-    /** What a request asks for, in words that follow "to". */
+    /** Describes a request as a verb phrase for messages, such as "list the members". */
     static String describe(final int kind, final long session) {
         return switch (kind) {
             case ClientRequest.READ -> "read";

@@ -23,7 +23,7 @@ public final class SecurityStatusCodec {
     private SecurityStatusCodec() {
     }
 
-    /** The bytes to send. */
+    /** Encodes the status as the body of a reply. */
     public static byte[] encode(final SecurityStatus status) {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -49,7 +49,7 @@ public final class SecurityStatusCodec {
         return bytes.toByteArray();
     }
 
-    /** Reads the reply; that of an old build gives {@link SecurityStatus#OFF}. */
+    /** Decodes a reply; returns {@link SecurityStatus#OFF} for the reply of an old build. */
     public static SecurityStatus decode(final byte[] body) {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(body))) {
             return in.readInt() != 0 ? SecurityStatus.OFF

@@ -12,12 +12,12 @@ public record AdminReply(Outcome outcome, long index, DirectBuffer body) {
         return new AdminReply(outcome, 0, text(""));
     }
 
-    /** The request was carried out. */
+    /** Creates the reply to a request that was carried out. */
     public static AdminReply answered(final long index, final String words) {
         return new AdminReply(Outcome.ANSWERED, index, text(words));
     }
 
-    /** The request was refused for that reason. */
+    /** Creates the reply to a request that was refused for {@code reason}. */
     public static AdminReply refused(final String reason) {
         return new AdminReply(Outcome.REFUSED, 0, text(reason));
     }

@@ -75,7 +75,7 @@ public final class AdminRequests {
         backups = new BackupRequests(raft, snapshots, pipeline.router);
     }
 
-    /** Takes the tasks of other threads. */
+    /** Returns the mailbox to which other threads post tasks. */
     public AdminMailbox mailbox() {
         return mailbox;
     }
@@ -132,7 +132,10 @@ public final class AdminRequests {
                 failure == null ? reply : AdminReply.refused(reasonOf(failure))));
     }
 
-    /** Returns the reply. If the future fails, the request is refused with the failure's words. */
+    /**
+     * Carries out a request and returns its reply. If the future fails, the request is refused with
+     * the failure's message.
+     */
     private CompletableFuture<AdminReply> carryOut(final Request request) {
         return switch (request.kind()) {
             case ClientRequest.STATUS -> now(describe(request));
@@ -179,8 +182,8 @@ public final class AdminRequests {
     }
 
     /**
-     * Answers with the members. Only a leader includes those that are in its file and not yet in
-     * its log.
+     * Returns a reply that lists the members. While the log has no configuration, only a leader
+     * answers, with the members from its configuration file.
      */
     private AdminReply members(final Request request) {
         return raft.configurationIndex() == 0 && raft.role() != Role.LEADER
@@ -189,8 +192,8 @@ public final class AdminRequests {
     }
 
     /**
-     * A reply whose body must not be cut. A submitter of this process may have too little room for
-     * it, and can ask the node directly.
+     * Creates a reply with the complete body, or refuses if a local submitter has too little room
+     * for it. Such a submitter can ask the node directly.
      */
     private AdminReply whole(final Request request, final long index, final DirectBuffer body) {
         return Requester.isSubmitter(request.requester()) && body.capacity() > replyCapacity

@@ -38,7 +38,10 @@ final class MemberChanges {
         return mailbox.post(new Change(change));
     }
 
-    /** Asks for the change that records new addresses; again later if it is refused. */
+    /**
+     * Requests a membership change that records members' new addresses. A refused one is retried
+     * later.
+     */
     @SuppressWarnings("FutureReturnValueIgnored")
     void recordMoves() {
         final MembershipChange moves = mailbox.isRunning(Change.class) ? null : movedMembers.poll();
@@ -70,7 +73,7 @@ final class MemberChanges {
             }
         }
 
-        /** Begins the change, unless a move in it has to wait or is refused. */
+        /** Begins the change, unless an address change in it has to wait or is refused. */
         private void begin() {
             sinceTicks = sinceTicks < 0 ? addresses.ticks() : sinceTicks;
             final String objection = moveGuard.objection(change, addresses.ticks() - sinceTicks);
@@ -83,7 +86,10 @@ final class MemberChanges {
             }
         }
 
-        /** A change that was begun has an unknown outcome; another was not done. */
+        /**
+         * Completes the task as the node has stopped: with an unknown outcome if the change had
+         * begun, else as not done.
+         */
         @Override
         protected void onStopped() {
             complete(new ChangeAnswer(code, isBegun ? ChangeState.LOST : ChangeState.NONE,
@@ -91,7 +97,7 @@ final class MemberChanges {
         }
     }
 
-    /** Names the members that were to become voters and did not catch up. */
+    /** Returns advice for the operator after members have failed to catch up during a change. */
     private String remedy(final MembershipChange change) {
         final Configuration now = raft.configuration();
         for (final int id : raft.upgrade().oldBuilds()) {

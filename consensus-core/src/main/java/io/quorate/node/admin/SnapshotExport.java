@@ -69,7 +69,7 @@ final class SnapshotExport {
         }
     }
 
-    /** A number that rises whenever the snapshot has come closer. */
+    /** Returns a counter that rises whenever the snapshot makes progress. */
     long progress() {
         return progress;
     }
@@ -79,7 +79,7 @@ final class SnapshotExport {
         return snapshot;
     }
 
-    /** When its client has asked last. */
+    /** Returns the time of the client's last request. */
     long usedNs() {
         return usedNs;
     }

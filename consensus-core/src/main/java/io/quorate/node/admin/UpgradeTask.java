@@ -33,7 +33,7 @@ final class UpgradeTask extends AdminTask<Void> {
         }
     }
 
-    /** False if it has failed because this member does not lead. */
+    /** Returns false if the task failed because this member is not the leader. */
     boolean isLeader() {
         return isLeader;
     }

@@ -56,7 +56,7 @@ public final class AdmissionControl {
         totalMax = limits.of(Breaker.TOTAL);
     }
 
-    /** Sets the heap that is checked. By default none is. */
+    /** Sets the gauge of the heap to check. By default the heap is not checked. */
     public void watch(final HeapGauge gauge) {
         heap = gauge;
     }

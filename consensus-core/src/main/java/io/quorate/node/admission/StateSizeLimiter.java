@@ -59,7 +59,9 @@ public final class StateSizeLimiter {
         return machine;
     }
 
-    /** Tells how far the state machine is. Call it in each cycle. */
+    /**
+     * Records the applied index, and whether a snapshot is being restored. Call it in each cycle.
+     */
     public void onApplied(final long applied, final boolean restoring) {
         appliedIndex = applied;
         isRestoring = restoring;
@@ -88,7 +90,7 @@ public final class StateSizeLimiter {
     }
 
     /**
-     * Whether this leader may append a command with those {@link #addedBytes}.
+     * Checks whether this leader may append a command with those {@link #addedBytes}.
      *
      * @return {@link Outcome#ACCEPTED}; {@link Outcome#TOO_LARGE}, see {@link #refusal}; or
      *         {@link Outcome#BACK_PRESSURED} while the size of the state is unknown
@@ -124,7 +126,7 @@ public final class StateSizeLimiter {
         return Outcome.TOO_LARGE;
     }
 
-    /** Begins the sums of a new leader with the entries that it has found in its log. */
+    /** Restarts the sums for a new leader, from the unapplied entries in its log. */
     private void countUnapplied() {
         term = raft.term();
         olderIndex = raft.lastIndex();

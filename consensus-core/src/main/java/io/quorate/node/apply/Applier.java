@@ -89,7 +89,7 @@ public final class Applier {
     }
 
     /**
-     * Continues after a state that was restored and ends with that entry.
+     * Continues applying after {@code index}, the last entry of a state that was just restored.
      *
      * @param configuration the last one in the log up to there, encoded; empty if there is none
      */
@@ -104,8 +104,8 @@ public final class Applier {
     }
 
     /**
-     * Sets the longest reply that the state machine sees. It comes from the log, so it is the same
-     * on all members.
+     * Sets the maximum length of the state machine's replies. The limit comes from the log, so it
+     * is the same on all members.
      */
     private void limitReplies() {
         reply.limit(table.maxReply() >= 0 ? table.maxReply()
@@ -168,9 +168,9 @@ public final class Applier {
     }
 
     /**
-     * Reads the clock, which costs as much as two fast entries. While entries take little of the
-     * budget, the distance to the next reading doubles; otherwise the clock is read after each
-     * entry. Returns whether there is time left.
+     * Reads the clock and returns whether time is left. A reading costs as much as two fast
+     * entries, so the number of entries between readings doubles while they use little of the
+     * budget. Otherwise the clock is read after each entry.
      */
     private boolean look(final long deadlineNs) {
         final long nowNs = clock.nanoTime();
@@ -303,8 +303,8 @@ public final class Applier {
     }
 
     /**
-     * Notes that a held entry is skipped although it never came to the state machine, as a repeated
-     * command does not: the decision of the cluster holds whatever the entry turns out to be.
+     * Marks a held entry as skipped even if it never reached the state machine, as with a repeated
+     * command. The cluster's decision to skip holds for any kind of entry.
      */
     private void skipIfHeld(final long index) {
         if (index == held.next()) {
@@ -339,7 +339,7 @@ public final class Applier {
                 EntryFrame.type(run, 0) == EntryType.SESSION_COMMAND, length, reason);
     }
 
-    /** Whether entries can be applied now. */
+    /** Whether there are committed entries that can be applied now. */
     public boolean isBehind(final long commitIndex) {
         return appliedIndex < commitIndex && held.limit(appliedIndex, commitIndex) > appliedIndex;
     }

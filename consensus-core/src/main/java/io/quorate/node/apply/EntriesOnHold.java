@@ -40,7 +40,10 @@ public final class EntriesOnHold {
         this.held = held.stream().mapToLong(Long::longValue).sorted().toArray();
     }
 
-    /** The last entry that may be applied before a held one; the highest long if none is held. */
+    /**
+     * Returns the last index that may be applied before a held entry blocks; the highest long if
+     * none does.
+     */
     long limit(final long appliedIndex, final long commitIndex) {
         next = NONE;
         for (final long index : held) {
@@ -93,7 +96,7 @@ public final class EntriesOnHold {
         return withTimers.contains(index);
     }
 
-    /** Checks a decision that is applied: this member must have skipped that entry. */
+    /** Checks, when a decision to skip is applied, that this member has skipped the named entry. */
     void onDecision(final long index, final UnsafeBuffer payload, final int at) {
         final long skipped = skipped(payload, at);
         if (!table.hasSkipped(skipped)) {

@@ -33,12 +33,12 @@ public final class LogDate {
     private long fromOffsetMs;                           // the offset at that stamp
     private long toOffsetMs;
 
-    /** Whether an entry has set the date, so that it is a clock of its own. */
+    /** Whether an entry has set the date, so that it is kept apart from the log's time stamps. */
     public boolean isSet() {
         return isSet;
     }
 
-    /** The date minus the stamp, at that stamp. */
+    /** Returns the date minus the log's time stamp, as of {@code stampMs}. */
     public long offsetAt(final long stampMs) {
         if (fromOffsetMs == toOffsetMs) {
             return toOffsetMs;
@@ -47,17 +47,20 @@ public final class LogDate {
         return fromOffsetMs + Math.max(-mostMs, Math.min(mostMs, toOffsetMs - fromOffsetMs));
     }
 
-    /** The offset that the date has, or drifts to. */
+    /** Returns the offset from the time stamps that the date has, or is drifting towards. */
     public long targetOffsetMs() {
         return toOffsetMs;
     }
 
-    /** Sets the date of a log that has had no time so far. */
+    /** Initializes the date of a log that has had no time stamp yet. */
     void begin(final long stampMs, final long offsetMs) {
         set(stampMs, offsetMs, offsetMs);
     }
 
-    /** Lets the date move to another offset from that stamp on. */
+    /**
+     * Makes the date drift to a new offset from {@code stampMs} on, or jump forward to it if
+     * {@code isJump}.
+     */
     void correct(final long stampMs, final long offsetMs, final boolean isJump) {
         final long presentMs = offsetAt(stampMs);
         set(stampMs, isJump ? Math.max(presentMs, offsetMs) : presentMs, offsetMs);

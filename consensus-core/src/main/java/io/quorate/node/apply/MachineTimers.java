@@ -47,7 +47,10 @@ final class MachineTimers implements Timers {
         return byDate.size() == 0 && byDuration.size() == 0;
     }
 
-    /** The stamp at which the next timer expires, if the date keeps its offset of that stamp. */
+    /**
+     * Returns the time stamp at which the next timer expires, assuming that the date keeps the
+     * offset it has at {@code stampMs}.
+     */
     long nextDeadlineMs(final long stampMs) {
         return Math.min(nextByDateMs(stampMs), byDuration.nextDeadlineMs());
     }

@@ -20,14 +20,17 @@ final class SenderAnnouncer extends ForwardingStateMachine {
         this.listener = listener;
     }
 
-    /** The state machine to apply commands to. */
+    /**
+     * Wraps the state machine so that it is told each command's sender; returns it unchanged if it
+     * does not listen for senders.
+     */
     static StateMachine before(final StateMachine machine) {
         final SenderListener listener = machine.ability(SenderListener.class);
         return listener == null ? machine : new SenderAnnouncer(machine, listener);
     }
 
     /**
-     * What executes the commands of sessions, with their owners as senders.
+     * Wraps {@code feed} so that a session's owner is announced as the sender of its commands.
      *
      * @param machine a result of {@link #before}
      * @param feed    applies a command to that state machine

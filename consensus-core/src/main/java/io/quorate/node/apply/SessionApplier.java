@@ -108,7 +108,7 @@ public final class SessionApplier {
         return OPENED_LENGTH;
     }
 
-    /** Holds the reply, from 0 on. */
+    /** Returns the buffer that holds the reply, starting at offset 0. */
     DirectBuffer reply() {
         return reply;
     }

@@ -11,7 +11,10 @@ public final class StateMachineCloser implements AutoCloseable {
         machine = stateMachine.ability(CloseableStateMachine.class);
     }
 
-    /** Closes it after a launch has failed; what it throws is added to that failure. */
+    /**
+     * Closes the state machine after a failed launch; adds any exception to {@code failure} as
+     * suppressed.
+     */
     public void closeAfter(final Throwable failure) {
         try {
             close();

@@ -58,7 +58,7 @@ public final class StateMachineTime {
         return date;
     }
 
-    /** Date and timers, for snapshots. */
+    /** Returns the part that saves the date and the timers in snapshots, and restores them. */
     public TimeSnapshotRecords records() {
         return records;
     }
@@ -68,14 +68,17 @@ public final class StateMachineTime {
         return !timers.isEmpty();
     }
 
-    /** The stamp at which waiting timers need the next entry, as seen at {@code stampMs}. */
+    /**
+     * Returns the time stamp at which pending timers next need an entry, computed at
+     * {@code stampMs}.
+     */
     public long nextStampMs(final long stampMs) {
         final long deadlineMs = timers.nextDeadlineMs(stampMs);
         return timers.byDuration.size() == 0 ? deadlineMs
                 : Math.min(deadlineMs, sessions.nowMs() + STAMP_INTERVAL_MS);
     }
 
-    /** Applies a {@link DateEntry}. For sessions it is a stamp like any other. */
+    /** Applies a {@link DateEntry}, which also advances the sessions' time like any time stamp. */
     void onDate(final long index, final DirectBuffer payload, final int at) {
         final boolean isFirstTime = sessions.nowMs() == UNKNOWN;
         sessions.onEntry(index, EntryType.SESSION_KEEP_ALIVE, payload, at);
@@ -87,7 +90,7 @@ public final class StateMachineTime {
         }
     }
 
-    /** Tells the date that a restored state contains. */
+    /** Tells the state machine the date of the restored state. */
     void onRestored() {
         tell(dateMs());
     }
@@ -96,7 +99,10 @@ public final class StateMachineTime {
         return sessions.nowMs() + date.offsetAt(sessions.nowMs());   // 0 while there is no stamp
     }
 
-    /** Passes on the date of an entry, before its command is applied. */
+    /**
+     * Tells the state machine an entry's date and fires due timers, before the entry's command is
+     * applied.
+     */
     void advance(final long index) {
         final long dateMs = dateMs();
         if (dateMs != toldMs) {

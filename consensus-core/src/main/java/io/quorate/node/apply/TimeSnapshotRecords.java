@@ -26,7 +26,7 @@ public final class TimeSnapshotRecords {
         this.hasTimers = hasTimers;
     }
 
-    /** Whether a record among a snapshot's sessions is one of these. */
+    /** Whether a record in a snapshot's session section holds the date or timers. */
     public static boolean isOne(final DirectBuffer record, final int offset) {
         final int kind = record.getInt(offset, LITTLE_ENDIAN);
         return kind == LogDate.KIND || kind == MachineTimers.KIND_BY_DATE
@@ -65,7 +65,7 @@ public final class TimeSnapshotRecords {
         return date.isSet();
     }
 
-    /** Writes the part of a node state, and returns its length. */
+    /** Writes the date and the timers as part of a node state; returns their length. */
     public int encode(final MutableDirectBuffer target, final int offset) {
         if (!date.isSet()) {
             return hasTimers ? timers.byDate.encode(target, offset) : 0;

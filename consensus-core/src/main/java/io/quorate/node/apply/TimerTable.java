@@ -72,7 +72,7 @@ final class TimerTable {
         return true;
     }
 
-    /** Puts a timer into the free position, or above it. */
+    /** Sifts a timer up the heap, starting at the empty position {@code free}. */
     private void moveUp(final int free, final long id, final long deadlineMs) {
         int at = free;
         while (at > 0 && isBefore(id, deadlineMs, (at - 1) / 2)) {
@@ -82,7 +82,7 @@ final class TimerTable {
         put(at, id, deadlineMs);
     }
 
-    /** Puts a timer into the free position, or below it. */
+    /** Sifts a timer down the heap, starting at the empty position {@code free}. */
     private void moveDown(final int free, final long id, final long deadlineMs) {
         int at = free;
         int child = first(2 * at + 1);
@@ -94,7 +94,7 @@ final class TimerTable {
         put(at, id, deadlineMs);
     }
 
-    /** The earlier one of a timer and its neighbour. */
+    /** Returns the heap position of the earlier timer: {@code left} or its right sibling. */
     private int first(final int left) {
         return left + 1 < size && isBefore(ids[left + 1], deadlinesMs[left + 1], left) ? left + 1
                 : left;

@@ -50,7 +50,7 @@ public final class ConfigFileReader {
         return SettingLine.parse(SettingsText.read(file));
     }
 
-    /** The value of a setting that is no path, from a file that {@link #load} has accepted. */
+    /** Returns the value of a non-path setting from a file that {@link #load} has accepted. */
     public static <T> Optional<T> value(final Path file, final Setting<T> setting) {
         return lines(file).stream().filter(line -> line.key().equals(setting.key())).findFirst()
                 .map(line -> setting.parse(ValueParser.read(line.text(), false)));

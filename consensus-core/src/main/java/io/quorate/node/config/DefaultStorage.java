@@ -12,7 +12,7 @@ public final class DefaultStorage {
     }
 
     /**
-     * The storage that a directory has been made with, or that of a new one.
+     * Returns the name of the storage that the directory holds, or the default for a new directory.
      *
      * @param directory null if the settings name none
      */

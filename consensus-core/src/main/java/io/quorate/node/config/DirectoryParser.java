@@ -88,7 +88,10 @@ public final class DirectoryParser {
         return meant;
     }
 
-    /** The directory if the whole text is its name, with # and quotes; backslashes escape. */
+    /**
+     * Returns the text as a literal directory name, keeping # and quotes; only backslash escapes
+     * are decoded.
+     */
     private static String literal(final String text) {
         final Properties properties = new Properties();
         try {

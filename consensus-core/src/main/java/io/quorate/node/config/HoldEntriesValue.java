@@ -37,7 +37,7 @@ public final class HoldEntriesValue {
                 .map(entry -> entry & INDEX_MASK).toList();
     }
 
-    /** Checks that no entry names a shard, where there are none. */
+    /** Throws if an entry names a shard. For a member without shards. */
     public static void requireWithoutShard(final List<Long> held) {
         for (final long entry : held) {
             if (entry >>> INDEX_BITS != 0) {

@@ -17,7 +17,7 @@ public final class RestoreMark {
     }
 
     /**
-     * Keeps a member from starting on half a restored back-up.
+     * Throws if the directory holds an unfinished restore, so that no member starts on it.
      *
      * @param directory null for a member that keeps no files
      * @throws ConfigException if the directory has the mark

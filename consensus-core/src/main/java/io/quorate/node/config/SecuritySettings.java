@@ -45,7 +45,8 @@ public final class SecuritySettings {
     }
 
     /**
-     * Reads the files that the settings name; with {@code security = off} none.
+     * Loads the keyring from the files that the settings name; reads none with
+     * {@code security = off}.
      *
      * @param given the text of each key that was set
      */
@@ -61,7 +62,7 @@ public final class SecuritySettings {
         }
     }
 
-    /** The error for keys with a transport that would not use them. */
+    /** Creates the error for a transport that cannot use the configured keys. */
     public static ConfigException notSealing(final String transport, final Keyring keyring) {
         return new ConfigException("transport = " + transport + " neither authenticates nor"
                 + " encrypts, as security = " + keyring.members().label() + " demands; choose"

@@ -250,7 +250,7 @@ public final class Settings {
         return entries;
     }
 
-    /** Inserts the settings of failure detection and of security. */
+    /** Returns the given settings, with those of failure detection and security inserted. */
     private static List<Setting<?>> together(final Setting<?>... settings) {
         final List<Setting<?>> all = new ArrayList<>(List.of(settings));
         all.addAll(all.indexOf(ELECTION_TIMEOUT) + 1, DetectionSettings.ALL);

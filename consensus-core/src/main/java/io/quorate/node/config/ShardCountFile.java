@@ -24,7 +24,7 @@ public final class ShardCountFile {
     }
 
     /**
-     * Checks that a directory, if it holds a member, was founded with that many shards.
+     * Throws if the directory holds a member that was founded with a different number of shards.
      *
      * @param directory null for a member that keeps no files
      * @throws ConfigException if it was founded with another number, or is being restored
@@ -39,7 +39,7 @@ public final class ShardCountFile {
         }
     }
 
-    /** Checks the number as {@link #require} does, and stores it in a directory without one. */
+    /** Checks the shard count as {@link #require} does, and stores it if the directory is new. */
     public static void found(final Path directory, final int shards) {
         require(directory, shards);
         if (directory != null && of(directory) == 0) {
@@ -70,7 +70,7 @@ public final class ShardCountFile {
         return Files.exists(directory.resolve(FILE));
     }
 
-    /** Returns 0 if no member was founded there. */
+    /** Returns the shard count that the directory was founded with; 0 if it holds no member. */
     private static int of(final Path directory) {
         final Path file = directory.resolve(FILE);
         if (!Files.exists(file)) {

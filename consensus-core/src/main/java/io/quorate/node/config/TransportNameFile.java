@@ -45,7 +45,9 @@ public final class TransportNameFile {
         }
     }
 
-    /** Returns an empty text if there is no file, or a crash has left it empty. */
+    /**
+     * Returns the stored transport name; empty if the file is missing or a crash has left it empty.
+     */
     private static String read(final Path directory) {
         try {
             return Files.readString(directory.resolve(FILE)).trim();      // trim() removes NULs

@@ -65,7 +65,7 @@ public final class ValueParser {
         return quote == 0 ? isComment(at) : text.charAt(at) == quote;
     }
 
-    /** Whether only a comment follows from there on. */
+    /** Whether the text from position {@code at} on is only blanks or a comment. */
     private boolean isComment(final int at) {
         int sign = at;
         while (sign < text.length() && SettingLine.isBlank(text.charAt(sign))) {

@@ -35,7 +35,10 @@ final class CountersCopier implements AutoCloseable {
         file = new RandomAccessFile(path.toFile(), "rw");
     }
 
-    /** Writes what has changed, once the memory has its magic number. Allocates nothing. */
+    /**
+     * Writes changed counters to the file, once the magic number in memory marks them as complete.
+     * Allocates nothing.
+     */
     synchronized void copy() {
         if (memory.getIntVolatile(0) == 0) {
             return;

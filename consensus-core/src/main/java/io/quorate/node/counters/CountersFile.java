@@ -74,7 +74,7 @@ public final class CountersFile {
         return valuesOffset(count) + count * CountersReader.COUNTER_LENGTH;
     }
 
-    /** Allocates the counters of the file. */
+    /** Creates a manager that allocates counters in this file. */
     public CountersManager manager() {
         return new CountersManager(metadata(), values());
     }
@@ -87,7 +87,9 @@ public final class CountersFile {
         }
     }
 
-    /** What writes the counters to the file; null if they are in its mapping. */
+    /**
+     * Returns the copier that writes the counters to the file; null if the file is memory-mapped.
+     */
     CountersCopier copier() {
         return copier;
     }

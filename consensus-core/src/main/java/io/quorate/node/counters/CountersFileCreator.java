@@ -89,7 +89,7 @@ public final class CountersFileCreator implements AutoCloseable {
         }
     }
 
-    /** Sleeps for that time. Returns false at once when this is closed. */
+    /** Sleeps for {@code pauseNs}; returns false as soon as this object is closed. */
     private boolean sleep(final long pauseNs) {
         final long untilNs = System.nanoTime() + pauseNs;
         for (long leftNs = pauseNs; leftNs > 0 && !isClosed;

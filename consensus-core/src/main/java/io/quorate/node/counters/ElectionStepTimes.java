@@ -18,7 +18,10 @@ public final class ElectionStepTimes {
         this.counters = counters;
     }
 
-    /** Looks for a new step in the cycle that began at that time. */
+    /**
+     * Publishes {@code nowNs}, the start of this cycle, as the time of any election step just
+     * reached.
+     */
     public void publish(final Raft raft, final long nowNs) {
         if (raft.role() != role) {
             role = raft.role();

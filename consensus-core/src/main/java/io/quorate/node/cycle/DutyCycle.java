@@ -140,7 +140,7 @@ public final class DutyCycle {
                 ClusterHealth.of(raft)));
     }
 
-    /** When the node has something to do even if no message comes, by its own clock. */
+    /** Returns the time, on the node's clock, at which work is due even if no message arrives. */
     public long nextDeadlineNs() {
         if (apply.isBusy()) {
             return nowNs;
@@ -150,7 +150,9 @@ public final class DutyCycle {
                 pipeline.forwarded.nextDeadlineNs(pipeline.reads.nextDeadlineNs(ofMemberNs)));
     }
 
-    /** Any thread: when the newest full cycle began. The cycle does nothing for this. */
+    /**
+     * Returns when the newest full cycle began, at no cost to the cycle. Any thread may call it.
+     */
     public long lastCycleNs() {
         VarHandle.acquireFence();                        // so that each call reads anew
         return nowNs;

@@ -11,13 +11,13 @@ public final class IdleShortcut {
     private long untilNs;
     private boolean isBegun;
 
-    /** A cycle had nothing to do, and the next deadline is at {@code deadlineNs}. */
+    /** Starts to skip cycles after an idle one, until {@code deadlineNs} at the latest. */
     public void begin(final long nowNs, final long deadlineNs) {
         isBegun = true;
         untilNs = nowNs + Math.min(NS, deadlineNs - nowNs);
     }
 
-    /** There is work, or there may be. */
+    /** Stops skipping cycles, as there may be work. */
     public void end() {
         isBegun = false;
     }

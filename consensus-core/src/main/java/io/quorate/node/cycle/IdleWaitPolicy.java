@@ -42,19 +42,24 @@ public final class IdleWaitPolicy {
         return idle;
     }
 
-    /** Sets what submitters, lost connections and finished syncs run to end a wait. */
+    /**
+     * Sets the action that wakes the node's thread after a submission, a lost connection or a
+     * finished sync.
+     */
     public void wakeBy(final Runnable waker, final Liveness liveness) {
         pipeline.submitters.wakeBy(waker);
         liveness.wakeBy(waker);
         isWokenBySyncs = storage.log().wakeBy(waker);
     }
 
-    /** The cycle hands the entries to the disk now. Later ones need another cycle. */
+    /** Notes which entries this cycle hands to the disk. Later entries need another cycle. */
     public void onPublishing() {
         publishedIndex = raft.lastIndex();
     }
 
-    /** How long nothing is due unless a message or request comes; 0 while there is work. */
+    /**
+     * Returns how long the thread may wait if no message or request arrives; 0 while there is work.
+     */
     public long lengthNs() {
         final boolean isBusy = !pipeline.ingress.isEmpty() || !storage.votes().isDurable()
                 || raft.durableIndex() < raft.lastIndex() && !isSyncAwaited();

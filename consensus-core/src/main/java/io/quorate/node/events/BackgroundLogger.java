@@ -41,17 +41,20 @@ final class BackgroundLogger {
         name = "member " + member + " of " + group + " ";
     }
 
-    /** How its messages begin. */
+    /** Returns the prefix of this logger's messages. */
     String name() {
         return name;
     }
 
-    /** Any thread; returns at once. */
+    /** Queues a message and returns at once. Any thread may call it. */
     void log(final Level level, final LazyLogText message) {
         WRITER.execute(new Task(logger, name, level, message));
     }
 
-    /** Any thread; waits {@value #WAIT_MS} ms at most until the message is written. */
+    /**
+     * Queues a message and waits up to {@value #WAIT_MS} ms until it is written. Any thread may
+     * call it.
+     */
     void logAndWait(final Level level, final LazyLogText message) {
         final CompletableFuture<Void> written = CompletableFuture
                 .runAsync(new Task(logger, name, level, message), WRITER);

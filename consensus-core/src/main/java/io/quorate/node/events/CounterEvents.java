@@ -102,7 +102,7 @@ final class CounterEvents {
         }
     }
 
-    /** Reports a state once it has lasted for a second. */
+    /** Logs a change of the cluster's health once it has lasted for a second. */
     private void reportVoters(final long nowNs, final boolean isLeader) {
         final long now = counters.applyAsLong(NodeCounter.CLUSTER);
         if (now != clusterSeen) {

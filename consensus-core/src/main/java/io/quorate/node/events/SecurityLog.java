@@ -24,7 +24,10 @@ public final class SecurityLog {
     private SecurityLog() {
     }
 
-    /** The log of one member. It never blocks; a text continues the member's name. */
+    /**
+     * Creates a member's security logger. It never blocks, and prefixes each text with the member's
+     * name.
+     */
     public static BiConsumer<Level, String> of(final int member, final String group) {
         final BackgroundLogger logger = new BackgroundLogger(NAME, member, group);
         return (level, text) -> logger.log(level, LazyLogText.of(text));

@@ -41,7 +41,10 @@ public final class StartAndCloseEvents {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Logs the end, once. It waits a moment for the line, as the process may end next. */
+    /**
+     * Logs once that the node is closed. Waits briefly until the line is written, as the process
+     * may end next.
+     */
     public void onClosed(final long term, final long appliedIndex) {
         if (isClosed.compareAndSet(false, true)) {
             log.logAndWait(Level.INFO, LazyLogText.of("is closed in term ", term,

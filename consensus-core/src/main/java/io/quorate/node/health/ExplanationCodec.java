@@ -27,7 +27,7 @@ public final class ExplanationCodec {
     private ExplanationCodec() {
     }
 
-    /** The bytes to send. */
+    /** Encodes the explanation as the body of a reply. */
     public static byte[] encode(final Explanation explanation) {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {

@@ -30,7 +30,7 @@ public final class FoundingReport {
                 || answers.values().stream().anyMatch(answer -> answer != Answer.EMPTY));
     }
 
-    /** Why this member founds no cluster, as the end of a sentence about it. */
+    /** Returns why this member founds no cluster, as a phrase that follows the member's name. */
     String reason() {
         final List<Integer> holders = those(Answer.HAS_LOG);
         if (!holders.isEmpty()) {
@@ -68,7 +68,10 @@ public final class FoundingReport {
         };
     }
 
-    /** How to found the cluster all the same; nothing if an operator's order would be refused. */
+    /**
+     * Returns advice on how to found the cluster anyway; empty if an operator's request to do so
+     * would be refused.
+     */
     List<String> remedy() {
         if (answers.containsValue(Answer.HAS_LOG) || answers.containsValue(Answer.LISTS_OTHERS)
                 || answers.containsValue(Answer.JOINS)
@@ -87,7 +90,7 @@ public final class FoundingReport {
                         + " else there are two clusters, and both take writes");
     }
 
-    /** Why an operator's order has failed. */
+    /** Returns why an operator's request to found the cluster has failed. */
     public String refusal() {
         final String objections = answers.entrySet().stream()
                 .filter(entry -> entry.getValue().isObjection())

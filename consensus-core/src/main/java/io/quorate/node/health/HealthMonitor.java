@@ -30,8 +30,9 @@ public final class HealthMonitor {
     }
 
     /**
-     * A cycle has begun. It is late by the time since something was due, or since the cycle before
-     * if that is later. An idle node that sleeps until its next deadline is not late.
+     * Records the start of a cycle and how late it is. Lateness counts from {@code dueNs}, or from
+     * the previous cycle if that is later. An idle node that sleeps until its next deadline is not
+     * late.
      *
      * @param dueNs when something was due after the cycle before
      */
@@ -57,7 +58,7 @@ public final class HealthMonitor {
         applying.update(nowNs, commitIndex, appliedIndex);
     }
 
-    /** Judges what this cycle has reported. */
+    /** Computes and returns the node's health from this cycle's measurements. */
     public Health judge() {
         final boolean isDiskUnhealthy = disk.report(nowNs, diskNs());
         final boolean isApplyUnhealthy = apply.report(nowNs, applying.ageNs(nowNs));
@@ -69,12 +70,12 @@ public final class HealthMonitor {
         return health;
     }
 
-    /** The newest judgement. */
+    /** Returns the most recently computed health. */
     public Health health() {
         return health;
     }
 
-    /** Since when the health is what it is. */
+    /** Returns the time at which the health last changed. */
     long sinceNs() {
         return sinceNs;
     }

@@ -108,12 +108,12 @@ public final class HealthPolicy {
         return probe;
     }
 
-    /** Judges the health of this node. */
+    /** Returns the monitor that computes this node's health. */
     public HealthMonitor monitor() {
         return monitor;
     }
 
-    /** What an explanation needs to know from outside Raft. */
+    /** Collects the facts from outside the Raft core that an explanation needs. */
     public ExplanationBuilder.Waiting waiting(final long nowNs, final long appliedIndex,
             final long reads, final Overload overload) {
         final FoundingReport founding = new FoundingReport(self, raft);

@@ -27,7 +27,7 @@ public final class OldestEntryAge {
         spacingNs = boundNs == 0 ? Long.MAX_VALUE : Math.max(1, boundNs / MARKS_PER_BOUND);
     }
 
-    /** Reports both positions at that time. */
+    /** Records the index of the last entry that has arrived, and of the last that is done. */
     public void update(final long nowNs, final long arrivedTo, final long doneTo) {
         if (arrivedTo < arrived) {
             head = tail;                       // truncated: the entries that replace them are new

@@ -19,7 +19,7 @@ public final class ProcessNotes {
     private ProcessNotes() {
     }
 
-    /** Keeps the lines of the process's file, which must hold no secret. */
+    /** Stores the lines of the process's configuration file, which must contain no secret. */
     public static void keepSettings(final String lines) {
         settings = lastLines(lines, SETTINGS_BYTES_MAX);
     }
@@ -29,7 +29,7 @@ public final class ProcessNotes {
         log = lastLines(log + line + "\n", LOG_BYTES_MAX);
     }
 
-    /** What is kept, and what the process runs on. */
+    /** Returns a report of the platform, the stored settings and the stored log lines. */
     public static ProcessReport report() {
         final Runtime runtime = Runtime.getRuntime();
         return new ProcessReport(System.getProperty("java.vm.name") + " " + Runtime.version() + "; "

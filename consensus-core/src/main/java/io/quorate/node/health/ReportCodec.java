@@ -26,7 +26,7 @@ public final class ReportCodec {
     private ReportCodec() {
     }
 
-    /** The bytes to send. */
+    /** Encodes the counters as the body of a reply. */
     public static byte[] encodeCounters(final ToLongFunction<NodeCounter> counters) {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -41,7 +41,9 @@ public final class ReportCodec {
         return bytes.toByteArray();
     }
 
-    /** Reads the values by label, in the member's order; a status gives none. */
+    /**
+     * Decodes the counters by label, in the member's order; empty if the reply is a plain status.
+     */
     public static Map<String, Long> decodeCounters(final byte[] body) {
         final Map<String, Long> counters = new LinkedHashMap<>();
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(body))) {
@@ -55,7 +57,7 @@ public final class ReportCodec {
         return counters;
     }
 
-    /** The bytes to send. */
+    /** Encodes the report as the body of a reply. */
     public static byte[] encode(final ProcessReport report) {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -69,7 +71,7 @@ public final class ReportCodec {
         return bytes.toByteArray();
     }
 
-    /** Reads a report; a status gives an empty one. */
+    /** Decodes a report; returns an empty one if the reply is a plain status. */
     public static ProcessReport decode(final byte[] body) {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(body))) {
             return in.readInt() != 0 ? new ProcessReport("", "", "")

@@ -34,7 +34,7 @@ public final class TroubledMembersReport {
                 List.of()));
     }
 
-    /** What is wrong with that member, as the end of a sentence about it. */
+    /** Describes a member's problem as a phrase that follows the member's name. */
     public static String words(final int id, final Trouble trouble) {
         return switch (trouble) {
             case NONE -> "is up to date";

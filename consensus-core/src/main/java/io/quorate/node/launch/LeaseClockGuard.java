@@ -23,7 +23,11 @@ public final class LeaseClockGuard {
         return raftOf(config, Path.of("/"));
     }
 
-    /** A member without leases asks for no promise; it still gives and keeps those of others. */
+    /**
+     * Returns the Raft settings, with leases turned off unless the clock is trusted or the host is
+     * bare metal. A member without leases asks for no lease promise, but still gives and keeps
+     * promises to others.
+     */
     public static RaftConfig raftOf(final NodeConfig config, final Path root) {
         if (config.timing().promiseNs() == 0 || config.timing().leading().isClockTrusted()
                 || BareMetal.isProven(root)) {

@@ -74,7 +74,9 @@ public final class NodeLauncher {
         }
     }
 
-    /** Whether the member has peers, and a directory that can remember how it reaches them. */
+    /**
+     * Whether to record the transport's name: the member has peers, and its directory is in use.
+     */
     private boolean keepsTransport() {
         return config.members().size() > 1 && config.disk().holdsMember();
     }

@@ -75,7 +75,9 @@ public final class NodeRunner {
         }
     }
 
-    /** How long an inline node needs no cycle; for ever once it is closed. */
+    /**
+     * Returns how long an inline node may wait before its next cycle; unlimited once it is closed.
+     */
     public long idleNs() {
         try {
             return agent.isStopped() ? Long.MAX_VALUE : agent.idleNs();
@@ -156,9 +158,9 @@ public final class NodeRunner {
     }
 
     /**
-     * Stops the node and returns when it is closed. If the node's thread has called
-     * {@link System#exit}, it never returns from that, so the caller closes the node instead: the
-     * caller may be the shutdown hook that the exit waits for.
+     * Stops the node and waits until it is closed. If the node's thread is blocked in
+     * {@link System#exit}, the calling thread closes the node instead: it may be the shutdown hook
+     * that the exit waits for.
      */
     public void close() {
         if (isInline()) {

@@ -48,12 +48,15 @@ public final class LocalSubmitters {
         this.config = config;
     }
 
-    /** Sets what each submitter runs after it has submitted. Call it before the first is made. */
+    /**
+     * Sets the action that wakes the node after each submission. Call it before the first submitter
+     * is made.
+     */
     public synchronized void wakeBy(final Runnable next) {
         waker = next;
     }
 
-    /** Wakes the node's thread; null if that is not needed. */
+    /** Returns the action that wakes the node's thread; null if none is needed. */
     public synchronized Runnable waker() {
         return waker;
     }
@@ -69,7 +72,7 @@ public final class LocalSubmitters {
     }
 
     /**
-     * Any thread: adds a submitter that may have that many unanswered requests.
+     * Adds a submitter with up to {@code window} unanswered requests. Any thread may call it.
      *
      * @param isAbandoned whether it is closed and waits for no reply, so that its number is free
      */
@@ -100,7 +103,9 @@ public final class LocalSubmitters {
         return rings.length;
     }
 
-    /** Adds a reply. If its submitter has no room for a long one, it is told so in words. */
+    /**
+     * Adds a reply for a submitter. A long reply that finds no room is replaced by an error text.
+     */
     public void answer(final int submitter, final int slot, final Outcome outcome,
             final int leaderId, final long index, final DirectBuffer reply, final int length) {
         final ReplyRing to = rings[submitter];
@@ -128,7 +133,7 @@ public final class LocalSubmitters {
         batchLength += needed;
     }
 
-    /** Sends the replies that were joined. */
+    /** Sends the batched replies to their submitter. */
     public void flush() {
         if (batchLength > 0) {
             batchRing.add(batch, batchLength);

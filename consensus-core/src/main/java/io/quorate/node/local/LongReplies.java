@@ -45,7 +45,9 @@ public final class LongReplies {
         this.limitBytes = limitBytes;
     }
 
-    /** Node's thread: copies a reply. Returns false if too much is unread to take it. */
+    /**
+     * Copies a reply in; returns false if too many bytes are still unread. For the node's thread.
+     */
     public boolean write(final DirectBuffer reply, final int length) {
         if (!written.holds(writeOffset, length)) {
             if (usedBytes.get() >= limitBytes) {

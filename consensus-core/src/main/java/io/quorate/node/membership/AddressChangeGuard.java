@@ -22,7 +22,7 @@ public final class AddressChangeGuard {
     }
 
     /**
-     * Why a change must be refused; empty if it need not be.
+     * Returns why the change must be refused; empty if there is no objection.
      *
      * @param askedTicks the ticks that have passed since it was asked for
      */

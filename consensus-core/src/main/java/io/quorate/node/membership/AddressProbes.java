@@ -47,13 +47,16 @@ final class AddressProbes {
         report.ownAddress(address);
     }
 
-    /** Where the numbers of the n-th route begin: no other route or incarnation uses them. */
+    /**
+     * Returns the first probe number for the {@code nth} peer. No other peer or incarnation uses
+     * that range.
+     */
     long firstNumber(final long nth) {
         return PROBE_MARK | (raft.incarnation().firstRequestNumber() + (nth << 24));
     }
 
     /**
-     * Notes a peer's message, and takes it if it is a probe or an answer to one.
+     * Records a peer's message, and consumes it if it is a probe or an answer to one.
      *
      * @return whether it is for Raft or the requests, and from the process that is the member
      */
@@ -112,7 +115,10 @@ final class AddressProbes {
         return hasNews;
     }
 
-    /** Sends the answers that are owed and, at a tick, probes and unasked reports. */
+    /**
+     * Sends the pending answers to probes. If {@code isTick}, also sends probes and unsolicited
+     * address reports.
+     */
     void emit(final PeerAddressChooser[] routes, final boolean isTick) {
         if (!hasNews && !isTick) {
             return;
@@ -130,8 +136,8 @@ final class AddressProbes {
     }
 
     /**
-     * Whether a peer may be sending to a wrong address: nothing arrives from it, though it should.
-     * Followers of a leader have nothing to say to each other, unless they probe.
+     * Whether a peer may be sending to a wrong address, as expected messages from it do not arrive.
+     * Followers of a leader expect none from each other, except probes.
      */
     private boolean isToBeTold(final PeerAddressChooser route) {
         final boolean isFollowing = raft.role() == Role.FOLLOWER && raft.leaderId() != 0;

@@ -22,7 +22,7 @@ public final class AddressWarnings {
         this.addresses = addresses;
     }
 
-    /** Logs what is new. Looks once a tick, and allocates only while something is wrong. */
+    /** Logs new warnings. Checks once a tick, and allocates only while something is wrong. */
     public void logNew(final DutyCycleLogger log) {
         if (seenTicks == addresses.ticks()) {
             return;
@@ -103,7 +103,10 @@ public final class AddressWarnings {
                 + move(route.id, there);
     }
 
-    /** Whether this member listens at another address than its log has, and nothing arrives. */
+    /**
+     * Whether this member receives nothing, and listens at an address other than the one in its
+     * log.
+     */
     private boolean isUnreached() {
         final Configuration.Member recorded = raft.configuration().member(addresses.self());
         if (recorded == null || recorded.address().isEmpty() || raft.leaderId() != 0

@@ -56,7 +56,9 @@ public final class LeadershipNotifier {
         }
     }
 
-    /** Ends leadership for the state machine, also because the node stops. */
+    /**
+     * Tells the state machine that this member's leadership has ended, also when the node stops.
+     */
     public void stop() {
         if (leadingTerm != 0) {
             final long term = leadingTerm;

@@ -18,7 +18,7 @@ public final class MovedMembers {
         this.addresses = addresses;
     }
 
-    /** The change that records all new addresses; null if none is due. Looks once a tick. */
+    /** Returns a change that records all new addresses; null if none is due. Checks once a tick. */
     public MembershipChange poll() {
         if (seenTicks == addresses.ticks()) {
             return null;
@@ -42,7 +42,10 @@ public final class MovedMembers {
         return change;
     }
 
-    /** A peer's address in this file, if it answers, listens there and has no double; or empty. */
+    /**
+     * Returns the peer's address from this member's configuration file if the peer answers and
+     * listens there, and no second process may run at {@code old}; else empty.
+     */
     private static String addressOf(final PeerAddressChooser route, final String old) {
         if (route == null || !route.isAnswered() || route.processes.mayHaveOtherAt(old)) {
             return "";
@@ -53,7 +56,10 @@ public final class MovedMembers {
                         ? route.inFile() : "";
     }
 
-    /** This member's address, if the files of a majority of the voters have it; or empty. */
+    /**
+     * Returns this member's new address if a majority of the voters have it in their configuration
+     * files; else empty.
+     */
     private String ownAddress(final Configuration.Member self, final Configuration now) {
         final String own = addresses.ownAddress();
         if (own.equals(self.address())) {
@@ -75,7 +81,7 @@ public final class MovedMembers {
                 && route.processes.answering().receiverAddress().equals(own);
     }
 
-    /** Whether it stands for all addresses of a host: one can listen there, but not send to it. */
+    /** Whether the address is a wildcard, at which a process can listen but cannot be reached. */
     static boolean isWildcard(final String address) {
         return address.startsWith("0.0.0.0:") || address.startsWith("[::]:");
     }

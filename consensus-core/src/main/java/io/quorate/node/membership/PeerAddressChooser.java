@@ -54,7 +54,7 @@ final class PeerAddressChooser {
     }
 
     /**
-     * Sets what file and log say; an address is empty where they have none.
+     * Sets the peer's addresses from the configuration file and from the log; empty means none.
      *
      * @param now      the peer in the newest configuration; null if that does not name it
      * @param isLeader a leader's log changes by an operator's word, so it goes there at once
@@ -102,7 +102,9 @@ final class PeerAddressChooser {
         }
     }
 
-    /** Notes the first message of a process. It gets time to answer at the likeliest address. */
+    /**
+     * Records the first message of a process, and gives it time to answer at the likeliest address.
+     */
     PeerProcess onNewProcess(final int incarnation) {
         if (processes.areSilent() && address.equals(likeliest)) {
             triedTicks = 0;
@@ -179,8 +181,8 @@ final class PeerAddressChooser {
     }
 
     /**
-     * Whether it is in doubt which process answers at the present address. A peer with one address
-     * that is down is left alone: it probes this member when it starts.
+     * Whether a probe is needed to learn which process answers at the current address. A peer that
+     * is down and has only one address is not probed: it probes this member when it starts.
      */
     boolean needsProbe() {
         if (address.isEmpty()) {
@@ -216,12 +218,12 @@ final class PeerAddressChooser {
         return ++newestProbe;
     }
 
-    /** Whether a process has answered as the member, and is still heard. */
+    /** Whether a process has answered a probe as this peer, and is still sending. */
     boolean isAnswered() {
         return processes.answering() != null && processes.answering().isAlive();
     }
 
-    /** Whether nothing has arrived for as long as an address is tried. */
+    /** Whether the peer has sent nothing for the time that one address is tried. */
     boolean isSilent() {
         return ageTicks >= TICKS_PER_TRY && processes.areSilent();
     }

@@ -68,7 +68,9 @@ public final class PeerAddresses {
                 .map(member -> new Peer(member.id(), member.address())).toList());
     }
 
-    /** Adds members of this node's file, to connect to whatever the log says. */
+    /**
+     * Adds members from this node's configuration file, to connect to even if the log lacks them.
+     */
     public void connectAlsoTo(final List<Peer> others) {
         others.forEach(peer -> inFile.merge(peer.id(), peer.address(), PeerAddresses::known));
         probes.ownAddress(ownAddress());
@@ -76,14 +78,14 @@ public final class PeerAddresses {
         followConfiguration();
     }
 
-    /** Sets what watches the processes of the members. */
+    /** Sets the links that watch the members' processes. */
     public void watchProcesses(final Liveness links) {
         liveness = links;
         receiver.watchProcesses(links);
         links.peers(connected);
     }
 
-    /** Follows the configuration, and looks for peers that do not answer. */
+    /** Applies changes of the configuration, and tries to reach peers that do not answer. */
     public void refresh(final long nowNs) {
         if (version != raft.membership().version()) {
             followConfiguration();
@@ -165,7 +167,7 @@ public final class PeerAddresses {
         return probes.onMessage(route(message.from()), message);
     }
 
-    /** The route to that member; null if it is no peer. */
+    /** Returns the address chooser for member {@code id}; null if it is not a peer. */
     PeerAddressChooser route(final int id) {
         for (final PeerAddressChooser route : routes) {
             if (route.id == id) {
@@ -175,12 +177,14 @@ public final class PeerAddresses {
         return null;
     }
 
-    /** The routes to all peers. The array must not be changed. */
+    /** Returns the address choosers of all peers. The array must not be changed. */
     PeerAddressChooser[] routes() {
         return routes;
     }
 
-    /** Where this member listens, by its file; empty if the transport needs no address. */
+    /**
+     * Returns this member's address from its configuration file; empty if the transport needs none.
+     */
     String ownAddress() {
         return inFile.getOrDefault(config.self(), "");
     }

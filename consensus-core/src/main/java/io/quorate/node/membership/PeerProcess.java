@@ -59,7 +59,10 @@ final class PeerProcess {
         isHeard = false;
     }
 
-    /** Another process answers at the peer's address, so this one's messages are dropped. */
+    /**
+     * Marks this process's messages to be dropped, as another process answers at the peer's
+     * address.
+     */
     void ignore() {
         isIgnored = true;
     }
@@ -69,14 +72,14 @@ final class PeerProcess {
     }
 
     /**
-     * Whether it goes on sending while it is ignored, as a process that has ended would not. It may
-     * send no more than a pre-vote in each election timeout.
+     * Whether this process keeps sending while it is ignored, which shows that it still runs. It
+     * may send as little as one pre-vote in each election timeout.
      */
     boolean isRival() {
         return ignoredTicks >= 2 && silentTicks() < 2 * PeerAddressChooser.TICKS_PER_TRY;
     }
 
-    /** Whether a message of it has arrived within the time that an address is tried. */
+    /** Whether this process has sent a message within the time that one address is tried. */
     boolean isAlive() {
         return silentTicks() < PeerAddressChooser.TICKS_PER_TRY;
     }
@@ -90,8 +93,9 @@ final class PeerProcess {
     }
 
     /**
-     * Whether it has the storage that the member has by this log. A process with a newer
-     * configuration gets the benefit of the doubt, as the member's disk may have been replaced.
+     * Whether this process has the storage identity that the log records for the member. Also true
+     * if the process has a newer configuration than {@code index}, as the member's disk may have
+     * been replaced.
      *
      * @param member null if the configuration does not name it
      */
@@ -100,17 +104,22 @@ final class PeerProcess {
                 || member.identity() == identity || configurationIndex > index;
     }
 
-    /** The address at which it has answered; empty if it never did. */
+    /** Returns the address at which this process answered a probe; empty if it never did. */
     String reachedAt() {
         return reachedAt;
     }
 
-    /** Where it listens, by its own file; empty if it has not reported that. */
+    /**
+     * Returns the address at which this process says it listens; empty if it has not reported one.
+     */
     String ownAddress() {
         return ownAddress;
     }
 
-    /** This member's address in its file; empty if it has not reported one. */
+    /**
+     * Returns the address that the peer's configuration file has for this member; empty if not
+     * reported.
+     */
     String receiverAddress() {
         return receiverAddress;
     }

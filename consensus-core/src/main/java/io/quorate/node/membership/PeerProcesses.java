@@ -27,7 +27,7 @@ final class PeerProcesses {
         return null;
     }
 
-    /** Adds a process, in place of the one that has been silent for longest if there are many. */
+    /** Adds a process. If the list is full, drops the one that has been silent longest. */
     PeerProcess add(final int incarnation, final long newestProbe) {
         if (all.size() == COUNT_MAX) {
             PeerProcess quietest = null;
@@ -75,7 +75,10 @@ final class PeerProcesses {
         return answering;
     }
 
-    /** Of the other processes that are alive, the one heard last; null if there is none. */
+    /**
+     * Returns the most recently heard live process besides the one that answers; null if there is
+     * none.
+     */
     PeerProcess other() {
         PeerProcess other = null;
         for (int i = 0; i < all.size(); i++) {
@@ -98,7 +101,7 @@ final class PeerProcesses {
         return null;
     }
 
-    /** Whether another process than the one that answers runs at that address, or may do so. */
+    /** Whether a process other than the one that answers runs, or may run, at {@code address}. */
     boolean mayHaveOtherAt(final String address) {
         for (int i = 0; i < all.size(); i++) {
             final PeerProcess process = all.get(i);

@@ -19,8 +19,8 @@ public final class DurationMetric {
     }
 
     /**
-     * Measures how long entries take from one position of the log to another. It follows one entry
-     * at a time, and then the next that arrives.
+     * Measures how long an entry takes from arriving to being done. Samples one entry at a time,
+     * then the next that arrives.
      */
     public void follow(final long nowNs, final long arrivedIndex, final long doneIndex) {
         if (awaitedIndex == NONE && arrivedIndex > seenIndex) {
@@ -36,7 +36,7 @@ public final class DurationMetric {
         seenIndex = arrivedIndex;
     }
 
-    /** Stops following the entry, and follows none that has arrived up to that index. */
+    /** Abandons the sampled entry, and samples none up to {@code arrivedIndex}. */
     public void skipTo(final long arrivedIndex) {
         awaitedIndex = NONE;
         seenIndex = arrivedIndex;

@@ -99,7 +99,7 @@ public final class MetricsSampler {
         }
     }
 
-    /** Applies entries up to that one, and measures the time if there are any. */
+    /** Applies entries up to {@code lastIndex}, and measures the time taken if there are any. */
     public int apply(final long lastIndex) {
         if (!isOn || applier.appliedIndex() >= lastIndex) {
             return applier.apply(lastIndex);

@@ -108,7 +108,7 @@ final class HeldQueries {
         return query;
     }
 
-    /** When the next wait runs out; {@code otherwiseNs} if that is earlier. */
+    /** Returns when the next held query times out, or {@code otherwiseNs} if that is earlier. */
     long nextDeadlineNs(final long otherwiseNs) {
         return byDeadline.isEmpty() || otherwiseNs - byDeadline.first().deadlineNs < 0 ? otherwiseNs
                 : byDeadline.first().deadlineNs;

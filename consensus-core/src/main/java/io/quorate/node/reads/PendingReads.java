@@ -87,7 +87,7 @@ public final class PendingReads {
     }
 
     /**
-     * Answers a read, or lets it wait. Its bytes are taken before this returns.
+     * Answers a read or queues it. The query's bytes are not needed after this returns.
      *
      * @param level how current the answer must be; null if that is unknown here
      */
@@ -107,7 +107,7 @@ public final class PendingReads {
         }
     }
 
-    /** Tells a state machine that asks for it who sent each query, as that transport knows. */
+    /** Arranges that the state machine, if it listens for senders, is told who sent each query. */
     public void announceSenders(final Transport transport) {
         senders = QuerySenders.of(stateMachine, transport);
     }
@@ -199,14 +199,17 @@ public final class PendingReads {
         return true;
     }
 
-    /** Makes the read that has waited in that record the one to be answered. */
+    /**
+     * Takes the read in that record out of the waiting counts, and directs the next answer to its
+     * requester.
+     */
     private void remove(final DirectBuffer buffer, final int offset, final int length) {
         waitingReads--;
         waitingBytes -= length - HEAD_LENGTH + OVERHEAD;
         answerTo(buffer.getLong(offset + REQUESTER), buffer.getLong(offset + CORRELATION));
     }
 
-    /** What the waiting reads count for the circuit breakers. */
+    /** Returns the bytes of the waiting reads, as the circuit breakers count them. */
     public long bytes() {
         return waitingBytes;
     }

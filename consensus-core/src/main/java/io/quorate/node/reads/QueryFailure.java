@@ -9,14 +9,14 @@ public final class QueryFailure {
     private QueryFailure() {
     }
 
-    /** The state machine threw an exception. */
+    /** Returns the error text for a query in which the state machine threw {@code reason}. */
     static DirectBuffer thrown(final Throwable reason) {
         final StackTraceElement[] trace = reason.getStackTrace();
         return text("the state machine threw " + describe(reason)
                 + (trace.length == 0 ? "" : " at " + trace[0]) + " as it read");
     }
 
-    /** The state machine returned a length that is not allowed. */
+    /** Returns the error text for a reply length that is negative or above {@code longest}. */
     static DirectBuffer length(final int length, final int longest) {
         return text(length < 0
                 ? "the state machine returned " + length + ", which is no length of an answer"

@@ -20,7 +20,7 @@ record QuerySenders(SenderListener listener, Transport transport) {
         return listener == null ? null : new QuerySenders(listener, transport);
     }
 
-    /** Call it before the query of a client or a submitter. */
+    /** Tells the state machine who sent the next query. Call it before the query runs. */
     void announce(final long requester) {
         if (Requester.isSubmitter(requester)) {
             listener.onSender(SenderListener.MEMBER);

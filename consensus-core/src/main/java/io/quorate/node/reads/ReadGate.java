@@ -27,7 +27,7 @@ public final class ReadGate {
         seen = 0;
     }
 
-    /** Learns which reads are confirmed, and which entries are applied. */
+    /** Updates which reads may be answered, from the confirmed reads and the applied index. */
     public void update(final Reads reads, final long appliedIndex) {
         if (reads.confirmed() > seen) {
             seen = reads.confirmed();
@@ -53,7 +53,7 @@ public final class ReadGate {
         isCurrent = !hasSlept || firstAsOfNs - trustedFromNs >= 0;
     }
 
-    /** Reads up to this number may be answered. */
+    /** Returns the number of the last read that may be answered. */
     long released() {
         return released;
     }
@@ -65,7 +65,7 @@ public final class ReadGate {
         return isCurrent && nowNs - currentAsOfNs <= stalenessNs;
     }
 
-    /** The machine was suspended: the age of the state is unknown until a later confirmation. */
+    /** Treats the state's age as unknown until a later confirmation, as the host was suspended. */
     public void distrustClock(final long nowNs) {
         isCurrent = false;
         hasSlept = true;

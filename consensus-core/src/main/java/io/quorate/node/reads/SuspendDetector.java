@@ -35,14 +35,17 @@ public final class SuspendDetector {
         aheadNs = clocks.wall().time() * NS_PER_MS - clocks.monotonic().nanoTime();
     }
 
-    /** Reads the monotonic clock and checks it. */
+    /** Reads the monotonic clock, and checks whether the host was suspended. */
     public long nanoTime() {
         final long nowNs = clocks.monotonic().nanoTime();
         checkForSuspend(nowNs);
         return nowNs;
     }
 
-    /** Checks a time that was just read from the monotonic clock. */
+    /**
+     * Checks whether the host was suspended, by comparing the wall clock with {@code nowNs}, a
+     * fresh reading of the monotonic clock.
+     */
     public void checkForSuspend(final long nowNs) {
         final long nextNs = clocks.wall().time() * NS_PER_MS - nowNs;      // both may overflow
         if (nextNs - aheadNs > toleranceNs) {

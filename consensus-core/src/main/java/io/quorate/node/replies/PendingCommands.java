@@ -54,7 +54,7 @@ public final class PendingCommands {
         answeredIndex = raft.commitIndex();
     }
 
-    /** How many more entries can be waited for. */
+    /** Returns how many more entries may be appended before earlier ones are answered. */
     public int room() {
         return (int) (capacity - (raft.lastIndex() - answeredIndex));
     }
@@ -97,7 +97,7 @@ public final class PendingCommands {
         return answeredIndex;
     }
 
-    /** What the unanswered requests count for the circuit breakers. */
+    /** Returns the bytes of the unanswered requests, as the circuit breakers count them. */
     public long bytes() {
         return bytesFrom(head);
     }
@@ -170,8 +170,8 @@ public final class PendingCommands {
     }
 
     /**
-     * After the end of its leadership, answers the requests whose entries may or may not be
-     * committed. Returns how many.
+     * Answers the requests for uncommitted entries with an unknown outcome, once this member's
+     * leadership has ended. Returns how many.
      */
     public int abandonUncommitted() {
         if (head == tail
@@ -197,7 +197,10 @@ public final class PendingCommands {
         return abandoned;
     }
 
-    /** Answers that the outcome of a range's entries between two indexes is unknown. */
+    /**
+     * Answers with an unknown outcome the entries of the range at {@code at} whose index is above
+     * {@code after} and at most {@code upTo}.
+     */
     private int abandon(final int at, final long after, final long upTo) {
         final long first = Math.max(ranges[at + FIRST], after + 1);
         final long last = Math.min(ranges[at + LAST], upTo);

@@ -54,7 +54,7 @@ public final class ResponseRouter {
         toClients = new RemoteReplyBatch(transport, counters, toClient, unsent, longestToRemote);
     }
 
-    /** The bytes of the longest reply that reaches that requester uncut. */
+    /** Returns the length in bytes of the longest reply that the requester can receive whole. */
     public int longestReplyTo(final long requester) {
         return Requester.isSubmitter(requester) ? longestToLocal : longestToRemote;
     }

@@ -23,7 +23,7 @@ public final class UnsentReplies {
     /** Sends a reply. */
     @FunctionalInterface
     interface Sending {
-        /** Returns false if the transport refuses it for now. */
+        /** Sends a reply; returns false if the transport refuses it for now. */
         boolean send(DirectBuffer body);
     }
 
@@ -72,7 +72,7 @@ public final class UnsentReplies {
         return true;
     }
 
-    /** Sends what the transport takes now. Call it in each cycle. */
+    /** Sends as many held replies as the transport accepts now. Call it in each cycle. */
     public void sendAgain() {
         if (queues.isEmpty()) {
             return;

@@ -28,7 +28,7 @@ final class DateChangeLogger {
         this.notices = notices;
     }
 
-    /** Starts a term as leader. */
+    /** Resets the warnings at the start of a term as leader. */
     void begin() {
         isAlone = false;
         hasWarned = false;
@@ -65,7 +65,10 @@ final class DateChangeLogger {
                 + (readingMs == UNKNOWN ? " tells no time" : " is " + distance(ownMs - readingMs));
     }
 
-    /** The date is corrected to the agreed one, behind which it was by that much. */
+    /**
+     * Logs a correction of the log's date, which was {@code behindMs} behind the date the voters
+     * agree on.
+     */
     void onCorrection(final long behindMs) {
         if (behindMs > TOLERANCE_MS) {
             notices.info("sets the log's date forward by " + seconds(behindMs)
@@ -76,7 +79,10 @@ final class DateChangeLogger {
         }
     }
 
-    /** The cluster is not upgraded, and the date is behind this member's clock by that much. */
+    /**
+     * Advises an upgrade, once a term, if the log's date is far behind this member's clock: by
+     * {@code behindMs}.
+     */
     void onNotUpgraded(final long behindMs) {
         if (behindMs > NOTABLE_MS && !hasAdvisedUpgrade) {
             hasAdvisedUpgrade = true;

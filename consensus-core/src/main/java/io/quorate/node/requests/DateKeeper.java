@@ -60,10 +60,11 @@ public final class DateKeeper {
     }
 
     /**
-     * Whether this leader may stamp entries. After a restart it must first have applied a stamp to
-     * go on from, or sessions would end because of the outage. Where the date is needed it must
-     * have applied all entries of earlier leaders, as one may relate the date to other stamps. A
-     * date that its own clock does not confirm must first be checked with the other voters.
+     * Whether this leader may put time stamps on entries. After a restart it must first apply a
+     * stamped entry to continue from, or the outage would expire sessions. If the state machine
+     * needs the date, the leader must first apply all entries of earlier leaders, as one of them
+     * may change the date's offset. A date that differs from the leader's own clock must first be
+     * checked with the other voters.
      */
     boolean isTimeKnown() {
         if (checkedTerm == raft.term()) {
@@ -76,8 +77,8 @@ public final class DateKeeper {
     }
 
     /**
-     * Whether this member was just elected and is about to know the date. Requests that can wait
-     * for that should, instead of being refused.
+     * Whether this member was just elected and will soon know the date. Requests should then wait,
+     * if they can, instead of being refused.
      */
     public boolean isAboutToKnow() {
         return isNeeded && raft.role() == Role.LEADER && !isTimeKnown()
@@ -125,7 +126,10 @@ public final class DateKeeper {
         return replayedTerm == raft.term();
     }
 
-    /** Reads the stamp last: a pause between the readings must not put the date ahead. */
+    /**
+     * Compares the log's date with the voters' clocks. Reads the time stamp last, so that a pause
+     * between the readings cannot put the date ahead.
+     */
     private int check() {
         final long nowNs = clocks.monotonic().nanoTime();
         final long ownMs = clocks.wall().time();

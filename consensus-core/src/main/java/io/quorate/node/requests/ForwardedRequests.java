@@ -151,7 +151,7 @@ public final class ForwardedRequests {
         router.send(requesters[at], correlations[at], outcome, leaderId, index, reply, length);
     }
 
-    /** What the unanswered requests count for the circuit breakers. */
+    /** Returns the bytes of the unanswered requests, as the circuit breakers count them. */
     long bytes() {
         return bytes;
     }

@@ -44,7 +44,7 @@ public final class LogClock {
         newestMs = sessions.nowMs();
     }
 
-    /** Follows the stamps of entries that were applied. Call it once in a cycle. */
+    /** Updates this clock from the time stamps of applied entries. Call it once a cycle. */
     public void followLog(final long nowNs) {
         final boolean isLeaderless = raft.leaderId() == 0;
         if (isLeaderless && wasLeaderless && raft.upgrade().isInLog()) {
@@ -56,8 +56,9 @@ public final class LogClock {
     }
 
     /**
-     * Stamps of other leaders set this clock, also back: the date is relative to them. A leader's
-     * own stamps lag by the duration of a commit, and must not set it back.
+     * Sets this clock to the newest applied time stamp. Stamps of other leaders may also set it
+     * back, as the date is relative to them. A leader's own stamps lag by the duration of a commit,
+     * and must not set it back.
      */
     private void follow(final long nowNs) {
         if (sessions.nowMs() == newestMs) {
@@ -77,7 +78,10 @@ public final class LogClock {
         return sessions.nowMs() != Long.MIN_VALUE;
     }
 
-    /** Whether it has a time to go on from, other than the wall clock. */
+    /**
+     * Whether this clock has a time to continue from, so that it need not start from the wall
+     * clock.
+     */
     boolean isSet() {
         return isSet || hasStamps();
     }
@@ -110,7 +114,7 @@ public final class LogClock {
         return Math.max(stampMs(), newestMs + 1);
     }
 
-    /** When the log's time will be that, by the monotonic clock. */
+    /** Converts the log time {@code ms} to a time of the monotonic clock, in nanoseconds. */
     long whenNs(final long ms) {
         final long aheadMs = clamp(ms - baseMs, DIFFERENCE_MS_MAX);
         return isSet ? baseNs + aheadMs * NS_PER_MS : clocks.monotonic().nanoTime();

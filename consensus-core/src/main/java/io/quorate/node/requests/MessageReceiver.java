@@ -76,7 +76,7 @@ public final class MessageReceiver implements FrameHandler {
         peers = next.stream().mapToInt(Peer::id).toArray();
     }
 
-    /** Sets what sees each message of a member first, and returns whether to pass it on. */
+    /** Sets a filter that sees each member's message first, and returns whether to pass it on. */
     public void filter(final Predicate<Message> next) {
         filter = next;
     }

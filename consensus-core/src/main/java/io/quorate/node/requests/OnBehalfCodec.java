@@ -21,7 +21,10 @@ final class OnBehalfCodec {
     private final ExpandableArrayBuffer body = new ExpandableArrayBuffer();
     private final String[] names = new String[NAMES_KEPT];       // by hash, to allocate none again
 
-    /** Sends a request whose other fields the message has; returns false if there is no room. */
+    /**
+     * Forwards a request in the name of its sender, with the other fields from {@code message};
+     * returns false if there is no room.
+     */
     boolean send(final Transport transport, final int to, final ClientRequest message,
             final String name, final Request request) {
         body.putByte(0, (byte) name.length());
@@ -31,7 +34,10 @@ final class OnBehalfCodec {
         return transport.send(to, message, body, 0, at + request.length());
     }
 
-    /** Turns such a request into the write within it, and returns the name; null if it has none. */
+    /**
+     * Replaces a forwarded request by the write inside it; returns the sender's name, or null if it
+     * has none.
+     */
     String unwrap(final Request request) {
         final DirectBuffer bytes = request.buffer();
         final int length = request.length() == 0 ? 0 : bytes.getByte(request.offset());

@@ -65,7 +65,7 @@ public final class Proposer {
         runCapacity = Math.min(FRAME_BYTES_MAX, maxPayloadLength) - SessionEntry.HEAD_LENGTH;
     }
 
-    /** Bytes of the longest run that fits into one frame. */
+    /** Returns the length in bytes of the longest batch of commands that fits into one frame. */
     int runCapacity() {
         return runCapacity;
     }
@@ -76,7 +76,8 @@ public final class Proposer {
     }
 
     /**
-     * Appends as many of a run's next commands as fit into one frame and all limits.
+     * Appends the next commands of {@code run} as one frame, as many as the frame and all limits
+     * allow.
      *
      * @return false if those are fewer than two: then {@link #propose} decides on the next one
      */
@@ -174,8 +175,8 @@ public final class Proposer {
     }
 
     /**
-     * Writes what precedes the request's body in its entry. A command
-     * without a session has no head; if it needs the time, an entry before it tells that.
+     * Writes the header that precedes the request's body in its entry. A command without a session
+     * has no header; if it needs the time, a separate entry before it carries the time stamp.
      */
     private DirectBuffer writeHead(final int type, final Request request) {
         if (type == EntryType.COMMAND) {

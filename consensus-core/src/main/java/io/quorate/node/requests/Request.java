@@ -28,7 +28,7 @@ public final class Request {
     private int offset;
     private int length;
 
-    /** Takes everything from a message that is sound. */
+    /** Sets all fields from a message that has been validated. */
     void wrap(final long from, final ClientRequest message) {
         from(from, message.correlation());
         kind(message.kind(), message.level());
@@ -100,7 +100,7 @@ public final class Request {
         return firstOutstanding;
     }
 
-    /** Holds the body, from {@link #offset} on. */
+    /** Returns the buffer that holds the body, starting at {@link #offset}. */
     public DirectBuffer buffer() {
         return buffer;
     }
@@ -114,7 +114,7 @@ public final class Request {
         return length;
     }
 
-    /** What the request counts for the circuit breakers until it is answered. */
+    /** Returns the bytes that the circuit breakers count for this request until it is answered. */
     public int bytes() {
         return length + (kind == ClientRequest.READ ? READ_OVERHEAD : OVERHEAD);
     }

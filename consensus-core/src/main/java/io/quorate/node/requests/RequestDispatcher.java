@@ -139,7 +139,7 @@ public final class RequestDispatcher implements ClientHandler {
         return isNew;
     }
 
-    /** Handles a run of commands: frame by frame, and one by one where that is not possible. */
+    /** Handles a batch of commands: a frame at a time where possible, otherwise one by one. */
     void take(final RunCursor run) {
         while (run.hasNext()) {
             if (!proposer.proposeFrame(run)) {

@@ -51,18 +51,21 @@ public final class RequestGuard implements AutoCloseable {
         return access != null;
     }
 
-    /** Ends a duty cycle while security is on; the table of sessions has applied that entry. */
+    /**
+     * Records the applied index and runs the periodic security checks. Call it at the end of a
+     * cycle while security is on.
+     */
     public void onCycle(final long nowNs, final long applied) {
         appliedIndex = applied;
         security.onTime(nowNs);
     }
 
-    /** What this member says of its security. */
+    /** Returns this member's security status. */
     public SecurityStatus status() {
         return isOn() ? security.status() : SecurityStatus.OFF;
     }
 
-    /** Whether a client's request may go on; if not, it is answered. */
+    /** Whether a client's request is permitted; if not, sends the refusal. */
     boolean admitsClient(final Request request, final ClientRequest message) {
         final TrustedKey key = access.keyOf(request.requester());
         sender = key == null ? SenderListener.UNKNOWN : key.name();
@@ -100,7 +103,7 @@ public final class RequestGuard implements AutoCloseable {
         return true;
     }
 
-    /** Answers a request, or each command of a run. */
+    /** Refuses a request, or each command of a batch. */
     private void refuse(final Request request, final Outcome outcome, final long index,
             final String reason) {
         if (request.kind() == ClientRequest.COMMANDS) {
@@ -123,7 +126,10 @@ public final class RequestGuard implements AutoCloseable {
         return isOn() && raft.upgrade().isInLog() ? senderOf(open) : SenderListener.UNKNOWN;
     }
 
-    /** The name to forward a request with; empty for none, or if the leader may be an old build. */
+    /**
+     * Returns the sender's name to forward a request with; empty if there is none, or if the leader
+     * may be an old build.
+     */
     String nameFor(final Request request, final int leaderId) {
         return isOn() && (raft.upgrade().isInLog() || access.hasKey(leaderId)) ? senderOf(request)
                 : SenderListener.UNKNOWN;

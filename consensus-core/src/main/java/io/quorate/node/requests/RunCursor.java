@@ -30,7 +30,7 @@ final class RunCursor {
         this.correlations = correlations;
     }
 
-    /** Begins with the first command of a request whose body is a whole run. */
+    /** Moves to the first command of {@code run}, a request whose body is a batch of commands. */
     void wrap(final Request run) {
         next.from(run.requester(), run.correlation());
         next.kind(ClientRequest.COMMAND, 0);
@@ -50,7 +50,7 @@ final class RunCursor {
         return next;
     }
 
-    /** Where the next command begins in its buffer, with its length before it. */
+    /** Returns the buffer offset of the next command's length prefix. */
     int place() {
         return place;
     }
@@ -67,7 +67,8 @@ final class RunCursor {
     }
 
     /**
-     * Moves past commands that were appended as one frame, and lets their requesters wait for it.
+     * Moves past commands that were appended as one frame, and adds their requesters to
+     * {@code pending}.
      *
      * @param to    where these commands end
      * @param bytes what they count for the circuit breakers
@@ -85,7 +86,10 @@ final class RunCursor {
         moveTo(to);
     }
 
-    /** How many of the next commands have one requester, and correlations that rise by one. */
+    /**
+     * Returns how many of the next commands, up to {@code most}, share a requester and have
+     * consecutive correlation ids.
+     */
     private int rangeLength(final int most) {
         if (requesters == null) {
             return most;

@@ -42,18 +42,26 @@ public final class TimeEntryProposer {
         return time.isNeeded();
     }
 
-    /** Whether an entry of that type must wait, as this leader cannot tell its time yet. */
+    /**
+     * Whether an entry of {@code type} must wait because this leader cannot stamp it with a time
+     * yet.
+     */
     boolean mustWait(final int type) {
         return !date.isTimeKnown() && (type != EntryType.COMMAND || areNeeded());
     }
 
-    /** An entry with that time stamp was appended, so that none is needed here. */
+    /**
+     * Notes that an entry stamped {@code nowMs} was appended, so no separate time entry is needed.
+     */
     void onStamped(final long nowMs) {
         beginTerm();
         stampedMs = Math.max(stampedMs, nowMs);
     }
 
-    /** A command without a session follows, for which this is the time. */
+    /**
+     * Appends a time entry before a command without a session, unless the log already has the time
+     * {@code nowMs}.
+     */
     void beforeCommand(final long nowMs) {
         beginTerm();
         if (nowMs > stampedMs) {

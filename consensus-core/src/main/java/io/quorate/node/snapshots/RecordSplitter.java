@@ -69,7 +69,7 @@ final class RecordSplitter implements SnapshotSink {
         return waiting.isEmpty();
     }
 
-    /** Passes on a piece's worth of what waits. */
+    /** Writes up to about one piece of the queued records. */
     void writeSlice() {
         int bytes = 0;
         while (bytes < PIECE_BYTES && !waiting.isEmpty()) {
@@ -89,7 +89,7 @@ final class RecordSplitter implements SnapshotSink {
         }
     }
 
-    /** Drops what waits. */
+    /** Drops the queued records. */
     void clear() {
         waiting.clear();
         done = 0;

@@ -25,8 +25,7 @@ public final class SnapshotContents {
     }
 
     /**
-     * Refuses a state machine that can take snapshots and not restore them: it could not start
-     * again.
+     * Throws if the state machine can take snapshots but not restore them, as it could not restart.
      */
     private static void requireWhole(final Class<?> machine) {
         if (isOwn(machine, "snapshot")) {

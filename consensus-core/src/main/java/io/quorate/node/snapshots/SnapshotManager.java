@@ -49,7 +49,10 @@ public final class SnapshotManager {
         raft.compaction().watchRestore(() -> isRestoring() || isLogAhead());
     }
 
-    /** Finds the state to start from: that of the state machine's store, or the newest snapshot. */
+    /**
+     * Loads the initial state: from the state machine's own store, or else from the newest
+     * snapshot.
+     */
     public void start(final StoredNodeState committed) {
         if (committed.restore()) {
             raft.alreadyCommitted(applier.appliedIndex());
@@ -164,8 +167,9 @@ public final class SnapshotManager {
     }
 
     /**
-     * Whether that snapshot is not being restored yet, and the log begins behind it. A leader's
-     * snapshot is on disk before the log is ready to be reset; until then an older one counts.
+     * Whether to start restoring {@code newest}: it is not being restored yet, and its last entry
+     * is committed. A leader's snapshot is on disk before the log is ready to be reset; until then
+     * an older one is used.
      */
     private boolean isToRestore(final Snapshot newest) {
         return newest != restorer.snapshot() && newest.lastIndex() <= raft.commitIndex();
@@ -190,7 +194,7 @@ public final class SnapshotManager {
         return 1;
     }
 
-    /** The configuration that the log had up to there; empty if it had none. */
+    /** Returns the encoded configuration in effect at {@code index}; empty if the log had none. */
     private DirectBuffer configurationAsOf(final long index) {
         return raft.compaction().configurationIndexAsOf(index) == 0 ? new UnsafeBuffer(new byte[0])
                 : raft.compaction().configurationAsOf(index);
@@ -238,9 +242,9 @@ public final class SnapshotManager {
     }
 
     /**
-     * Drops the entries that the newest snapshot replaces. Some stay: those that the policy keeps
-     * for short outages, and those that follow an older snapshot which is being sent to a peer. A
-     * transfer that outlives {@value #RETAINED} newer snapshots is not waited for.
+     * Purges the log entries that the newest snapshot covers. Keeps those that the policy reserves
+     * for short outages, and those after an older snapshot that is being sent to a peer. A transfer
+     * that outlasts {@value #RETAINED} newer snapshots no longer holds entries back.
      */
     private int purge() {
         noteNewest();

@@ -81,7 +81,7 @@ final class SnapshotRestorer {
         return true;
     }
 
-    /** Returns the bytes that the record takes in its block. */
+    /** Restores the next record; returns the bytes that it takes in its block. */
     private int restoreRecord() {
         final DirectBuffer buffer = block.buffer();
         final int length = buffer.getInt(at, LITTLE_ENDIAN);

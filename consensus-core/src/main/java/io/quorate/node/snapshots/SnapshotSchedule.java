@@ -41,7 +41,7 @@ final class SnapshotSchedule {
                 applier.appliedBytes() - bytesBefore, nowNs - beganNs, newestBytes);
     }
 
-    /** A snapshot of the applied state is begun. */
+    /** Records that a snapshot of the applied state has begun. */
     void onBegun(final long nowNs) {
         if (applier.appliedIndex() > indexBefore) {
             entryBytes = (applier.appliedBytes() - bytesBefore)
@@ -51,13 +51,16 @@ final class SnapshotSchedule {
         onRestored();
     }
 
-    /** The applied state is that of a snapshot. */
+    /** Records that the applied state was just restored from a snapshot. */
     void onRestored() {
         indexBefore = applier.appliedIndex();
         bytesBefore = applier.appliedBytes();
     }
 
-    /** The state machine's own store has entries after the snapshot, which count as applied. */
+    /**
+     * Counts as applied the entries after the snapshot that the state machine's own store already
+     * contains.
+     */
     void onContinued(final LogStorage log) {
         final UnsafeBuffer run = new UnsafeBuffer(0, 0);
         indexBefore = Math.max(newestIndex, log.firstIndex() - 1);
@@ -68,7 +71,7 @@ final class SnapshotSchedule {
         }
     }
 
-    /** A snapshot has become durable. */
+    /** Records that a new snapshot has become durable. */
     void onNewest(final Snapshot newest) {
         newestIndex = newest.lastIndex();
         newestBytes = newest.length();

@@ -176,12 +176,12 @@ public final class SnapshotTaker {
         return pauseS > 0;
     }
 
-    /** Whether the pause after such a failure is over. */
+    /** Whether the pause after a failed snapshot is over. */
     boolean isRetryDue(final long nowNs) {
         return nowNs - retryNs >= 0;
     }
 
-    /** A snapshot has become durable, so none has to be tried again. */
+    /** Cancels the retry of a failed snapshot, as a snapshot has become durable. */
     void forgetFailures() {
         pauseS = 0;
     }

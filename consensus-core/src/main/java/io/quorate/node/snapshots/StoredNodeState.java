@@ -63,18 +63,18 @@ public final class StoredNodeState implements NodeState {
     }
 
     /**
-     * The last entry that may be applied as far as the store is concerned. It gets only entries
-     * that this member's log has on disk: otherwise it would be ahead of the log after a loss of
-     * power.
+     * Returns the last index that may be applied. A state machine with its own store gets only
+     * entries that are durable in this member's log, or the store would be ahead of the log after a
+     * power failure.
      */
     public long limit(final long durableIndex) {
         return machine == null ? Long.MAX_VALUE : durableIndex;
     }
 
     /**
-     * Lets the state machine commit what is applied since the last time. Call it in each cycle,
-     * after entries were applied. A commit in the middle of a frame is not possible, as the log can
-     * only be read from its beginning.
+     * Lets the state machine commit what was applied since the last checkpoint. Call it in each
+     * cycle, after entries were applied. No checkpoint is made within a frame, as the log can only
+     * be read from the start of a frame.
      */
     public void checkpoint() {
         if (machine != null && applier.appliedIndex() > index && applier.hasWholeFrames()) {

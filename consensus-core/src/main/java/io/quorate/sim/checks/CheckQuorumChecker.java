@@ -22,7 +22,10 @@ final class CheckQuorumChecker {
         heardNs = new long[cluster.nodes() + 1][cluster.nodes() + 1];
     }
 
-    /** A node was elected, and so has just received votes of a quorum. */
+    /**
+     * Records that a newly elected leader has contact with a quorum, whose votes it has just
+     * received.
+     */
     void onLeader(final SimulatedNode node) {
         Arrays.fill(heardNs[node.id()], node.clock().nanoTime());
     }

@@ -86,8 +86,9 @@ public final class CommittedHistory {
     }
 
     /**
-     * Whether the holders are a quorum of the configuration at that entry, or of the current one,
-     * to which a leader may have moved in the same cycle.
+     * Whether {@code holders}, a bit for each member, are a quorum of the configuration at
+     * {@code index} or of the current one. A leader may have moved to the current one in the same
+     * cycle.
      */
     private boolean isQuorum(final SimulatedNode node, final long index, final int holders) {
         return NaiveQuorum.areReached(node.raft().configuration(), holders)
@@ -105,7 +106,7 @@ public final class CommittedHistory {
         }
     }
 
-    /** A node was elected. */
+    /** Checks that a newly elected leader has the entries committed in earlier terms. */
     void onLeader(final SimulatedNode node, final long term) {
         long index = lastIndex();
         while (index > 0 && terms.get((int) index - 1) >= term) {
@@ -128,7 +129,7 @@ public final class CommittedHistory {
         }
     }
 
-    /** The highest index that any node has called committed. */
+    /** Returns the highest index that any node has reported as committed. */
     public long lastIndex() {
         return committed.size();
     }

@@ -40,7 +40,7 @@ public final class DateChecker {
         return isOn;
     }
 
-    /** Whether this rule sets the wall clocks now, so that exactly one of them is wrong. */
+    /** Whether this checker now sets the wall clocks, so that exactly one of them is wrong. */
     public boolean keepsClocks() {
         return isSynchronized;
     }
@@ -104,8 +104,9 @@ public final class DateChecker {
     }
 
     /**
-     * Checks from the first command on. Where files have outdated addresses, it begins once all
-     * members have found each other: until then a leader may rightly be alone with its clock.
+     * Checks the dates of commands, from the first command on. If configuration files have outdated
+     * addresses, it first waits until all members have found each other: until then a leader may
+     * rightly know only its own clock.
      */
     private void check(final LivenessChecker liveness, final String what) {
         if (sim.network.addresses.isOn()) {
@@ -117,7 +118,7 @@ public final class DateChecker {
         after = null;
     }
 
-    /** Takes a date for the right one that neither the log nor any clock has passed. */
+    /** Chooses as the correct date one that neither the log nor any clock has passed yet. */
     private void beginSynchronizing() {
         final long latestMs = sim.nodes.stream().mapToLong(node -> node.clock().wallMs()).max()
                 .orElseThrow();

@@ -38,7 +38,7 @@ final class HardStateChecker {
         }
     }
 
-    /** Forgets what the node sent before: it has another disk now. */
+    /** Forgets the terms and votes that a node has sent, as its disk was replaced. */
     public void onOtherDisk(final SimulatedNode node) {
         sentTerms[node.id()] = 0;
         votedTerms[node.id()] = 0;

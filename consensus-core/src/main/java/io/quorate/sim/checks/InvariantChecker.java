@@ -75,7 +75,9 @@ public final class InvariantChecker {
         hardStates.onOtherDisk(node);
     }
 
-    /** A node appends an entry after one of that term. */
+    /**
+     * Checks an entry that a node appends; {@code termBefore} is the term of the entry before it.
+     */
     public void onAppend(final SimulatedNode node, final SimulatedEntry entry,
             final long termBefore) {
         logs.onAppend(node, entry, termBefore);
@@ -85,14 +87,14 @@ public final class InvariantChecker {
         }
     }
 
-    /** A node is about to remove entries from its log's end. */
+    /** Checks a truncation before a node removes the entries from {@code index} on. */
     public void onTruncate(final SimulatedNode node, final long index, final long lastIndex) {
         sim.note(Event.TRUNCATE, node, index, lastIndex - index + 1);
         elections.onTruncate(node, index);
         commitment.onTruncate(node, index);
     }
 
-    /** The transport has accepted a message. */
+    /** Checks a message that a node has sent, once the transport has accepted it. */
     public void onSent(final SimulatedNode node, final int to, final Message message) {
         if (!message.isOfRaft()) {
             return;
@@ -112,7 +114,7 @@ public final class InvariantChecker {
         }
     }
 
-    /** A node has fed an entry to its state machine. */
+    /** Checks an entry that a node has applied to its state machine. */
     public void onApply(final SimulatedNode node, final long index, final long command,
             final int reply) {
         sim.note(Event.APPLY, node, index, command);
@@ -121,18 +123,26 @@ public final class InvariantChecker {
         }
     }
 
-    /** A node begins to restore its state machine from a snapshot that ends with that entry. */
+    /**
+     * Records that a node begins to restore its state machine from a snapshot up to {@code index}.
+     */
     public void onRestore(final SimulatedNode node, final long index) {
         sim.note(Event.RESTORE, node, index, 0);
         states.onRestore(node, index);
     }
 
-    /** A node's process has opened its storage, and will apply the entries after that one. */
+    /**
+     * Records that a node has opened its storage, and will apply the entries after
+     * {@code appliedIndex}.
+     */
     public void onOpened(final SimulatedNode node, final long appliedIndex) {
         states.onContinue(node, appliedIndex);
     }
 
-    /** Commands of sessions have numbers below 0. */
+    /**
+     * Reports the first execution of a command to the part that tracks it. Commands of sessions
+     * have numbers below 0.
+     */
     private void onFirstApply(final long index, final long command, final int reply) {
         if (command <= -SimulatedClient.FIRST_NUMBER && sim.clients != null) {
             sim.clients.onFirstApply(-command, index, reply);
@@ -151,7 +161,7 @@ public final class InvariantChecker {
         commitment.afterCycle(node);
     }
 
-    /** A node has ended a duty cycle. */
+    /** Checks a node's invariants after each of its duty cycles. */
     public void afterCycle(final SimulatedNode node) {
         progression.afterCycle(node);
         if (node.role() == Role.LEADER) {
@@ -164,12 +174,18 @@ public final class InvariantChecker {
         transfers.afterCycle(node);
     }
 
-    /** Called when a leader begins a transfer to that member, or to the best one for 0. */
+    /**
+     * Records that a leader begins a transfer to member {@code to}, or to the best voter if that is
+     * 0.
+     */
     public void onTransfer(final SimulatedNode node, final int to) {
         transfers.onBegin(node, to);
     }
 
-    /** A node receives an undamaged message. */
+    /**
+     * Records that a node has received an undamaged message, which counts as contact with the
+     * sender.
+     */
     public void onReceived(final SimulatedNode node, final Message message) {
         if (!message.isOfRaft()) {
             return;

@@ -119,7 +119,10 @@ public final class LivenessChecker {
         }
     }
 
-    /** Crashes a leader outside the majority, which notices that at once by its liveness links. */
+    /**
+     * Crashes a leader outside the majority {@code core}, whose members notice that at once by
+     * their liveness links.
+     */
     private void endLeaderOutside(final List<SimulatedNode> core) {
         for (final SimulatedNode node : sim.nodes) {
             if (node.role() == Role.LEADER && !core.contains(node)

@@ -10,7 +10,8 @@ public final class NaiveQuorum {
     }
 
     /**
-     * Whether the members that meet the condition are a majority both before and after a change.
+     * Whether the members that satisfy {@code holds} are a majority of the voters, both before and
+     * after a change of members.
      */
     public static boolean areReached(final Configuration configuration, final IntPredicate holds) {
         int before = 0;
@@ -35,7 +36,7 @@ public final class NaiveQuorum {
         return areReached(configuration, id -> (bits >> id & 1) != 0);
     }
 
-    /** Whether that member is counted, before or after. */
+    /** Whether member {@code id} is a voter before or after a change of members. */
     public static boolean isVoter(final Configuration configuration, final int id) {
         final Configuration.Member member = configuration.member(id);
         return member != null && member.isVoter();

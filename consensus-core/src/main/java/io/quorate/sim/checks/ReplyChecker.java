@@ -47,7 +47,7 @@ public final class ReplyChecker {
         this.workload = workload;
     }
 
-    /** A number for the next command, which is open until it is answered. */
+    /** Returns the number for a new command, which counts as open until it is answered. */
     public int nextCommandNumber() {
         submitted++;
         if (submitted == fates.length) {
@@ -123,7 +123,7 @@ public final class ReplyChecker {
         }
     }
 
-    /** A number for the next read, which is open until it is answered. */
+    /** Returns the number for a new read, which counts as open until it is answered. */
     public int nextReadNumber() {
         openReads.set(++reads);
         return reads;
@@ -152,17 +152,17 @@ public final class ReplyChecker {
         return !openReads.get(number);
     }
 
-    /** Whether a state machine answered it. */
+    /** Whether a state machine has answered the read with that {@code number}. */
     boolean isReadServed(final int number) {
         return servedReads.get(number);
     }
 
-    /** Reads that a state machine answered. */
+    /** Returns how many reads a state machine has answered. */
     int servedReads() {
         return servedReads.cardinality();
     }
 
-    /** A leader takes a command into its log. */
+    /** Checks that a command which a leader appends was submitted and not refused. */
     public void onAppend(final long id) {
         if (id < 1 || id > submitted) {
             sim.checks.fail("answers: command {} was never submitted", id);
@@ -173,7 +173,7 @@ public final class ReplyChecker {
         isAppended[(int) id] = true;
     }
 
-    /** The first node applies a command. */
+    /** Checks and records the first time that any node applies command {@code id}. */
     void onFirstApply(final long id, final long index, final int reply) {
         if (appliedAt[(int) id] != 0) {
             sim.checks.fail("answers: command {} was applied at {} and again at {}", id,
@@ -187,7 +187,7 @@ public final class ReplyChecker {
         replies[(int) id] = reply;
     }
 
-    /** The newest entry that any answer to a client has named. */
+    /** Returns the highest log index that any answer to a client has named. */
     public long newestAnswered() {
         return newestAnswered;
     }
@@ -201,7 +201,7 @@ public final class ReplyChecker {
         return appliedAt[id];
     }
 
-    /** Commands and reads that were taken and not yet answered. */
+    /** Returns how many commands and reads were submitted and not yet answered. */
     public int open() {
         return open + openReads.cardinality();
     }

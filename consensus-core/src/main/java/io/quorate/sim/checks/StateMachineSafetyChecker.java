@@ -33,7 +33,8 @@ final class StateMachineSafetyChecker {
     }
 
     /**
-     * Records that a node starts with a stored state or snapshot that covers at least that entry.
+     * Records that a node starts with a stored state or snapshot that covers at least
+     * {@code appliedIndex}.
      */
     void onContinue(final SimulatedNode node, final long appliedIndex) {
         final int restored = positions[node.id()];
@@ -41,7 +42,7 @@ final class StateMachineSafetyChecker {
         positions[node.id()] = Math.max(restored, positions[node.id()]);
     }
 
-    /** Records that a node restores the state after the commands up to that entry. */
+    /** Records that a node restores a state that includes the commands up to {@code lastIndex}. */
     public void onRestore(final SimulatedNode node, final long lastIndex) {
         int low = 0;
         int high = applied.size();

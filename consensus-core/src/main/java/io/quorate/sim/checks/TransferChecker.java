@@ -37,7 +37,10 @@ final class TransferChecker {
         heartbeatNs = sim.conditions.cluster().heartbeatNs();
     }
 
-    /** A leader begins to hand over to that member, or to the best there is. */
+    /**
+     * Records that a leader begins a transfer to member {@code to}, or to the best voter if that is
+     * 0.
+     */
     void onBegin(final SimulatedNode node, final int to) {
         targets[node.id()] = to;
         askedFor[node.id()] = node.raft().status().transferAttempts();
@@ -79,8 +82,8 @@ final class TransferChecker {
     }
 
     /**
-     * Whether a node is transferring leadership. One that is no longer a voter may retry at once
-     * after a failure.
+     * Whether a node is transferring leadership. A leader that is no longer a voter does not count,
+     * as it may retry at once after a failure.
      */
     private static boolean isUnderWay(final SimulatedNode node) {
         return node.role() == Role.LEADER

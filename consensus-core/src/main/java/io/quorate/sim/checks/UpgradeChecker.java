@@ -26,7 +26,10 @@ final class UpgradeChecker {
         }
     }
 
-    /** Call it after the committed history has seen the cycle. */
+    /**
+     * Checks the upgrade after a node's duty cycle. Call it after the committed history has seen
+     * the cycle.
+     */
     void afterCycle(final SimulatedNode node) {
         final CommittedHistory history = checks.commitment();
         while (upgradeIndex == Long.MAX_VALUE && seenIndex < history.lastIndex()) {

@@ -109,7 +109,7 @@ public final class KeyValueWorkload implements Workload {
         };
     }
 
-    /** Bytes that the store does not take for a command. */
+    /** Returns bytes that the key-value store does not recognize as a command. */
     @Override
     public byte[] harmless(final SeededRandom ofSessions) {
         if (sim.faults.has(Fault.MIXED_TRAFFIC)) {
@@ -248,7 +248,7 @@ public final class KeyValueWorkload implements Workload {
         }
     }
 
-    /** Each key's value after each index that touched it. */
+    /** Returns, for each key, its value after each log index that touched the key. */
     private static Map<String, NavigableMap<Long, Long>> states(final List<Placed> placed) {
         placed.sort(Placed.BY_PLACE);
         final Map<String, NavigableMap<Long, Long>> states = new HashMap<>();

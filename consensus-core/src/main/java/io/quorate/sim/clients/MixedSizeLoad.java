@@ -36,7 +36,7 @@ public final class MixedSizeLoad {
         isOn = sim.faults.has(Fault.MIXED_TRAFFIC);
     }
 
-    /** The length of a command: each order of magnitude is as likely as the next. */
+    /** Draws the length of a command; each order of magnitude is equally likely. */
     public static int length(final SplittableRandom random) {
         final int kind = (random.nextInt() >>> 1) % BOUNDS.length;
         return (random.nextInt() >>> 1) % (BOUNDS[kind] + 1);

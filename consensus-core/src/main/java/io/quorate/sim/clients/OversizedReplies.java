@@ -37,7 +37,10 @@ public final class OversizedReplies {
         return length;
     }
 
-    /** Replaces some queries by one with an oversized answer, and returns the others unchanged. */
+    /**
+     * Returns a query with an oversized answer for some values of {@code number}, else
+     * {@code usual}.
+     */
     DirectBuffer queryOr(final DirectBuffer usual, final long number) {
         return isOf(number) ? QUERY : usual;
     }
@@ -46,7 +49,7 @@ public final class OversizedReplies {
         return length == QUERY.capacity();
     }
 
-    /** Checks that a command's reply is missing exactly if it was too long. */
+    /** Checks that a command's reply is missing if and only if it was too long. */
     public void check(final SimulatedNode node, final long number, final Outcome outcome) {
         if (outcome == Outcome.ANSWER_TOO_LONG) {
             sim.struck(Fault.LONG_ANSWER, node);

@@ -62,7 +62,7 @@ public final class ReadClients {
         lives = new int[cluster.nodes() + 1];
     }
 
-    /** How old a state bounded reads may see in a simulation: the longest election timeout. */
+    /** Returns how stale a bounded read may be in a simulation: the longest election timeout. */
     public static long stalenessNs(final RunParameters.Cluster cluster) {
         return cluster.electionNsMax();
     }
@@ -154,7 +154,7 @@ public final class ReadClients {
         checked++;
     }
 
-    /** Reads that were answered, and looked at. */
+    /** Returns how many reads were answered and checked. */
     public long checked() {
         return checked;
     }

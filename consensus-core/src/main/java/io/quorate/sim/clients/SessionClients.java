@@ -129,7 +129,7 @@ public final class SessionClients implements SessionReplyListener {
         node.submitters().sessions().submit(request, buffer, 0, 0);
     }
 
-    /** Starts one more client after the faults, which asks until it has a session. */
+    /** Starts one more client after the faults have ended. It retries until it has a session. */
     public void comeAnew() {
         if (!isNewServed()) {
             for (final SimulatedNode node : sim.nodes) {
@@ -302,7 +302,7 @@ public final class SessionClients implements SessionReplyListener {
         return areUnused ? one.nowMs() == other.nowMs() : one.hash() == other.hash();
     }
 
-    /** Commands of sessions that were executed. */
+    /** Returns how many commands of sessions were executed. */
     long executed() {
         return executed;
     }

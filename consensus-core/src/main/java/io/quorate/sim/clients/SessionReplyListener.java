@@ -5,11 +5,11 @@ import io.quorate.sim.cluster.SimulatedNode;
 
 /** Clients with sessions: receives their replies, and learns when a command is executed. */
 public interface SessionReplyListener {
-    /** The handler of a node's answers. */
+    /** Returns the handler that receives the answers of {@code node}. */
     AnswerHandler of(SimulatedNode node);
 
     /**
-     * The first node executes a command.
+     * Called when command {@code number} is executed for the first time on any node.
      *
      * @param number as the command has it in front, without its sign
      */

@@ -20,7 +20,7 @@ abstract class SimulatedClientChannel implements Channel, SessionReplyListener {
         this.sim = sim;
     }
 
-    /** A copy, as the client reuses the request that it has sent. */
+    /** Returns a copy of a request, as the client reuses the object that it has sent. */
     public static ClientRequest copyOf(final ClientRequest request) {
         return ClientRequest.allocated().kind(request.kind(), request.level())
                 .correlation(request.correlation()).session(request.session())
@@ -47,7 +47,10 @@ abstract class SimulatedClientChannel implements Channel, SessionReplyListener {
         };
     }
 
-    /** A member has answered. Call {@link #receive} when the answer arrives at the client. */
+    /**
+     * Called when a member has answered. Call {@link #receive} when the answer arrives at the
+     * client.
+     */
     public abstract void onAnswer(Answer answer);
 
     final void receive(final LocalReply reply) {

@@ -22,7 +22,7 @@ public interface Workload {
     record Read(ReadLevel level, DirectBuffer query) {
     }
 
-    /** Whether a client has nothing open, and may ask. */
+    /** Whether some client has no open request, and so may submit one. */
     default boolean hasFreeClient() {
         return true;
     }
@@ -30,11 +30,13 @@ public interface Workload {
     /** The bytes of the next command, 2,000 at most. */
     byte[] command(int number);
 
-    /** A command that changes nothing this workload checks, so that its answer can be ignored. */
+    /**
+     * Returns a command that changes nothing this workload checks, so its answer can be ignored.
+     */
     byte[] harmless(SeededRandom random);
 
     /**
-     * A command has got its one answer.
+     * Called once for each command, with its answer.
      *
      * @param reply what the state machine replied; empty unless the command is committed
      */
@@ -46,13 +48,13 @@ public interface Workload {
         return null;
     }
 
-    /** A read at that level; null if nothing can be read. */
+    /** Returns a read at {@code level}; null if nothing can be read. */
     default Read read(final int number, final ReadLevel level) {
         return null;
     }
 
     /**
-     * A read has got its one answer.
+     * Called once for each read, with its answer.
      *
      * @param index what the node had applied, if it answered
      * @param reply what its state machine said; empty unless it answered

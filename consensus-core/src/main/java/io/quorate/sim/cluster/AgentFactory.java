@@ -20,7 +20,7 @@ public final class AgentFactory {
         machines = new StateMachineFactory(sim, workload);
     }
 
-    /** Creates the agent of a node that starts, which publishes to these counters. */
+    /** Creates the agent for a starting node. The agent publishes to {@code counters}. */
     public NodeAgent next(final SimulatedNode node, final RaftConfig config, final Storage storage,
             final SimulatedTransport wire, final NodeCounters counters) {
         final NodeAgent next = new NodeAgent(sim.limits.draw(config), sim.limits.draw(node),

@@ -24,13 +24,16 @@ public final class CrashPoints {
         this.random = random;
     }
 
-    /** Cancels what was planned for the process. */
+    /** Cancels any crash or pause that is planned for the process. */
     void forget() {
         fuse = -1;
         steps = 0;
     }
 
-    /** Marks the start or end of a duty cycle. A process crashes or pauses here only within one. */
+    /**
+     * Marks the start or end of a duty cycle. Planned crashes and pauses happen only within a
+     * cycle.
+     */
     void isInCycle(final boolean isIn) {
         isInCycle = isIn;
     }
@@ -39,12 +42,12 @@ public final class CrashPoints {
         return isInCycle;
     }
 
-    /** Makes the process crash within that many calls of a port. */
+    /** Makes the process crash within the next {@code calls} calls of a port. */
     public void crashWithin(final int calls) {
         fuse = calls;
     }
 
-    /** Marks a moment at which a crash does most harm. */
+    /** Marks a moment at which a crash does most harm, and sometimes plans a crash for it. */
     public void onPerilousMoment() {
         if (!sim.isHealed && fuse < 0 && random.chance(0.05)
                 && sim.conditions.troubles().contains(Fault.CRASH_WITHIN_CYCLE)) {
@@ -52,7 +55,10 @@ public final class CrashPoints {
         }
     }
 
-    /** Pauses the process after that many steps within duty cycles, and tells the watcher. */
+    /**
+     * Pauses the process after {@code afterSteps} steps within duty cycles, and notifies the
+     * watcher {@code told}.
+     */
     public void pauseWithinCycle(final int afterSteps, final long durationNs,
             final LeaderPause.Watcher told) {
         steps = afterSteps;

@@ -32,13 +32,14 @@ public final class EventQueue {
         rise(size, Math.max(timeNs, nowNs), sequence++, event);
     }
 
-    /** Plans an event for a while from now. */
+    /** Schedules an event {@code delayNs} from now. */
     public void after(final long delayNs, final Runnable event) {
         at(nowNs + delayNs, event);
     }
 
     /**
-     * Runs the next event. If that is later than {@code untilNs}, only advances the time to there.
+     * Runs the next event and returns true. If none is due by {@code untilNs}, only advances the
+     * time to {@code untilNs}.
      */
     public boolean next(final long untilNs) {
         if (size == 0 || times[1] > untilNs) {
@@ -58,7 +59,9 @@ public final class EventQueue {
         return true;
     }
 
-    /** Inserts an event into the heap at that place, and moves it up past later events. */
+    /**
+     * Inserts an event into the heap at position {@code from}, and moves it up past later events.
+     */
     private void rise(final int from, final long timeNs, final long number,
             final Runnable event) {
         int at = from;

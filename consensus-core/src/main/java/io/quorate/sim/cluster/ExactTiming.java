@@ -19,6 +19,6 @@ public interface ExactTiming {
      */
     long delayNs(int from, int to, Message message, int length, boolean isBulk);
 
-    /** Is called whenever a member has done all that it had to do. */
+    /** Called whenever a member has no more work to do. */
     void onWorked(SimulatedNode node);
 }

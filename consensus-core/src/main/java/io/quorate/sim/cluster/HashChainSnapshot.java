@@ -22,12 +22,12 @@ final class HashChainSnapshot implements SnapshotView {
         this.within = within;
     }
 
-    /** How many records come before those of the machine within. */
+    /** Returns how many records come before those of the wrapped state machine. */
     static int records(final long hash) {
         return 1 + (int) (hash >>> 32 & RECORDS_MAX - 1);
     }
 
-    /** The value of every long in the snapshot's record of that number. */
+    /** Returns the value that fills every long of the snapshot's record {@code number}. */
     public static long content(final long hash, final int number) {
         return hash * (number + 1);
     }

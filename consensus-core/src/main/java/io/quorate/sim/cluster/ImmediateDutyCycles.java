@@ -11,7 +11,9 @@ final class ImmediateDutyCycles {
     private ImmediateDutyCycles() {
     }
 
-    /** Runs the cycles, and plans the next ones for when something falls due. */
+    /**
+     * Runs duty cycles until no work is left, and schedules the next one for when something is due.
+     */
     static void run(final SimulatedNode node, final SimulatedTransport transport,
             final WakeUpTimer timer) {
         transport.hold(true);                    // a busy thread knows the time before it receives

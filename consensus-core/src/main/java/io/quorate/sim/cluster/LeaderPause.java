@@ -19,7 +19,7 @@ public final class LeaderPause {
         saidBefore = Long.MAX_VALUE;
     }
 
-    /** Is called after each cycle; returns whether the node is paused from now on. */
+    /** Returns whether the leader's planned pause begins now. Called after each duty cycle. */
     boolean begins(final SimulatedNode node, final long sent) {
         if (durationNs == 0 || node.sim().isHealed || node.role() != Role.LEADER) {
             durationNs = 0;

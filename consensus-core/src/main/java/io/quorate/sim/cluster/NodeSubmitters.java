@@ -29,7 +29,7 @@ public final class NodeSubmitters {
         client = sim.clients == null ? null : agent.submitter(sim.submitterWindow);
     }
 
-    /** Tells clients their answers, and returns how many there were. */
+    /** Delivers the waiting answers to the clients, and returns how many there were. */
     public int poll() {
         return commands.poll(onCommand, Integer.MAX_VALUE)
                 + reads.poll(onRead, Integer.MAX_VALUE)

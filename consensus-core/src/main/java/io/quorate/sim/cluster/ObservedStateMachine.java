@@ -48,8 +48,9 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
     }
 
     /**
-     * Asks for date and senders in runs that check them, and passes them on if the machine needs
-     * them, too. In a run with a full state it tells that size instead of the machine's own.
+     * Returns the optional interface {@code type} of the state machine. In runs that check dates
+     * and senders, it asks for those itself and passes them on if the machine needs them too. In a
+     * run with a state limit, it reports the simulated size instead of the machine's own.
      */
     @Override
     public <T> T ability(final Class<T> type) {
@@ -81,7 +82,9 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
         };
     }
 
-    /** Answers a query. An empty one asks only for the index, and works with any state machine. */
+    /**
+     * Answers a query. An empty query asks only for the index, and works with any state machine.
+     */
     @Override
     public int query(final DirectBuffer query, final int offset, final int length,
             final MutableDirectBuffer reply) {
@@ -97,7 +100,7 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
         return view == null ? null : new WatchedView(view);
     }
 
-    /** Ends the simulation on an exception that a node would only log. */
+    /** Runs a snapshot call. If it throws, which a node would only log, fails the simulation. */
     private <T> T orFail(final Supplier<T> snapshotCall) {
         try {
             return snapshotCall.get();

@@ -36,7 +36,10 @@ public final class OldBuildSimulator {
         return isOld(node) ? new OldWire(wire) : wire;
     }
 
-    /** Completes the start, once the process has its agent. */
+    /**
+     * Makes a newly started old build found clusters without the upgrade. Call it once the process
+     * has its agent.
+     */
     void onStarted(final SimulatedNode node, final NodeAgent agent) {
         if (isOld(node)) {
             agent.raft().upgrade().foundWithoutUpgrade();

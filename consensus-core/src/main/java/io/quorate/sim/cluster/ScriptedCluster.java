@@ -54,7 +54,7 @@ public final class ScriptedCluster {
     }
 
     /**
-     * Parameters without any fault.
+     * Returns the parameters of a run without any faults.
      *
      * @param members  how many there are, those that join later included
      * @param syncNs   how long a disk takes to make something durable
@@ -77,7 +77,7 @@ public final class ScriptedCluster {
                 new RunParameters.Compaction(snapshots, FRAME_BYTES), 0);
     }
 
-    /** Makes the members, which are not yet started; {@code clients} submits to them. */
+    /** Creates the members without starting them; {@code clients} submits commands to them. */
     public void create(final Supplier<StateMachine> machines, final SessionReplyListener clients) {
         create(machines, clients, PlantedBug.NONE);
     }

@@ -35,7 +35,7 @@ public final class SimulatedClock implements NanoClock {
     }
 
     /**
-     * Suspends the machine for that long. The clock must not be read meanwhile.
+     * Suspends the machine for {@code durationNs}. The clock must not be read meanwhile.
      *
      * @return false if it can't be: its wall clock was just set back, which would hide it
      */
@@ -44,7 +44,7 @@ public final class SimulatedClock implements NanoClock {
         return !isSetBack;
     }
 
-    /** Ends a suspension earlier, by that much. */
+    /** Ends a suspension {@code leftNs} earlier than planned. */
     void resume(final long leftNs) {
         suspendedNs -= leftNs;
     }
@@ -55,7 +55,7 @@ public final class SimulatedClock implements NanoClock {
         steppedMs += byNs / RunParameters.MILLIS;
     }
 
-    /** Advances both clocks by exactly that much, whatever their rate. */
+    /** Advances the monotonic and the wall clock by exactly {@code byNs}, whatever their rate. */
     public void skip(final long byNs) {
         offsetNs += byNs;
         steppedMs += byNs / RunParameters.MILLIS;
@@ -67,14 +67,14 @@ public final class SimulatedClock implements NanoClock {
         isSetBack |= byMs < 0;
     }
 
-    /** Lets the running duty cycle take that much time. */
+    /** Adds {@code workNs} to the time that the running duty cycle takes. */
     public void spend(final long workNs) {
         spentNs += workNs;
     }
 
     /**
-     * The time that work has taken since the last call. The clock must not be read before it has
-     * passed.
+     * Returns the time spent on work since the last call. The clock must not be read until that
+     * time has passed.
      */
     long spent() {
         final long spent = spentNs;
@@ -83,8 +83,8 @@ public final class SimulatedClock implements NanoClock {
     }
 
     /**
-     * This clock and the machine's wall clock, which has any offset and the same rate, and keeps
-     * running during a suspend.
+     * Returns this monotonic clock and the machine's wall clock. The wall clock has an arbitrary
+     * offset and the same rate, and keeps running during a suspension.
      */
     public Clocks both() {
         return new Clocks(this, () -> {
@@ -98,12 +98,12 @@ public final class SimulatedClock implements NanoClock {
         return wallOffsetMs + steppedMs + rated(time.nowNs()) / RunParameters.MILLIS;
     }
 
-    /** Makes the clock run faster by that many millionths from its start, or slower if negative. */
+    /** Makes the clock run {@code ppm} millionths faster from its start, or slower if negative. */
     public void drift(final long ppm) {
         driftPpm = ppm;
     }
 
-    /** The virtual time in which this clock advances by that much. */
+    /** Returns the virtual time that passes while this clock advances by {@code ratedNs}. */
     long trueNs(final long ratedNs) {
         return driftPpm == 0 ? ratedNs : (long) (ratedNs / (1 + driftPpm / 1e6));
     }

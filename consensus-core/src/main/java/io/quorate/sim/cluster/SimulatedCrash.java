@@ -11,7 +11,10 @@ final class SimulatedCrash extends Error {
         super("the process ends here", null, false, false);
     }
 
-    /** Why a node stopped: the cause, if the state machine threw it, else the exception itself. */
+    /**
+     * Returns why a node stopped: the state machine's own exception if that threw, else the cause
+     * of {@code stop}.
+     */
     static Throwable reasonOf(final AgentTerminationException stop) {
         final Throwable reason = stop.getCause();
         return reason instanceof ApplyException ? reason.getCause() : reason;

@@ -162,7 +162,7 @@ public final class SimulatedNode {
         sim.note(Event.PAUSE, this, isClockStopped ? "too" : "goes on", durationNs / 1000);
     }
 
-    /** Blocks the running cycle for that long in one call. */
+    /** Blocks the running duty cycle for {@code durationNs}, as one slow call would. */
     public void block(final long durationNs) {
         clock.spend(durationNs);
         blockedUntilNs = sim.time.nowNs() + durationNs;
@@ -180,7 +180,7 @@ public final class SimulatedNode {
         return alarm.isPaused();
     }
 
-    /** Ends all faults of this member: a paused process goes on, one that ended starts again. */
+    /** Ends all faults of this member: a paused process resumes, and an ended process restarts. */
     public void heal() {
         disk.heal();
         crashPoints.forget();
@@ -241,8 +241,8 @@ public final class SimulatedNode {
     }
 
     /**
-     * Runs a duty cycle, and more while work is certain. Other work often waits for the next event,
-     * as on a busy machine.
+     * Runs a duty cycle, and further cycles while there is surely more work. Other work often waits
+     * for the next event, as on a busy machine.
      */
     private int work() {
         int work = 1;
@@ -340,7 +340,7 @@ public final class SimulatedNode {
         return clock;
     }
 
-    /** When the newest duty cycle began, by its own clock. */
+    /** Returns when the newest duty cycle began, by this node's clock. */
     public long cycleBeganNs() {
         return cycleBeganNs;
     }

@@ -113,7 +113,7 @@ public final class SimulationContext {
         return nodes.get(id - 1);
     }
 
-    /** Records whether the run has a fault that lasts throughout. */
+    /** Counts a fault that lasts for the whole run, if {@code isThere} says that the run has it. */
     public void has(final Fault fault, final boolean isThere) {
         if (isThere) {
             coverage.count(fault);
@@ -126,7 +126,7 @@ public final class SimulationContext {
         count(fault, node);
     }
 
-    /** A fault has struck several nodes at once. */
+    /** Records that a fault has struck several nodes at once. */
     public void struck(final Fault fault, final List<SimulatedNode> together) {
         coverage.count(fault);
         together.forEach(node -> count(fault, node));
@@ -153,7 +153,8 @@ public final class SimulationContext {
     }
 
     /**
-     * Asks a leader to transfer leadership to that member, or to the best one for 0; it may refuse.
+     * Asks a leader to transfer leadership to member {@code to}, or to the best voter if that is 0.
+     * The leader may refuse.
      */
     public void transfer(final SimulatedNode leader, final int to) {
         if (leader.raft().transfer(to) > 0) {
@@ -164,7 +165,7 @@ public final class SimulationContext {
         }
     }
 
-    /** Notes what happened to a node, and that it happened in its role. */
+    /** Writes a node's event to the trace, and counts it by the node's role. */
     public void note(final Event event, final SimulatedNode node, final String label, final long a,
             final long b, final long c, final long d) {
         coverage.count(node.role(), event);

@@ -70,7 +70,7 @@ public final class Trace {
         return noted;
     }
 
-    /** The newest events, in words, the oldest of them first. */
+    /** Returns up to {@code limit} of the newest events as text, oldest first. */
     public List<String> newest(final int limit) {
         final List<String> told = new ArrayList<>();
         for (long i = Math.max(0, noted - Math.min(limit, REMEMBERED)); i < noted; i++) {

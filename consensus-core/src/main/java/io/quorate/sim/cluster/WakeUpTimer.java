@@ -15,7 +15,7 @@ final class WakeUpTimer {
         this.wake = wake;
     }
 
-    /** Forgets all planned times: another process starts, or none runs. */
+    /** Cancels all planned wake-ups and pauses, because a new process starts or none runs. */
     public void clear() {
         lives++;
         wakesAtNs = NEVER;
@@ -43,7 +43,7 @@ final class WakeUpTimer {
         }
     }
 
-    /** Pauses the process for that long, whatever arrives. */
+    /** Pauses the process for {@code durationNs}; nothing that arrives wakes it earlier. */
     public void stand(final long durationNs) {
         standsUntilNs = time.nowNs() + durationNs;
         after(durationNs);

@@ -42,7 +42,7 @@ final class DatabaseFile implements SimulatedDatabase {
         return content;
     }
 
-    /** Replaces the content, as the disk is replaced. */
+    /** Replaces the database's content when the disk is replaced. */
     void hold(final UnsafeBuffer other) {
         content = other;
     }

@@ -17,7 +17,7 @@ public final class DiskCopy {
     private DiskCopy() {
     }
 
-    /** An open storage with the disk's identity, term, vote, log and snapshot. */
+    /** Returns an open in-memory copy of the disk's identity, term, vote, log and snapshot. */
     public static Storage of(final SimulatedDisk disk) {
         final MemoryVoteStore votes = new MemoryVoteStore(disk.identity()).open();
         votes.store(disk.hardState().term(), disk.hardState().votedFor(),

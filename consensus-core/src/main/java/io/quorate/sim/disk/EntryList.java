@@ -34,7 +34,7 @@ public final class EntryList {
         return index == base ? baseTerm : has(index) ? get(index).term() : -1;
     }
 
-    /** Puts the entry in its place, and removes what was there and after it. */
+    /** Stores the entry at its index, after removing all entries from that index on. */
     void supersede(final SimulatedEntry entry) {
         truncateFrom(entry.index());
         entries.add(entry);

@@ -38,7 +38,10 @@ final class GroupCommit {
         }
     }
 
-    /** Whether something was written while the sync that has just ended was under way. */
+    /**
+     * Whether another sync is due, as something was written during the sync that has just ended.
+     * Clears that flag.
+     */
     boolean isNextDue() {
         final boolean isDue = isWaiting;
         isWaiting = false;

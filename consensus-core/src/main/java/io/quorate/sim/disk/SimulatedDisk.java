@@ -131,7 +131,7 @@ public final class SimulatedDisk {
                 returned, 0, 0);
     }
 
-    /** The process has closed its storage. */
+    /** Records that the process has closed its storage cleanly. */
     public void closed() {
         hardState = votes.image();
         snapshot = snapshots.image();
@@ -170,8 +170,8 @@ public final class SimulatedDisk {
     }
 
     /**
-     * Runs an action after a sync, whose duration is drawn from the caller's generator instead of
-     * the disk's.
+     * Runs {@code synced} after a sync. The sync's duration is drawn from the caller's generator
+     * {@code itsOwn} instead of the disk's.
      */
     void afterSync(final SeededRandom itsOwn, final Runnable synced) {
         final long syncNs = sim.conditions.disk().syncNs();
@@ -238,12 +238,14 @@ public final class SimulatedDisk {
         node.wakeSoon();
     }
 
-    /** Whether files that are no longer needed go before a crash that may come. */
+    /**
+     * Draws whether files that are no longer needed are deleted at once, before a possible crash.
+     */
     boolean isPurgedAtOnce() {
         return random.chance(0.7);
     }
 
-    /** How many of these bytes the disk accepts in one write. */
+    /** Draws how many of {@code length} bytes the disk accepts in one write. */
     int takes(final int length) {
         return sim.exact != null || random.chance(0.8) ? length : random.below(length + 1);
     }
@@ -277,7 +279,7 @@ public final class SimulatedDisk {
         return openings;
     }
 
-    /** Whether a crash would leave that entry, in the log or in a snapshot. */
+    /** Whether {@code entry} would survive a crash, in the log or in a snapshot. */
     public boolean holds(final SimulatedEntry entry) {
         return image.termAt(entry.index()) == entry.term()
                 || snapshots != null && snapshots.durableIndex() >= entry.index();

@@ -23,7 +23,9 @@ public final class SimulatedDiskProbes {
         this.intervalNs = intervalNs;
     }
 
-    /** Draws the disk probes of a run: none in most, frequent or rare ones in others. */
+    /**
+     * Draws how often members probe their disks: never in most runs, often or rarely in the others.
+     */
     public static SimulatedDiskProbes draw(final SimulationContext sim, final SeededRandom random) {
         final RunParameters.Cluster cluster = sim.conditions.cluster();
         return new SimulatedDiskProbes(sim, random, random.chance(0.75) ? 0

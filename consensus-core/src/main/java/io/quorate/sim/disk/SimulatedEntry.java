@@ -16,14 +16,16 @@ import org.agrona.DirectBuffer;
 public record SimulatedEntry(long index, long term, int crc, int nth, DirectBuffer chunk,
         int offset, int length) {
 
-    /** The first entry of the frame that lies there. */
+    /** Returns the first entry of the frame at {@code offset} in {@code chunk}. */
     public static SimulatedEntry at(final DirectBuffer chunk, final int offset, final long index) {
         return new SimulatedEntry(index, EntryFrame.term(chunk, offset),
                 EntryFrame.crc(chunk, offset), 0,
                 chunk, offset, EntryFrame.frameLengthAt(chunk, offset));
     }
 
-    /** A marker that discards all earlier entries: the log begins after it. */
+    /**
+     * Returns a marker that discards all earlier entries; the log then begins after {@code index}.
+     */
     static SimulatedEntry reset(final long index, final long term) {
         return new SimulatedEntry(index, term, 0, 0, null, 0, 0);
     }
@@ -43,17 +45,23 @@ public record SimulatedEntry(long index, long term, int crc, int nth, DirectBuff
         return chunk == null;
     }
 
-    /** Whether both are the same entry, by their checksums. */
+    /** Whether {@code other} has the same index, term and checksum as this entry. */
     public boolean isSame(final SimulatedEntry other) {
         return index == other.index && term == other.term && crc == other.crc;
     }
 
-    /** Whether both are the same bytes in memory, rather than equal entries appended twice. */
+    /**
+     * Whether {@code other} lies at the same place in memory, rather than being an equal entry that
+     * was appended again.
+     */
     boolean isVery(final SimulatedEntry other) {
         return chunk == other.chunk && offset == other.offset;
     }
 
-    /** Whether the other's bytes follow this one's, so that both can be read in one run. */
+    /**
+     * Whether the bytes of {@code other} directly follow this entry's, so that one read covers
+     * both.
+     */
     boolean isFollowedBy(final SimulatedEntry other) {
         return chunk == other.chunk && offset + length == other.offset;
     }
@@ -62,7 +70,7 @@ public record SimulatedEntry(long index, long term, int crc, int nth, DirectBuff
         return EntryFrame.type(chunk, offset);
     }
 
-    /** Whether it is the entry with which the new formats begin. */
+    /** Whether this is the upgrade entry, with which the new formats begin. */
     public boolean isUpgrade() {
         return UpgradeEntry.isOne(type(), chunk, offset + EntryFrame.HEADER_LENGTH,
                 EntryFrame.payloadLength(chunk, offset));

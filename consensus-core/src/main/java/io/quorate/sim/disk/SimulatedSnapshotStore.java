@@ -54,7 +54,7 @@ public final class SimulatedSnapshotStore implements SnapshotStore {
         }
     }
 
-    /** Snapshots that are whole and not known to be durable. */
+    /** Returns how many snapshots are complete but not yet known to be durable: 0 or 1. */
     int unsynced() {
         return writer != null && writer.isSyncing ? 1 : 0;
     }
@@ -64,7 +64,7 @@ public final class SimulatedSnapshotStore implements SnapshotStore {
         return image;
     }
 
-    /** The last entry of the newest durable one, for checkers; 0 if there is none. */
+    /** Returns the last index of the newest durable snapshot, for checkers; 0 if there is none. */
     public long lastIndex() {
         return newest == null ? 0 : newest.lastIndex();
     }

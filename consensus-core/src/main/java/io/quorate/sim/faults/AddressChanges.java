@@ -55,7 +55,9 @@ public final class AddressChanges {
         new MachineClones(sim).begin();
     }
 
-    /** A move that found no leader is completed by correcting all files and restarting. */
+    /**
+     * Completes a move that found no leader, by correcting all files and restarting all members.
+     */
     public void end() {
         if (pending == Move.ONE) {
             pending = Move.ALL;
@@ -64,7 +66,7 @@ public final class AddressChanges {
         }
     }
 
-    /** Whether a committed configuration has each of its members where it listens. */
+    /** Whether a committed configuration has the correct address of each of its members. */
     public boolean areRecorded() {
         final SimulatedNode leader = leader();
         if (leader == null) {
@@ -108,8 +110,8 @@ public final class AddressChanges {
     }
 
     /**
-     * Moves one node. The others read their files when they restart, and some files keep the old
-     * address.
+     * Moves one node to a new host. The others read their configuration files when they restart,
+     * and some files keep the old address.
      */
     private void moveOne(final SimulatedNode node) {
         final int host = addresses.newHost();
@@ -125,8 +127,9 @@ public final class AddressChanges {
     }
 
     /**
-     * Asks for {@code members move} wherever the log is wrong, unless all have moved. That is also
-     * needed after a change that was asked for before a move, and carried out after it.
+     * Requests {@code members move} for wrong addresses in the log, unless all members have moved
+     * at once. This is also needed after a change of members that was requested before a move and
+     * carried out after it.
      */
     private void watchLog() {
         final SimulatedNode leader = leader();
@@ -178,7 +181,7 @@ public final class AddressChanges {
         }
     }
 
-    /** Kills it, which a paused process and one with a failed disk allow too. */
+    /** Kills the node's process, which also works if it is paused or its disk has failed. */
     private static void stop(final SimulatedNode node) {
         node.crash(false);
     }

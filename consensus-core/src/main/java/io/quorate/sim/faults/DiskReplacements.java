@@ -171,7 +171,7 @@ public final class DiskReplacements {
         return newest;
     }
 
-    /** Takes the next step, and returns whether the member is back. */
+    /** Takes the next step of replacing a member's disk, and returns whether the member is back. */
     private boolean isOver(final Absence absence, final SimulatedNode leader) {
         final Raft raft = leader.raft();
         final int id = absence.node.id();

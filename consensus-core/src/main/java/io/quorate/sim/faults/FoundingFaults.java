@@ -47,7 +47,10 @@ public final class FoundingFaults {
         sim.time.after(operator.between(timeoutNs, 2 * timeoutNs), this::order);
     }
 
-    /** Orders the founding, which is safe as long as nothing is committed. */
+    /**
+     * Orders the founding of the cluster as an operator would. That is safe as long as nothing is
+     * committed.
+     */
     private void order() {
         if (isFounded()) {
             return;

@@ -30,7 +30,10 @@ public final class JointConfigTrigger {
         isOver = true;
     }
 
-    /** A node has ended a duty cycle. */
+    /**
+     * Notices after a node's duty cycle that it has entered a joint configuration, and may trigger
+     * a fault.
+     */
     public void afterCycle(final SimulatedNode node) {
         final boolean isJoint = node.raft().configuration().isJoint();
         final boolean isNews = isJoint && !wasJoint[node.id()];

@@ -47,8 +47,8 @@ final class MachineClones {
     }
 
     /**
-     * Whether the node needs other voters. A clone of an only voter is unavoidably a cluster of its
-     * own.
+     * Whether the node needs other voters for a quorum. A clone of the only voter would unavoidably
+     * be a cluster of its own.
      */
     private static boolean needsOthers(final SimulatedNode node) {
         final Raft raft = node.raft();

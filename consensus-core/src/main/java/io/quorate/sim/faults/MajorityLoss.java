@@ -26,12 +26,15 @@ public final class MajorityLoss {
         random = sim.faults.random(Fault.RECOVERY);
     }
 
-    /** Whether the run has it, and a majority that can be lost. */
+    /** Whether this run includes the loss of a majority, and has more than one node. */
     public boolean isDue() {
         return sim.faults.has(Fault.RECOVERY) && sim.nodes.size() > 1;
     }
 
-    /** Returns the survivors, each with its process running again. */
+    /**
+     * Makes the cluster lose its majority; returns the survivors, each with its process running
+     * again.
+     */
     public List<SimulatedNode> strike() {
         final List<SimulatedNode> survivors = new ArrayList<>(sim.nodes);
         final int most = (sim.nodes.size() + 1) / 2 - (sim.nodes.size() & 1);

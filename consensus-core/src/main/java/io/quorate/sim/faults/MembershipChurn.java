@@ -43,7 +43,10 @@ public final class MembershipChurn {
         voters = !this.isOn ? nodes : growsStandalone() ? 1 : 1 + random.below(nodes);
     }
 
-    /** Whether member 1 begins alone, and the files of the others list all members. */
+    /**
+     * Whether member 1 starts as a standalone cluster, while the files of the others list all
+     * members.
+     */
     public boolean growsStandalone() {
         return isOn && sim.faults.has(Fault.EMPTY_BESIDE_OLD);
     }
@@ -149,7 +152,7 @@ public final class MembershipChurn {
         }
     }
 
-    /** Whether every node votes, and all know that this is agreed. */
+    /** Whether every node is a voter, and all nodes know that this configuration is committed. */
     public boolean hasEnded() {
         return sim.nodes.stream().allMatch(node -> node.isUp() && !node.raft().configuration()
                 .isJoint() && node.raft().configurationIndex() <= node.raft().commitIndex()

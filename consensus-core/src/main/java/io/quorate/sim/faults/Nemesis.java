@@ -82,7 +82,7 @@ public final class Nemesis {
         return sim.nodes.get(random.below(sim.nodes.size()));
     }
 
-    /** Strikes with any of the kinds that this run has. */
+    /** Injects a fault at {@code victim} now, of a random kind among those that this run has. */
     void strikeNow(final SeededRandom which, final SimulatedNode victim) {
         if (!isOver && !isQuiet && !troubles.isEmpty()) {
             strike(troubles.get(which.below(troubles.size())), victim,
@@ -148,7 +148,10 @@ public final class Nemesis {
         }
     }
 
-    /** Cuts a leader off too briefly for it to notice, suspends it, and heals the cut meanwhile. */
+    /**
+     * Cuts a leader off so briefly that it does not notice, suspends it, and heals the cut during
+     * the suspension.
+     */
     private void sendToSleep(final SimulatedNode leader, final long durationNs) {
         final long electionNs = sim.conditions.cluster().electionNsMin();
         if (leader.role() == Role.LEADER && !isOver) {

@@ -48,7 +48,7 @@ final class Partitions {
         }
     }
 
-    /** A random set of the other members as bits by id, neither empty nor complete. */
+    /** Returns a random set of the members other than {@code but}, with one bit for each id. */
     private int halfOf(final int but) {
         int half = 0;
         for (int id = 1; id <= nodes; id++) {
@@ -136,7 +136,7 @@ final class Partitions {
         }
     }
 
-    /** Of a two-way cut, the direction that is healed later; empty for a one-way cut. */
+    /** Returns the direction of a two-way cut that is healed later; empty for a one-way cut. */
     private List<Cut> oneDirection(final List<Cut> cuts) {
         final int pivot = cuts.get(ofHalves.below(cuts.size())).from;
         final List<Cut> out = cuts.stream().filter(cut -> !cuts.contains(new Cut(pivot, cut.from)))
@@ -144,7 +144,9 @@ final class Partitions {
         return out.size() == cuts.size() ? List.of() : out;
     }
 
-    /** Comes and goes as often as elections do. */
+    /**
+     * Makes and heals the cuts {@code times} times, at the pace of the shortest election timeout.
+     */
     private void flap(final SimulatedNode victim, final List<Cut> cuts, final int times) {
         final long periodNs = sim.conditions.cluster().electionNsMin();
         if (times > 0) {

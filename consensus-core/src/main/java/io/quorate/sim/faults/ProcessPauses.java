@@ -61,7 +61,7 @@ public final class ProcessPauses {
         begin();
     }
 
-    /** Draws a pause, often just long enough for another member to be elected. */
+    /** Draws the length of a pause, often just long enough for another member to be elected. */
     private long duration() {
         final long electionNs = sim.conditions.cluster().electionNsMax();
         return random.chance(0.5) ? random.between(electionNs, 3 * electionNs)

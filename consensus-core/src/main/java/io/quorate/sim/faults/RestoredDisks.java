@@ -75,7 +75,7 @@ public final class RestoredDisks {
                 && !isAlone(raft.configuration(), node.id());
     }
 
-    /** Whether that member is a quorum by itself in this configuration. */
+    /** Whether member {@code self} alone is a quorum of the configuration {@code members}. */
     private static boolean isAlone(final Configuration members, final int self) {
         return NaiveQuorum.areReached(members, id -> id == self);
     }
@@ -110,7 +110,7 @@ public final class RestoredDisks {
         return isWhole;
     }
 
-    /** Whether the cluster would lose nothing if this disk had never had anything. */
+    /** Whether the cluster would lose nothing if the victim's disk lost all its content. */
     private boolean isExpendable(final SimulatedNode victim) {
         final Configuration members = victim.raft().configuration();
         final long term = victim.raft().term();

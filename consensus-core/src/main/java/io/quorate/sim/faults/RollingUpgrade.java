@@ -35,7 +35,9 @@ public final class RollingUpgrade {
         }
     }
 
-    /** Replaces all old builds, as an upgraded cluster would never let one catch up. */
+    /**
+     * Replaces all old builds by new ones, as an upgraded cluster never lets an old build catch up.
+     */
     public void end() {
         isOver = true;
         sim.nodes.forEach(node -> restart(node, false));

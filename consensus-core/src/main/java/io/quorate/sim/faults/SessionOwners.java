@@ -41,7 +41,7 @@ public final class SessionOwners {
         return isOn;
     }
 
-    /** Perhaps turns security on in a process that starts. */
+    /** Turns security on in a random share of the starting processes. */
     public void secure(final SimulatedNode node, final NodeAgent agent, final Transport transport,
             final NodeCounters counters) {
         if (isOn && !sim.builds.isOld(node) && random.chance(SHARE_WITH_KEYS)) {

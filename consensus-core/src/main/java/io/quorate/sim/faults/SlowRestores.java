@@ -27,12 +27,12 @@ public final class SlowRestores {
         leftNs = new long[sim.conditions.cluster().nodes() + 1];
     }
 
-    /** Makes every restore of that node slow; null ends that. */
+    /** Makes every snapshot restore of {@code node} slow; null selects no node. */
     public void choose(final SimulatedNode node) {
         chosen = node;
     }
 
-    /** A node begins to restore a snapshot. */
+    /** Draws how long the snapshot restore takes that a node now begins. */
     public void onBegin(final SimulatedNode node) {
         if (isOn) {
             leftNs[node.id()] = node == chosen || random.chance(0.3)
@@ -40,7 +40,7 @@ public final class SlowRestores {
         }
     }
 
-    /** A node's state machine restores a record. */
+    /** Spends part of a slow restore's time when a node's state machine restores a record. */
     public void onRecord(final SimulatedNode node) {
         if (!isOn || leftNs[node.id()] == 0 || sim.isHealed && node != chosen) {
             return;

@@ -37,14 +37,17 @@ public final class StateLimitFault {
         return isOn;
     }
 
-    /** Sets the limit of a process that starts. */
+    /** Sets the state size limit of a starting process. */
     public void limit(final NodeAgent agent) {
         if (isOn) {
             agent.limitState(limitBytes);
         }
     }
 
-    /** The size of that member's state: what all members had at the entry that it has applied. */
+    /**
+     * Returns a view of a member's simulated state size: the size that all members have at its
+     * applied index.
+     */
     public GrowingStateMachine sizeOf(final SimulatedNode node) {
         return new GrowingStateMachine() {
             @Override
@@ -64,13 +67,16 @@ public final class StateLimitFault {
         };
     }
 
-    /** A command that is first seen after the faults adds nothing, so that the last ones commit. */
+    /**
+     * Returns how many bytes command {@code number} adds to the state. A command that is first seen
+     * after the faults adds nothing, so that the last commands commit.
+     */
     private long addedBy(final long number) {
         return added.computeIfAbsent(number, absent -> sim.isHealed || number % HALVES_ONE_IN == 0
                 ? 0L : 1 + Math.floorMod(7 * number, ADDED_MAX));
     }
 
-    /** A member applies the command of that number. */
+    /** Updates and checks the state's size when the first member applies command {@code number}. */
     public void onApply(final SimulatedNode node, final long index, final long number) {
         if (!isOn || sizes.containsKey(index)) {
             return;
@@ -85,7 +91,10 @@ public final class StateLimitFault {
         }
     }
 
-    /** A command was answered. Of those that are too large, only these come with a reason. */
+    /**
+     * Counts the fault if a command was refused because the state is full. Among commands that are
+     * too large, only those have a reason in their reply.
+     */
     public void onAnswer(final SimulatedNode node, final Outcome outcome,
             final DirectBuffer reply) {
         if (isOn && outcome == Outcome.TOO_LARGE && reply.capacity() > 0) {

@@ -26,7 +26,7 @@ public final class UnkeptReplies {
         isOn = sim.faults.has(Fault.UNKEPT_REPLY);
     }
 
-    /** Those limits with the run's {@code session.replies}. */
+    /** Returns the limits {@code usual} with this run's {@code session.replies}. */
     public SessionLimits limit(final SessionLimits usual) {
         return !isOn ? usual : new SessionLimits(usual.maxSessions(), usual.window(),
                 usual.timeoutMs(), KEPT_BYTES);

@@ -46,7 +46,10 @@ public final class WallClockSteps {
         begin();
     }
 
-    /** Steps a wall clock, unless its machine is suspended: the step would hide the suspend. */
+    /**
+     * Moves a node's wall clock by {@code byMs}, but not while its machine is suspended, as the
+     * step would hide the suspension.
+     */
     private void step(final SimulatedNode node, final long byMs) {
         if (sim.checks.dates().keepsClocks()) {
             return;                          // it is right already: a step back would make it wrong

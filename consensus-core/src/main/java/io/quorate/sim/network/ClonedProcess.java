@@ -48,7 +48,7 @@ public final class ClonedProcess {
         run();
     }
 
-    /** The copy's log names the members, so the settings need not. */
+    /** Returns the settings without members, as the copied log already names the members. */
     private static RaftConfig withoutMembers(final RaftConfig config) {
         return RaftConfig.of(config.clusterId(), config.self(), Configuration.EMPTY,
                 config.heartbeatNs(), config.electionTimeoutNsMin(), config.electionTimeoutNsMax(),

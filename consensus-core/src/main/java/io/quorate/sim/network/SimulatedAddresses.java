@@ -42,17 +42,20 @@ public final class SimulatedAddresses {
         return ++newestHost;
     }
 
-    /** The host at which that member listens: the one in its own file. */
+    /** Returns the host at which member {@code id} listens, as its own configuration file says. */
     public int hostOf(final int id) {
         return files[id][id];
     }
 
-    /** Edits a file. Its owner reads it at the next start, and must be down if it is moved. */
+    /**
+     * Sets the host of {@code member} in the configuration file of {@code owner}. The owner reads
+     * the file at its next start, and must be down if its own host changes.
+     */
     public void write(final int owner, final int member, final int host) {
         files[owner][member] = host;
     }
 
-    /** Gives a file the right address of every member. */
+    /** Writes the correct address of every member into the configuration file of {@code owner}. */
     public void correct(final int owner) {
         for (int member = 1; member < files.length; member++) {
             write(owner, member, hostOf(member));
@@ -74,13 +77,18 @@ public final class SimulatedAddresses {
                 : Integer.parseInt(address, PREFIX.length(), address.length() - PORT.length(), 10);
     }
 
-    /** All members, as that member's file has them. */
+    /**
+     * Returns all members with the addresses that the configuration file of {@code owner} lists.
+     */
     public List<Peer> file(final int owner) {
         return IntStream.range(1, files.length)
                 .mapToObj(member -> new Peer(member, ofHost(files[owner][member]))).toList();
     }
 
-    /** Those members at the addresses in that member's file. */
+    /**
+     * Returns {@code members} with the addresses that the configuration file of {@code owner}
+     * lists.
+     */
     public Configuration asInFile(final int owner, final Configuration members) {
         return !isOn ? members : Configuration.of(members.members().stream()
                 .map(m -> new Configuration.Member(m.id(), m.identity(), m.before(), m.after(),

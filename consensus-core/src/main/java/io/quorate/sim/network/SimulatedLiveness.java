@@ -26,7 +26,8 @@ public final class SimulatedLiveness {
     private final IntHashSet gone = new IntHashSet();    // as their hosts report
 
     /**
-     * Draws whether a run has links: half of the runs do, and all with partly healed partitions.
+     * Draws whether a run has liveness links: half of all runs do, and every run with partly healed
+     * partitions.
      */
     public static SimulatedLiveness draw(final SimulationContext sim, final SeededRandom random) {
         return new SimulatedLiveness(sim, random, sim.faults.has(Fault.HALF_MENDED) ? 1 : 0.5);
@@ -50,7 +51,10 @@ public final class SimulatedLiveness {
         return links.get(node.id());
     }
 
-    /** Whether a client with links to all knows that this process has ended. */
+    /**
+     * Whether a client with liveness links to all members knows that the process of member
+     * {@code id} has ended.
+     */
     public boolean isGone(final int id) {
         return gone.contains(id);
     }

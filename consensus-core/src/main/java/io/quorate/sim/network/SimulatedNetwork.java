@@ -97,7 +97,7 @@ public final class SimulatedNetwork {
     }
 
     /**
-     * Ends all faults of the network. Messages that were sent still arrive, but later ones no
+     * Ends all faults of the network. Messages that were sent still arrive. Later messages no
      * longer wait behind a delayed one, which would block an ordered link for many timeouts.
      */
     public void heal() {
@@ -113,7 +113,7 @@ public final class SimulatedNetwork {
         }
     }
 
-    /** Forbids frames to that host, at which a clone listens. */
+    /** Forbids sending frames to {@code host}, at which a clone listens. */
     void forbid(final int host) {
         hostsOfClones.add(host);
     }
@@ -182,7 +182,10 @@ public final class SimulatedNetwork {
         sim.note(Event.LOSE, from, to, 0);
     }
 
-    /** Sends one that was sent to the same node before, and perhaps keeps this in its place. */
+    /**
+     * Delivers again a frame that was sent to the same node earlier, and may keep {@code frame} in
+     * its place for a later replay.
+     */
     private void replay(final int to, final byte[] frame, final boolean isBulk) {
         final boolean isAppend = isBulk || isAppend(frame);
         final byte[][] kept = isAppend ? keptAppends[to] : keptVotes[to];

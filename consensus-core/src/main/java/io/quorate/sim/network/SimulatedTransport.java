@@ -169,12 +169,12 @@ public final class SimulatedTransport implements Transport {
                 peer -> sim.network.addresses.hostAt(peer.address())));
     }
 
-    /** Whether frames that have arrived wait for a while. */
+    /** Sets whether frames that have arrived are held back instead of being polled. */
     public void hold(final boolean isToHold) {
         isHeld = isToHold;
     }
 
-    /** A frame arrives. */
+    /** Adds an arriving frame to the inbox, or drops it if the inbox is full. */
     public void deliver(final byte[] frame, final boolean isBulk) {
         if (control.size() + bulk.size() < INBOX_LIMIT) {
             (isBulk ? bulk : control).add(frame);
@@ -194,7 +194,7 @@ public final class SimulatedTransport implements Transport {
         return heard;
     }
 
-    /** How many messages with entries or pieces of snapshots it has taken. */
+    /** Returns how many messages with entries or snapshot chunks this transport has accepted. */
     public long bodies() {
         return bodies;
     }
@@ -204,12 +204,15 @@ public final class SimulatedTransport implements Transport {
         return !control.isEmpty() || !bulk.isEmpty();
     }
 
-    /** How many messages it has taken. */
+    /** Returns how many messages this transport has accepted for sending. */
     public long sent() {
         return sent;
     }
 
-    /** Whether something was not taken since this was last asked, and is to be offered again. */
+    /**
+     * Whether this transport has refused a message since the last call. Such a message must be
+     * offered again.
+     */
     public boolean wasRefused() {
         final boolean was = wasRefused;
         wasRefused = false;

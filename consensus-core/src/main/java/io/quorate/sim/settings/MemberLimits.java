@@ -29,7 +29,7 @@ public final class MemberLimits {
         random = sim.faults.random(Fault.MIXED_LIMITS);
     }
 
-    /** The limits for requests of a process that starts. */
+    /** Draws the limits on requests for a starting process. */
     public IngressConfig draw(final SimulatedNode node) {
         final IngressConfig usual = sim.ingress;
         if (!isMixed) {
@@ -53,13 +53,16 @@ public final class MemberLimits {
                 random.between(usual.timeoutMs() / 2, usual.timeoutMs()), usual.replyBytes());
     }
 
-    /** The Raft settings of a process that starts, with its own windows. */
+    /**
+     * Draws the Raft settings of a starting process: {@code usual} with its own in-flight windows,
+     * if limits are mixed.
+     */
     public RaftConfig draw(final RaftConfig usual) {
         return !isMixed ? usual : usual.withLimits(1 << random.below(7),
                 (int) random.logUniform(64, 1 << 16), (int) random.logUniform(4, 2000));
     }
 
-    /** What {@link #draw(SimulatedNode)} has given the member's present process. */
+    /** Returns the limits that {@link #draw(SimulatedNode)} gave the member's current process. */
     public IngressConfig of(final SimulatedNode node) {
         return drawn.getOrDefault(node.id(), sim.ingress);
     }

@@ -74,19 +74,19 @@ public final class MemberSettings {
                 .withLeading(90, holdNs(id));
     }
 
-    /** Gives all members the lease and the hold time of that configuration. */
+    /** Gives all members the lease and the preferred leader's hold time of {@code config}. */
     public void leadAs(final RaftConfig config) {
         leading = config;
     }
 
-    /** From now on that member is started with {@code join = true}. */
+    /** Makes member {@code id} start with {@code join = true} from now on. */
     public void join(final int id) {
         joining.set(id);
     }
 
     /**
-     * The members in a node's file: the founders, all others if it joins, or all if it starts
-     * beside a standalone member.
+     * Returns the members that a node's configuration file lists: normally the founders; all other
+     * members if the node joins; all members if it starts beside a standalone member.
      */
     private Configuration listed(final int id) {
         final boolean listsAll = sim.churn.growsStandalone() && sim.founders.member(id) == null;
@@ -99,7 +99,7 @@ public final class MemberSettings {
         return new SeededRandom(~seed + id).logUniform(RunParameters.SECONDS, HOLD_NS_MAX);
     }
 
-    /** When a node takes snapshots. */
+    /** Returns the policy that decides when node {@code id} takes snapshots. */
     public SnapshotPolicy snapshots(final int id) {
         final SnapshotPolicy same = sim.conditions.compaction().policy();
         final SeededRandom own = new SeededRandom(seed ^ id);

@@ -43,7 +43,7 @@ public record RunParameters(Cluster cluster, Network network, Disk disk, Load lo
     public record Network(double loss, double duplication, double replay, double corruption,
             double refusal,
             double delayed, boolean isOrdered, long delayNs, long jitterNs, int frameCapacity) {
-        /** The same network without faults. */
+        /** Returns a copy of these network parameters without faults. */
         public Network calm() {
             return new Network(0, 0, 0, 0, 0, 0, isOrdered, delayNs, jitterNs, frameCapacity);
         }
@@ -87,8 +87,8 @@ public record RunParameters(Cluster cluster, Network network, Disk disk, Load lo
     }
 
     /**
-     * Parameters that test leases: frequent leader changes, partitions and requests, and clocks
-     * that drift that much.
+     * Returns parameters that test leases: frequent leader changes, partitions and requests, and
+     * clocks that drift by up to {@code ppm} millionths.
      */
     public RunParameters withLeases(final long ppm) {
         final Cluster c = cluster;

@@ -37,22 +37,22 @@ public final class SeededRandom {
         return (int) (unit() * bound);
     }
 
-    /** A number of that range, both ends included. */
+    /** Draws a number from {@code min} to {@code max}, both included. */
     public long between(final long min, final long max) {
         return min + (long) (unit() * (max - min + 1));
     }
 
-    /** A whole number in that range, uniform on a logarithmic scale. */
+    /** Draws a whole number from {@code min} to {@code max}, uniform on a logarithmic scale. */
     public long logUniform(final long min, final long max) {
         return (long) factor((double) min, (double) max + 1);
     }
 
-    /** A number in that range, uniform on a logarithmic scale. */
+    /** Draws a number between {@code min} and {@code max}, uniform on a logarithmic scale. */
     public double factor(final double min, final double max) {
         return min * StrictMath.exp(unit() * StrictMath.log(max / min));
     }
 
-    /** A waiting time: exponential, and never more than ten times the mean. */
+    /** Draws an exponentially distributed waiting time, at most ten times {@code mean}. */
     public long exponential(final long mean) {
         return (long) (mean * Math.min(10, -StrictMath.log(1 - unit())));
     }

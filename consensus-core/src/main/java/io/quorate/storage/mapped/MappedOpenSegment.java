@@ -30,7 +30,7 @@ abstract class MappedOpenSegment extends MappedSegment implements OpenSegment {
         next += length;
     }
 
-    /** Keeps the file for a later segment, unless enough are kept already. */
+    /** Deletes the segment, but keeps its file for a later segment unless enough files are kept. */
     @Override
     public void delete() throws IOException {
         if (!segments.keepForReuse(this)) {

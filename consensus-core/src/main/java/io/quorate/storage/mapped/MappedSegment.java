@@ -85,7 +85,7 @@ abstract class MappedSegment implements Segment {
         memory.wrap(0, 0);
     }
 
-    /** Closes the segment without its file and mapping, which belong to the caller from now on. */
+    /** Closes the segment, but leaves its file and mapping open and hands them to the caller. */
     final SpareFile detachFile() {
         invalidateBuffers();
         return new SpareFile(channel, mapping);

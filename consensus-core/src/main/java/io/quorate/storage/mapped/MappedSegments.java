@@ -161,7 +161,7 @@ final class MappedSegments implements Segments {
         return open(number, content);
     }
 
-    /** Makes a segment of a file that has just got its name. */
+    /** Opens a file that was just renamed as the segment {@code number}. */
     private OpenSegment open(final int number, final SpareFile content) throws IOException {
         final Path file = fileOf(number);
         try {

@@ -26,8 +26,9 @@ record SpareFile(FileChannel channel, MappedByteBuffer mapping) {
     }
 
     /**
-     * Sets the length of the first batch to 0 and leaves the rest as it is. Reads pages that have
-     * left the cache, as the log's thread would otherwise wait for them when it writes there.
+     * Sets the length of the file's first batch to 0, and leaves the other bytes as they are. Also
+     * loads pages that have left the cache, as the log's thread would otherwise wait for them when
+     * it writes there.
      */
     void clearFirstLength(final boolean isForced) throws IOException {
         Disk.write(channel.position(Batch.LENGTH), ByteBuffer.allocate(Integer.BYTES));

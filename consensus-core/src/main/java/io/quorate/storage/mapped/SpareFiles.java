@@ -36,7 +36,10 @@ final class SpareFiles {
         this.freeBytes = freeBytes;
     }
 
-    /** Keeps more than one file from now on. That pays only if they are used as they are. */
+    /**
+     * Keeps more than one spare file from now on. That pays only if files are reused without being
+     * filled with zeros.
+     */
     void keepSeveral() {
         most = MOST;
     }
@@ -56,7 +59,8 @@ final class SpareFiles {
     }
 
     /**
-     * Takes over the file of a deleted segment. Its old name is durably gone before it is changed.
+     * Keeps the file of a deleted segment as a spare, unless there are enough. The rename is made
+     * durable before the file's content changes.
      *
      * @return false if enough files are kept, and nothing was done
      */
@@ -74,13 +78,13 @@ final class SpareFiles {
         return most > 1 && freeBytes.getAsLong() >= ampleBytes ? most : 1;
     }
 
-    /** Renames the newest file, and hands it to the caller. */
+    /** Renames the newest spare file to {@code segment}, and hands it to the caller. */
     SpareFile moveTo(final Path segment) throws IOException {
         Files.move(newestPath(), segment, ATOMIC_MOVE);
         return files.pop();
     }
 
-    /** Deletes the files that a disk which has become short of space cannot spare. */
+    /** Deletes spare files beyond the limit, which falls when the disk is short of space. */
     void deleteSurplus() throws IOException {
         while (files.size() > limit()) {
             deleteNewest();

@@ -24,7 +24,10 @@ public final class MemoryVoteStore implements VoteStore {
         this.identity = identity;
     }
 
-    /** Counts an opening. Call it whenever a node starts on this store, also for the first time. */
+    /**
+     * Raises the incarnation number and returns this store. Call it whenever a node starts on this
+     * store, also for the first time.
+     */
     public MemoryVoteStore open() {
         incarnation++;
         return this;

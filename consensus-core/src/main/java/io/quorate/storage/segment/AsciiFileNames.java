@@ -66,7 +66,10 @@ final class AsciiFileNames {
         renameAll(segments);
     }
 
-    /** The first localized segment whose number was used again or passed; null if there is none. */
+    /**
+     * Returns the first segment with localized digits whose number a later run has reused or
+     * passed; null if there is none.
+     */
     private static Name firstAbandoned(final List<Name> names) {
         Name localized = null;
         for (final Name name : names.stream().filter(Name::isSegment).toList()) {
@@ -88,7 +91,10 @@ final class AsciiFileNames {
         }
     }
 
-    /** Lists a directory by rising number; of two with one number, the localized name first. */
+    /**
+     * Lists a directory's files by rising number. If two have the same number, the name with
+     * localized digits comes first.
+     */
     private static List<Name> list(final Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return List.of();

@@ -58,7 +58,10 @@ public final class Batch {
     private Batch() {
     }
 
-    /** Fills in the header of a batch of format 1 for that position, all but the length. */
+    /**
+     * Writes the format 1 header of a batch at {@code position} in its segment, except for the
+     * length.
+     */
     static void seal(final MutableDirectBuffer batch, final int position, final int segment,
             final long identity, final long firstIndex, final long lastIndex,
             final long termBefore, final long durableIndex) {
@@ -72,7 +75,10 @@ public final class Batch {
         batch.putInt(CRC, checksum(batch, 0), LITTLE_ENDIAN);
     }
 
-    /** Turns a sealed header into format 2, for the length that is about to be published. */
+    /**
+     * Converts a filled-in header to format 2, for the {@code length} that is about to be
+     * published.
+     */
     static void vouch(final MutableDirectBuffer batch, final int length, final int digest) {
         batch.putInt(ENTRIES, (int) (lastIndex(batch, 0) - firstIndex(batch, 0) + 1),
                 LITTLE_ENDIAN);
@@ -81,14 +87,17 @@ public final class Batch {
         batch.putInt(CRC, checksum(batch, 0) ^ length, LITTLE_ENDIAN);
     }
 
-    /** Adds the frame at that position to the digest of a batch, which begins as 0. */
+    /**
+     * Returns a batch's {@code digest} updated with the frame at position {@code frame}. A digest
+     * starts as 0.
+     */
     static int digest(final int digest, final DirectBuffer memory, final int frame) {
         return Integer.rotateLeft((digest ^ EntryFrame.crc(memory, frame)) * 0x9E37_79B1, 15);
     }
 
     /**
-     * Whether a whole header lies at {@code at} that says it belongs there. In format 1 the length
-     * may not have been stored yet. Never throws, whatever the bytes are.
+     * Whether an intact batch header lies at {@code at} and names that position as its own. In
+     * format 1 the length may not have been stored yet. Never throws, whatever the bytes are.
      */
     public static boolean claims(final DirectBuffer memory, final int at) {
         return at >= 0
@@ -102,7 +111,10 @@ public final class Batch {
         return (memory.getInt(at + POSITION, LITTLE_ENDIAN) & FORMAT_2) != 0;
     }
 
-    /** Whether a batch with a whole header and a possible length has exactly its own frames. */
+    /**
+     * Whether a batch holds exactly the frames that its header announces. The header must be
+     * intact, and its length possible.
+     */
     static boolean holdsWholeEntries(final DirectBuffer memory, final int at) {
         final int end = end(memory, at);
         long index = firstIndex(memory, at);
@@ -130,7 +142,7 @@ public final class Batch {
                 && memory.getLong(at + IDENTITY, LITTLE_ENDIAN) == identity;
     }
 
-    /** The end of a batch; -1 if its length field is impossible. */
+    /** Returns the position at which a batch ends; -1 if its length field is impossible. */
     static int end(final DirectBuffer memory, final int at) {
         final int length = memory.getInt(at + LENGTH, LITTLE_ENDIAN);
         final boolean isInside = length >= HEADER_LENGTH && length <= memory.capacity() - at;

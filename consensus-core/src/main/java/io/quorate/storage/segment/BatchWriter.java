@@ -47,7 +47,10 @@ final class BatchWriter {
         return batchPosition == NONE ? Long.MAX_VALUE : batchFirst;
     }
 
-    /** Bytes of frames that fit into the open batch, or into a new batch of this segment. */
+    /**
+     * Returns how many bytes of frames fit into the open batch or, if none is open, into a new
+     * batch of this segment.
+     */
     int room() {
         if (batchPosition != NONE) {
             return batch.capacity() - end;
@@ -55,7 +58,10 @@ final class BatchWriter {
         return segment == null ? -1 : open.room() - Batch.HEADER_LENGTH;
     }
 
-    /** Bytes of frames that fit into this segment, in the open batch or in one after it. */
+    /**
+     * Returns how many bytes of frames still fit into this segment, in the open batch or in a later
+     * one.
+     */
     int roomAhead() {
         return batchPosition == NONE ? room()
                 : Math.max(room(), open.room() - end - Batch.HEADER_LENGTH);
@@ -151,7 +157,10 @@ final class BatchWriter {
         segment = null;
     }
 
-    /** Marks the open batch, the first of its segment: it voids everything before it. */
+    /**
+     * Marks the open batch, the first of its segment, as the start of a new log: recovery ignores
+     * everything before it.
+     */
     void markReset() {
         batchTermBefore = Batch.anew(batchTermBefore);
     }

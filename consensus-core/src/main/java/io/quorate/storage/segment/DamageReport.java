@@ -43,7 +43,7 @@ final class DamageReport {
     }
 
     /**
-     * Whether a power failure explains the batch and all that follows.
+     * Whether a power failure explains the bad batch and everything after it.
      *
      * @param end the end of the last good batch in the segment
      * @param newer the segments after it
@@ -63,13 +63,18 @@ final class DamageReport {
         return lastRun.mayHaveLostPower() && !isKept && !hasForeignStart();
     }
 
-    /** A used file begins with a length of 0, and its first header lies within one sector. */
+    /**
+     * Whether a segment starts with a published header that does not belong there. A power failure
+     * cannot cause that: a reused file begins with a length of 0, and its first header lies within
+     * one sector.
+     */
     private boolean hasForeignStart() {
         return isPublished && at == 0 && !recovery.belongsHere(segment, at);
     }
 
     /**
-     * The lowest missing index according to all headers of a segment, or {@link #KNOWN_DURABLE}.
+     * Returns the lowest missing index according to the batch headers of segment {@code other}, or
+     * {@link #KNOWN_DURABLE}.
      */
     private long missingBy(final SealedSegment other, final int from, final long missingBefore) {
         final DirectBuffer there = other.memory();
@@ -140,8 +145,8 @@ final class DamageReport {
     }
 
     /**
-     * Whether a sector of the range is zero, from the range's start or the sector's start to the
-     * sector's end.
+     * Whether some sector of the range holds only zeros up to its end, counted from the sector's
+     * start or from {@code from}, whichever is later.
      */
     private boolean hasUnwrittenSector(final int from, final int to, final int limit) {
         int start = from;
@@ -156,7 +161,7 @@ final class DamageReport {
     }
 
     /**
-     * The error for the operator.
+     * Creates the exception that describes the damage to the operator.
      *
      * @param numberBefore number of the segment before; 0 if there is none
      */

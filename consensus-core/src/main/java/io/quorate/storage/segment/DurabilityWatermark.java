@@ -66,7 +66,8 @@ final class DurabilityWatermark {
     }
 
     /**
-     * Restarts after {@code index}; a snapshot holds everything before. Called by the log's thread.
+     * Resets the published and the durable index to {@code index}, up to which a snapshot holds
+     * everything. Called by the log's thread.
      */
     synchronized void reset(final long index) {
         published.set(index);

@@ -33,7 +33,7 @@ final class FailureLatch {
     }
 
     /**
-     * Latches a failure, if it is the first.
+     * Remembers {@code failure} if it is the first, and returns the exception to throw.
      *
      * @return the exception for the storage's user
      */

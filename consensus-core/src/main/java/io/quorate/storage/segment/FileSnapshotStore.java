@@ -154,7 +154,7 @@ final class FileSnapshotStore implements SnapshotStore {
         thread.wake();
     }
 
-    /** Deletes a file in the background that is no longer needed. */
+    /** Schedules a snapshot file that is no longer needed for deletion in the background. */
     void scheduleDelete(final SnapshotFile file) {
         toDelete.add(file);
         thread.wake();
@@ -184,8 +184,8 @@ final class FileSnapshotStore implements SnapshotStore {
     }
 
     /**
-     * Syncs the newest snapshot if it was left to the page cache, on a thread of its own, as the
-     * caller may be interrupted.
+     * Syncs the newest snapshot if it was left to the page cache, and returns whether it is on
+     * disk. The sync runs on a thread of its own, as the caller may be interrupted.
      *
      * @return whether the newest snapshot is on the disk
      */

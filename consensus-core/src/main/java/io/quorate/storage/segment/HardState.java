@@ -105,7 +105,8 @@ final class HardState {
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[LENGTH]);
 
     /**
-     * Copies a slot of the file.
+     * Reads the slot at {@code at} of the file into this hard state; false if the slot is not
+     * valid.
      *
      * @return false if the slot is not whole, or of a version that this build cannot read
      */
@@ -126,7 +127,10 @@ final class HardState {
                 : version < UPGRADED_VERSION ? HIGHEST_SEGMENT : LENGTH;
     }
 
-    /** The version is outside the checksum's range, so the upgraded ones invert the checksum. */
+    /**
+     * Computes the checksum of a record. It is inverted for upgraded versions, because the version
+     * itself lies outside the checksum's range.
+     */
     private int checksum(final int length) {
         final int crc = Crc32c.of(buffer, MEMBER, length - MEMBER);
         return isUpgraded() ? ~crc : crc;
@@ -150,7 +154,7 @@ final class HardState {
     }
 
     /**
-     * Adds version and checksum.
+     * Writes version and checksum into the record, and returns its bytes.
      *
      * @return the first {@link #LENGTH} bytes are ready to be written
      */
@@ -165,7 +169,10 @@ final class HardState {
         buffer.putLong(0, (long) version << VERSION_SHIFT | MAGIC, LITTLE_ENDIAN);
     }
 
-    /** Raises the version for good, so that old builds refuse the file, and that of the log. */
+    /**
+     * Permanently raises the version of the hard state, so that old builds refuse the file. Also
+     * raises the log's format version to {@code logVersion}.
+     */
     void setUpgraded(final int logVersion) {
         putVersion(UPGRADED_VERSION);
         buffer.putInt(LOG_FORMAT, Math.max(logVersion, logVersion()), LITTLE_ENDIAN);
@@ -207,7 +214,7 @@ final class HardState {
         buffer.putLong(SEQUENCE, sequence() + 1, LITTLE_ENDIAN);
     }
 
-    /** Notes that a segment has had that number; it is written with the next change. */
+    /** Records that a segment {@code number} has existed. This is written with the next change. */
     void noteSegment(final int number) {
         buffer.putInt(HIGHEST_SEGMENT, Math.max(number, highestSegment()), LITTLE_ENDIAN);
     }
@@ -227,7 +234,7 @@ final class HardState {
         buffer.putLong(SEQUENCE, sequence() + 1, LITTLE_ENDIAN);
     }
 
-    /** Records the member whose log this one has heard of; 0 for none. */
+    /** Records which member is known to have a log; 0 for none. */
     void setLogHolder(final int memberId) {
         buffer.putInt(LOG_HOLDER, memberId, LITTLE_ENDIAN);
         buffer.putLong(SEQUENCE, sequence() + 1, LITTLE_ENDIAN);

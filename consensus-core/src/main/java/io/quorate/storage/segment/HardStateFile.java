@@ -83,7 +83,8 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     }
 
     /**
-     * Durably records that the log ends there, as the operator accepts the loss of later entries.
+     * Durably records that the log ends at {@code lastIndex}, as the operator accepts the loss of
+     * later entries.
      */
     void acceptLoss(final int newestSegment, final long lastIndex) throws IOException {
         state.setLogEnd(newestSegment, 0, Math.min(lastIndex, state.keptIndex()));
@@ -254,9 +255,9 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     }
 
     /**
-     * Marks that bytes which earlier runs left to the page cache are being synced. If the sync
-     * fails, the next start writes them again. The mark itself need not be synced: after a crash of
-     * the host there is no mark of a clean stop either.
+     * Records that bytes which earlier runs left to the page cache are being synced. If the sync
+     * fails, the next start writes them again. This mark need not be synced itself: after a crash
+     * of the host, the mark of a clean stop is missing too.
      */
     void markSyncing() {
         state.setStop(Stop.SYNCING, 0);

@@ -61,7 +61,7 @@ final class HardStateSlots implements AutoCloseable {
     }
 
     /**
-     * Reads the newer of the whole slots.
+     * Reads the hard state from the newest slot that is intact.
      *
      * @throws StorageException if neither is whole, or if this build cannot read them or the log
      */

@@ -28,18 +28,26 @@ final class HostBootId {
         }
     }
 
-    /** Whether that id changes with a reboot, and only then. LXC and nspawn mount their own. */
+    /**
+     * Whether {@code id} is the kernel's boot id, which changes only with a reboot. LXC and nspawn
+     * mount an id of their own.
+     */
     static boolean isOfKernel(final UUID id) {
         return !id.equals(UNKNOWN) && !(id.equals(id()) && Mounts.read().isMountPoint(BOOT_ID));
     }
 
-    /** Whether the last run of that hard state was surely in the boot that has this id now. */
+    /**
+     * Whether the host has surely not rebooted since the last run that {@code state} records;
+     * {@code id} is the current boot id.
+     */
     static boolean isBootOfLastRun(final UUID id, final Path hardState, final HardState state) {
         return id.equals(state.bootId()) && !id.equals(UNKNOWN)
                 || !isOfKernel(id) && RebootCheckByClocks.now().isBootOfLastRun(hardState, state);
     }
 
-    /** Leaves what {@link #isBootOfLastRun} needs beside a hard state whose run has just begun. */
+    /**
+     * Stores what {@link #isBootOfLastRun} needs beside the hard state file, at the start of a run.
+     */
     static void onRunStarted(final Path hardState, final HardState state) {
         if (state.usedPageCache() && !isOfKernel(state.bootId())) {
             RebootCheckByClocks.now().record(hardState, state);

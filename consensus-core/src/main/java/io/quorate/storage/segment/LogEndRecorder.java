@@ -5,17 +5,15 @@ package io.quorate.storage.segment;
  * by the log's thread.
  */
 interface LogEndRecorder {
-    /**
-     * The number of the last segment that was synced, with all before it, when the log was opened.
-     */
+    /** Returns the number up to which all segments were synced when the log was opened. */
     int syncedSegment();
 
     /** The highest number of a segment that an earlier run wrote to, even if it is gone. */
     int highestSegment();
 
     /**
-     * Whether it is durably recorded that the log may have format 2 and used files. Once true, it
-     * stays so. Any thread may call it.
+     * Whether it is durably recorded that the log may have batches of format 2 and reused files.
+     * Once true, it stays true. Any thread may call it.
      */
     boolean isFormat2();
 

@@ -109,10 +109,9 @@ final class LogRecovery {
     }
 
     /**
-     * The last entry that was durable before the newest sync that the log knows to have succeeded.
-     * Later entries may be missing on the disk: some disks lose a write and report it only to the
-     * sync after the one that sent it. Linux's loop device does so if the file system below it is
-     * full.
+     * Returns the last index that was durable before the newest sync that is known to have
+     * succeeded. Later entries may be missing on the disk: some disks lose a write and report that
+     * only to the following sync. Linux's loop device does so if the file system below it is full.
      */
     long confirmedDurable() {
         return confirmedDurable;
@@ -136,7 +135,10 @@ final class LogRecovery {
         }
     }
 
-    /** The tail of a segment behind the end of the log. Damage may have taken all its headers. */
+    /**
+     * Returns the tail of a segment that lies after the end of the log. Damage may have destroyed
+     * all its headers.
+     */
     private SegmentTail tailAfterEnd(final SealedSegment segment) {
         final SegmentTail tail = tailOf(segment, 0);
         return advice.isLossAccepted() && tail.endsLog() ? SegmentTail.whole(segment) : tail;
@@ -147,7 +149,10 @@ final class LogRecovery {
                 : SegmentTail.inZeros(segment, from);
     }
 
-    /** The newest segment whose first batch begins the log anew; segments before it are void. */
+    /**
+     * Returns the position in the list of the newest segment that begins the log anew, or 0.
+     * Segments before it are obsolete.
+     */
     private int newestBeginning() {
         int ordinal = sealed.size() - 1;
         while (ordinal > 0 && !beginsAnew(sealed.get(ordinal))) {
@@ -178,7 +183,8 @@ final class LogRecovery {
     }
 
     /**
-     * Accepts the batches of a segment.
+     * Reads the batches of the segment at position {@code ordinal}, and adds them to the recovered
+     * log.
      *
      * @return false if the log ends there in a torn tail
      */
@@ -223,9 +229,9 @@ final class LogRecovery {
     }
 
     /**
-     * Whether a batch can be the first of the log. A log begins in the oldest of its segments. If
-     * an older segment is there and holds nothing, it lost what was written to it, so later batches
-     * were not durable either.
+     * Whether a batch that starts at index {@code first} can be the first of the log. A log begins
+     * in its oldest segment. An older segment that exists but is empty has lost its content, so
+     * later batches were not durable either.
      */
     private boolean beginsLog(final int ordinal, final long first) {
         return first == 1 || ordinal == begin && first > 1;
@@ -236,7 +242,8 @@ final class LogRecovery {
     }
 
     /**
-     * Returns if the bytes there, and all that follow, are a torn tail that may be set aside.
+     * Checks that the bytes from {@code at} on, and all later segments, are a torn tail that may be
+     * set aside. Throws if not, unless the operator accepts the loss.
      *
      * @throws StorageException if they are damage
      */
@@ -252,15 +259,17 @@ final class LogRecovery {
         tails[ordinal] = SegmentTail.whole(sealed.get(ordinal));
     }
 
-    /** Whether there is a whole batch header that this storage wrote for that very segment. */
+    /**
+     * Whether an intact batch header lies at {@code at} that this storage wrote for this segment.
+     */
     boolean belongsHere(final SealedSegment segment, final int at) {
         return Batch.claims(segment.memory(), at)
                 && Batch.isOf(segment.memory(), at, segment.number(), identity);
     }
 
     /**
-     * The lowest missing index, given that some batch begins at {@code first} after an entry of
-     * that term.
+     * Returns the lowest missing index, given a batch that begins at {@code first} after an entry
+     * of term {@code termBefore}.
      */
     long firstMissing(final long first, final long termBefore) {
         if (first > lastIndex + 1 || kept.size() == 0) {

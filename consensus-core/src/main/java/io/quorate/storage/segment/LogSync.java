@@ -32,22 +32,25 @@ final class LogSync {
         return watermark.published();
     }
 
-    /** Any thread: the last durable entry. */
+    /** Returns the index of the last durable entry. Any thread may call it. */
     long durable() {
         return watermark.durable();
     }
 
     /**
-     * The durable index to record in a batch, for recovery to check against. After {@link #onReset}
-     * everything before counts as durable, since a snapshot holds it, but the files prove that only
-     * once a sync has covered an entry after it. Until then this returns 0.
+     * Returns the durable index to record in a batch, for recovery to check against. After
+     * {@link #onReset} it is 0 until a sync has covered a later entry. Earlier entries count as
+     * durable, since a snapshot holds them, but only that sync lets the files prove it.
      */
     long knownDurable() {
         final long durable = watermark.durable();
         return durable > resetIndex ? durable : 0;
     }
 
-    /** See {@link io.quorate.port.LogStorage#wakeBy}. */
+    /**
+     * Sets what runs after each sync; false if nothing is synced. See
+     * {@link io.quorate.port.LogStorage#wakeBy}.
+     */
     boolean wakeBy(final Runnable waker) {
         if (syncer != null) {
             syncer.wakeBy(waker);
@@ -55,7 +58,7 @@ final class LogSync {
         return syncer != null;
     }
 
-    /** Batches are published in that segment from now on. */
+    /** Records that batches are published in {@code segment} from now on. */
     void onSegment(final IndexedSegment segment) {
         if (syncer != null) {
             syncer.add(segment);
@@ -71,7 +74,7 @@ final class LogSync {
         }
     }
 
-    /** The entries from that index on are removed. */
+    /** Records that the entries from {@code index} on were removed. */
     void onTruncated(final long index) {
         watermark.truncate(index);
         if (syncer != null) {
@@ -79,7 +82,7 @@ final class LogSync {
         }
     }
 
-    /** The log begins anew after that index, which a snapshot covers. */
+    /** Records that the log restarts after {@code index}, which a snapshot covers. */
     void onReset(final long index) {
         resetIndex = index;
         watermark.reset(index);
@@ -93,7 +96,10 @@ final class LogSync {
         }
     }
 
-    /** Syncs everything, whatever the durability: a log that was closed survives power loss. */
+    /**
+     * Syncs the whole log, whatever the durability setting, so that a closed log survives power
+     * loss.
+     */
     void syncAll(final LogChunks<IndexedSegment> segments, final LogEndRecorder recorder) {
         if (syncer == null) {
             ClosingSync.run(segments, recorder, name, failure);

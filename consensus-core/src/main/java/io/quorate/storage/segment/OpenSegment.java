@@ -24,9 +24,9 @@ public interface OpenSegment extends Segment {
     int begin(int bytes);
 
     /**
-     * Memory for the batch last begun, as long as the batch may become. Write to it in any order
-     * until {@link #publish}. It may hold old bytes. {@link #memory} may not show the batch before
-     * it is published.
+     * Returns the memory of the batch last begun; its capacity is the batch's greatest length.
+     * Write to it in any order until {@link #publish}. It may hold old bytes. {@link #memory} may
+     * not show the batch before it is published.
      */
     UnsafeBuffer batch();
 

@@ -13,7 +13,7 @@ record OperatorAdvice(boolean isAlone, boolean isLossAccepted) {
     private static final String RECOVER =
             "\"quorate recover FILE --i-may-lose-acknowledged-writes\"";
 
-    /** What to do after a loss; the end of a sentence. */
+    /** Returns the advice for lost data, worded as the end of a sentence. */
     String restore() {
         return isAlone
                 ? "bring the directory back from a backup, as no other member has what is lost, or"
@@ -22,13 +22,13 @@ record OperatorAdvice(boolean isAlone, boolean isLossAccepted) {
                         + " it";
     }
 
-    /** What to do if a file is damaged without which nothing can be read. */
+    /** Returns the advice for damage to a file without which nothing can be read. */
     String replace() {
         return isAlone ? "bring the directory back from a backup"
                 : "move its directory away and let it rejoin as a new one";
     }
 
-    /** What to do if something may be lost, but nothing is known to be. */
+    /** Returns the advice for when data may be lost, but no loss is certain. */
     String restoreOrAccept() {
         return isAlone ? "to go on with what is there, run " + RECOVER
                 : "move the directory away and let the member rejoin as a new one; if no majority"

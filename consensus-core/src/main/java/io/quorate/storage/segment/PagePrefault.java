@@ -16,7 +16,8 @@ final class PagePrefault {
     private int next;
 
     /**
-     * Starts with a new segment. Pages of the last one that are not done yet are left to the log.
+     * Starts to touch the pages of a new segment. The remaining pages of the previous segment are
+     * left to the log.
      */
     void begin(final OpenSegment segment) {
         if (segment.isStoredTo()) {

@@ -49,7 +49,9 @@ record RebootCheckByClocks(long monotonicNs, long bootedAtNs) {
         return ChronoUnit.NANOS.between(Instant.EPOCH, time);
     }
 
-    /** Records this reading for the run that has just begun with that hard state. */
+    /**
+     * Writes this clock reading to a file beside the hard state, for the run that has just begun.
+     */
     void record(final Path hardState, final HardState state) {
         final Path file = hardState.resolveSibling(FILE);
         try {
@@ -60,7 +62,9 @@ record RebootCheckByClocks(long monotonicNs, long bootedAtNs) {
         }
     }
 
-    /** Whether the last run of that hard state was in the same boot as this reading. */
+    /**
+     * Whether the last run that {@code state} records was in the same boot as this clock reading.
+     */
     boolean isBootOfLastRun(final Path hardState, final HardState state) {
         try {
             final String[] line = Files.readString(hardState.resolveSibling(FILE)).split(" ", 3);
@@ -72,7 +76,7 @@ record RebootCheckByClocks(long monotonicNs, long bootedAtNs) {
         }
     }
 
-    /** Whether this reading was taken after that one, in the same boot. */
+    /** Whether this clock reading was taken after {@code earlier}, in the same boot. */
     boolean follows(final RebootCheckByClocks earlier) {
         return monotonicNs > earlier.monotonicNs && bootedAtNs > EARLIEST_BOOT_NS
                 && Math.abs(bootedAtNs - earlier.bootedAtNs) < TOLERANCE_NS;

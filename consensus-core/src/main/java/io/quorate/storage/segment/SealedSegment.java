@@ -8,9 +8,9 @@ public interface SealedSegment extends Segment {
     int NONE = -1;
 
     /**
-     * Finds the next published batch. The batch may be damaged: the answer only says that one was
-     * begun there and, as far as can be seen, published. An unreadable place is never skipped, as
-     * the log would then seem to begin behind it. Never throws and never reads outside the memory.
+     * Finds the next published batch. That batch may be damaged: the result only says that a batch
+     * was begun there and seems to be published. An unreadable place is never skipped, as the log
+     * would then seem to begin after it. Never throws and never reads outside the memory.
      *
      * @param from 0, or the end of the batch before
      * @return the position of the batch, or {@link #NONE}
@@ -18,8 +18,8 @@ public interface SealedSegment extends Segment {
     int published(int from);
 
     /**
-     * Whether an unpublished or unrecognizable batch left any byte that is not 0, from a position
-     * on.
+     * Whether any byte from {@code from} on is not 0, as left by an unpublished or unrecognizable
+     * batch.
      *
      * @param from the end of the last batch that {@link #published} found, or 0
      */
@@ -45,8 +45,8 @@ public interface SealedSegment extends Segment {
     }
 
     /**
-     * Durably moves everything from a position on to a file beside the segment, for people to look
-     * at. With 0 the whole segment is moved, and closed.
+     * Durably moves all bytes from {@code from} on to a file beside the segment, for later
+     * inspection. If {@code from} is 0, the whole segment is moved and closed.
      *
      * @param from 0, or the end of the last batch to be kept
      */

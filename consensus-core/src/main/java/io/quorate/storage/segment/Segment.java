@@ -24,8 +24,8 @@ public interface Segment extends AutoCloseable {
     UnsafeBuffer memory();
 
     /**
-     * Makes every byte stored before the call durable, and the existence of the segment. A
-     * background thread calls it while the log's thread may store more.
+     * Makes the segment's existence durable, and every byte stored before the call. A background
+     * thread calls it while the log's thread may store more.
      *
      * @throws IOException of any kind; the segment is never synced again then
      */

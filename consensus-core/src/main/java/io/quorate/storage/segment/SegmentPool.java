@@ -110,9 +110,9 @@ final class SegmentPool implements StorageThread.Task {
     }
 
     /**
-     * Whether the next segment is ready and takes a batch of that length. Call it only if the log
-     * needs one: it makes the pool replace a segment that is too short, and try again after a full
-     * disk.
+     * Whether the next segment is ready and has room for a batch of {@code batchLength} bytes. Call
+     * it only if the log needs a new segment: it makes the pool replace a segment that is too
+     * short, and try again after a full disk.
      */
     boolean isReady(final int batchLength) {
         if (batchLength > segments.maxBatchLength()) {
@@ -180,7 +180,10 @@ final class SegmentPool implements StorageThread.Task {
         thread.wake();
     }
 
-    /** Returns when all scheduled segments and the unused next one are deleted. */
+    /**
+     * Closes the pool, and waits until all scheduled segments and the unused next segment are
+     * deleted.
+     */
     void close() {
         isClosing = true;
         thread.close();

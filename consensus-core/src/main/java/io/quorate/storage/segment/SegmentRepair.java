@@ -89,8 +89,8 @@ final class SegmentRepair {
     }
 
     /**
-     * Writes the good bytes again, from a position in the segment of that number on, and the length
-     * of 0 behind them.
+     * Writes the valid bytes again, from {@code fromPosition} in segment {@code fromNumber} on, and
+     * the zero length field that follows them.
      */
     void rewrite(final int fromNumber, final int fromPosition) throws IOException {
         for (int place = 0; place < sealed.size(); place++) {
@@ -102,7 +102,7 @@ final class SegmentRepair {
         }
     }
 
-    /** Syncs the segments that hold the log, from that number on. */
+    /** Syncs the segments that hold the log, from segment {@code fromNumber} on. */
     void force(final int fromNumber) throws IOException {
         for (int place = 0; place < kept.size(); place++) {
             if (kept.get(place).number() >= fromNumber) {

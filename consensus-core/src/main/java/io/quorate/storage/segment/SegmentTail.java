@@ -11,12 +11,17 @@ import org.agrona.DirectBuffer;
  */
 record SegmentTail(boolean endsLog, int end) {
 
-    /** A tail that ends the log, and of which any byte may be needed. */
+    /**
+     * Returns a tail that ends the log and reaches to the segment's end, as any byte may be needed.
+     */
     static SegmentTail whole(final SealedSegment segment) {
         return new SegmentTail(true, segment.memory().capacity());
     }
 
-    /** The tail from a position on, in a file that was full of zeros. */
+    /**
+     * Returns the tail from {@code from} on, for a file that was filled with zeros when it was
+     * created.
+     */
     static SegmentTail inZeros(final SealedSegment segment, final int from) {
         final DirectBuffer memory = segment.memory();
         if (segment.published(from) != SealedSegment.NONE) {

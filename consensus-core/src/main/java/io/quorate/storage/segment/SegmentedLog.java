@@ -148,7 +148,7 @@ public final class SegmentedLog implements GatheringLog {
         }
     }
 
-    /** Fails the log, as the disk did not take a page of the mapped file that is written to. */
+    /** Marks the log as failed, because the disk could not store a page of the mapped segment. */
     private StorageException onMappingFault(final InternalError fault) {
         return failure.set(writer.segment() == null ? fault
                 : new InternalError(writer.segment().file() + ": " + fault.getMessage(), fault));
@@ -175,8 +175,9 @@ public final class SegmentedLog implements GatheringLog {
     }
 
     /**
-     * Writes a batch without entries into a segment that is left before its first entry. Recovery
-     * takes an oldest segment without any batch for one that has lost its content.
+     * Writes an empty batch into a segment that the log leaves without having written an entry.
+     * Recovery would otherwise assume that an oldest segment without any batch has lost its
+     * content.
      */
     private void markIfEmpty() {
         if (writer.room() >= 0 && writer.segment().count() == 0) {

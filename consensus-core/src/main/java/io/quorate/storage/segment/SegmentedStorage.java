@@ -76,7 +76,10 @@ public final class SegmentedStorage {
         }
     }
 
-    /** Opens on a thread of its own: an interrupt of the caller would close the files. */
+    /**
+     * Opens the storage on a thread of its own, as an interrupt of the caller would close the
+     * files.
+     */
     Storage open() {
         checkUnlocked();
         return Uninterrupted.onNewThread("quorate-open " + settings.directory(),
@@ -94,8 +97,8 @@ public final class SegmentedStorage {
     }
 
     /**
-     * Locks the directory, repeats the checks, as another process may have changed it, and opens
-     * it.
+     * Locks the directory and opens the storage. Repeats the checks under the lock, as another
+     * process may have changed the directory.
      */
     Storage lockAndOpen() {
         try {

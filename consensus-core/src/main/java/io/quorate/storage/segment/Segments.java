@@ -57,10 +57,10 @@ public interface Segments extends AutoCloseable {
     }
 
     /**
-     * Creates a segment like {@link #create}, but may take the file of a segment that this run has
-     * deleted, without filling it with zeros. Two lengths must be 0 in such a file: that of its
-     * first batch, durably, before the file becomes a segment; and that of the next batch, before
-     * {@link OpenSegment#publish} stores the length of the one in front of it.
+     * Creates a segment like {@link #create}, but may reuse the file of a segment that this run has
+     * deleted, without filling it with zeros. In such a file the first batch's length must durably
+     * be 0 before the file becomes a segment. The next batch's length must be 0 before
+     * {@link OpenSegment#publish} stores the length of a batch.
      */
     default OpenSegment reuse(final int number) throws IOException {
         return create(number);

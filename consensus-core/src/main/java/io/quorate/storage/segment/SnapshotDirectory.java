@@ -71,7 +71,7 @@ final class SnapshotDirectory {
         return newest == null ? 0 : newest.lastIndex();
     }
 
-    /** The file that is being written. */
+    /** Returns the temporary path of the snapshot that is being written. */
     Path unfinished() {
         return path.resolve("unfinished.new");
     }
@@ -132,7 +132,10 @@ final class SnapshotDirectory {
         return check.isWhole();
     }
 
-    /** Tells a newer format from damage: the first block names the format, if it is intact. */
+    /**
+     * Throws if a snapshot has a newer format rather than damage. Its first block names the format,
+     * if that block is intact.
+     */
     private static void requireKnownFormat(final Path file, final DirectBuffer start,
             final int length) {
         if (SnapshotBlock.isSound(start, 0, Math.max(0, length))
@@ -147,7 +150,7 @@ final class SnapshotDirectory {
     }
 
     /**
-     * Checks that a log which begins with that entry continues the newest good snapshot.
+     * Checks that a log which begins at {@code firstIndex} continues the newest good snapshot.
      *
      * @throws StorageException if entries are missing between the two
      */
@@ -181,7 +184,10 @@ final class SnapshotDirectory {
         return now == Durability.FSYNC;
     }
 
-    /** Deletes and sets aside files that do not count, and creates the directory if necessary. */
+    /**
+     * Deletes unfinished and older files, sets damaged files aside, and creates the directory if
+     * necessary.
+     */
     FileSnapshotStore repair(final Durability durability, final Runnable onSynced)
             throws IOException {
         Files.createDirectories(path);
@@ -200,7 +206,7 @@ final class SnapshotDirectory {
         return files;
     }
 
-    /** Renames the finished file to its final name, which makes it count. */
+    /** Renames the finished file to its final name, which makes it a valid snapshot. */
     SnapshotFile adopt(final long lastIndex, final long lastTerm, final long digest,
             final Durability durability) throws IOException {
         final Path file =

@@ -50,7 +50,7 @@ final class SnapshotFile implements Snapshot {
         return file;
     }
 
-    /** Sets what is called when this snapshot is superseded and no longer read. */
+    /** Sets the listener that is called when this snapshot is superseded and no longer read. */
     void onUnused(final Consumer<SnapshotFile> listener) {
         onUnused = listener;
     }
@@ -116,7 +116,7 @@ final class SnapshotFile implements Snapshot {
         }
     }
 
-    /** Closes the file, which stays. */
+    /** Closes the file without deleting it. */
     void close() {
         content.close();
     }

@@ -89,8 +89,7 @@ final class StorageDirectory implements AutoCloseable {
     }
 
     /**
-     * Like {@link Files#exists}, but throws if this user may not look; that method returns false
-     * then.
+     * Whether a file exists. Throws if access is denied, where {@link Files#exists} returns false.
      */
     private static boolean exists(final Path file) throws IOException {
         try {
@@ -141,9 +140,8 @@ final class StorageDirectory implements AutoCloseable {
     }
 
     /**
-     * Syncs the parent directory. If this user may not list the parent, which a sync needs, syncs
-     * this directory instead: file systems with a journal write the new entry of the parent along
-     * with it.
+     * Syncs the parent directory. That needs permission to list it; without that, syncs this
+     * directory instead, as a journaling file system then writes the parent's new entry too.
      */
     private void forceParent(final Path parent) throws IOException {
         try {

@@ -30,7 +30,9 @@ final class Syncer implements StorageThread.Task {
         thread = StorageThread.start(name, failure, this);
     }
 
-    /** Sets what runs after each sync, once its result or its failure can be read. */
+    /**
+     * Sets the callback that runs after each sync, once the sync's result or failure can be read.
+     */
     void wakeBy(final Runnable next) {
         waker = next;
     }

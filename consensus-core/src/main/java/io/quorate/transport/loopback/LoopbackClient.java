@@ -45,7 +45,7 @@ final class LoopbackClient implements ClientTransport {
         return true;
     }
 
-    /** Addresses mean nothing here, and a connection to a member that has left may stay. */
+    /** Adds senders for new members. Ignores addresses; a sender to a removed member may stay. */
     @Override
     public void members(final List<Peer> members) {
         for (final Peer member : members) {

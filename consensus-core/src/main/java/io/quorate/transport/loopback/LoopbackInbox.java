@@ -22,7 +22,10 @@ final class LoopbackInbox {
         bulk = with(link, bulk);
     }
 
-    /** The links with this one added, in place of one that an earlier incarnation has left. */
+    /**
+     * Returns {@code links} with {@code link} added. It replaces a link that an earlier incarnation
+     * of the same sender has left.
+     */
     private static LoopbackLink[] with(final LoopbackLink link, final LoopbackLink[] links) {
         for (int i = 0; i < links.length; i++) {
             if (links[i].sender() == link.sender()) {
@@ -52,7 +55,10 @@ final class LoopbackInbox {
         return currentSender;
     }
 
-    /** Passes on what has arrived, control messages first; returns how many records. */
+    /**
+     * Passes received frames to {@code handler}, control messages first; returns the number of
+     * records read.
+     */
     int poll(final FrameHandler handler, final int limit) {
         first++;
         final int frames = poll(control, handler, limit);

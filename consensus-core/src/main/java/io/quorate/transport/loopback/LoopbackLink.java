@@ -96,7 +96,7 @@ final class LoopbackLink implements MessageHandler {
         return true;
     }
 
-    /** Whether each part fits, with the padding at the end of the ring. */
+    /** Whether the ring has room for all parts of a frame, and for the padding at its end. */
     private boolean hasRoomInParts(final int frameLength) {
         final int overhead = RecordDescriptor.HEADER_LENGTH + RecordDescriptor.ALIGNMENT;
         final int records = frameLength / MAX_RECORD + 3;

@@ -58,8 +58,8 @@ final class LoopbackSender {
     }
 
     /**
-     * Sends a frame that is too long for the bulk link of a client. It uses the control link, as a
-     * client receives no control messages, and makes that long enough.
+     * Sends a frame that is too long for a client's bulk link. It uses the control link, which is
+     * free as a client receives no control messages, and makes that link long enough.
      */
     boolean sendLong(final Message message, final DirectBuffer body, final int offset,
             final int length) {

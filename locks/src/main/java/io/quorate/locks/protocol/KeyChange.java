@@ -16,7 +16,7 @@ import java.util.List;
 public record KeyChange(long version, byte[] key, byte[] value) {
     private static final int HEAD_LENGTH = 16;
 
-    /** Its bytes in a list. */
+    /** Returns the number of bytes that this change takes in an encoded list. */
     public int length() {
         return HEAD_LENGTH + key.length + (value == null ? 0 : value.length);
     }

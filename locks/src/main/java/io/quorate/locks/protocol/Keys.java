@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** What a watch covers: one key, or all keys with a prefix. */
 public record Keys(String text, boolean isPrefix) {
-    /** Reads what {@link #encode} has written; any text is taken. */
+    /** Decodes what {@link #encode} has written; accepts any text. */
     public static Keys decode(final String name) {
         return new Keys(name.isEmpty() ? "" : name.substring(1), !name.startsWith("="));
     }
 
-    /** As the name of a {@link Request}. */
+    /** Encodes these keys for the name field of a {@link Request}. */
     public String encode() {
         return (isPrefix ? "*" : "=") + text;
     }

@@ -45,13 +45,15 @@ public record Response(Status status, long number, long version, byte[] body) {
         return new String(body, UTF_8);
     }
 
-    /** Writes it with that version, and returns its length. */
+    /**
+     * Writes this response with {@code stateVersion} into {@code reply}, and returns its length.
+     */
     public int write(final MutableDirectBuffer reply, final long stateVersion) {
         reply.putBytes(0, body);
         return writeTail(reply, body.length, stateVersion);
     }
 
-    /** Writes all but the body, behind one that is in the buffer; returns the whole length. */
+    /** Writes the fields that follow a body which ends at {@code at}; returns the total length. */
     @SuppressWarnings("EnumOrdinal")
     public int writeTail(final MutableDirectBuffer reply, final int at, final long stateVersion) {
         reply.putLong(at, number, BIG_ENDIAN);
@@ -61,7 +63,7 @@ public record Response(Status status, long number, long version, byte[] body) {
         return at + TAIL_LENGTH;
     }
 
-    /** Reads a reply; null if it is that of another state machine. */
+    /** Decodes a reply; returns null if it comes from another state machine. */
     public static Response decode(final byte[] reply) {
         final int at = reply.length - TAIL_LENGTH;
         final ByteBuffer in = ByteBuffer.wrap(reply);

@@ -68,8 +68,8 @@ public final class Commands {
     }
 
     /**
-     * The session that a command names; null if it has ended, or is not the sender's. Only a member
-     * may report a death.
+     * Returns the session that a command names; null if it has ended or is not the sender's. Only a
+     * member may report that a session's owner has died.
      */
     private SessionTable.Entry sessionOf(final Request request, final String client) {
         final SessionTable.Entry session = tables.sessions.find(request.session());
@@ -103,7 +103,10 @@ public final class Commands {
         return Response.ok(0);
     }
 
-    /** Takes each number once, so a claim that arrives after its own withdrawal blocks nobody. */
+    /**
+     * Queues a claim for a lock. Each claim number is accepted only once, so a claim that arrives
+     * after its own withdrawal does not block the lock.
+     */
     private Response lock(final SessionTable.Entry session, final Request request) {
         final Claim known = tables.locks.find(session.id, request.number());
         if (known != null) {
@@ -159,7 +162,10 @@ public final class Commands {
         return length < 0 ? length : Response.ok(0).writeTail(reply, length, tables.version());
     }
 
-    /** The most bytes that a command adds to tables, store and service; null is malformed. */
+    /**
+     * Returns the most bytes that a command adds to tables, store and service; 0 for null, which
+     * stands for a malformed command.
+     */
     public long addedBytes(final Request request) {
         if (request == null) {
             return 0;
@@ -178,7 +184,7 @@ public final class Commands {
         };
     }
 
-    /** The bytes of the present state that a command frees if it adds any. */
+    /** Returns how many bytes of the current state a command replaces with those that it adds. */
     public long replacedBytes(final Request request) {
         if (request == null) {
             return 0;

@@ -18,12 +18,17 @@ final class Deadlines {
         timers = nodeTimers;
     }
 
-    /** Sets what happens when a deadline passes. A restored deadline needs nothing more. */
+    /**
+     * Sets the action that runs when deadline {@code id} passes. A deadline restored from a
+     * snapshot needs only this call.
+     */
     void register(final long id, final Runnable action) {
         actions.put(id, action);
     }
 
-    /** Sets or moves a deadline, by the log's durations. */
+    /**
+     * Sets or moves deadline {@code id} to {@code delayMs} from now, measured in the log's time.
+     */
     void set(final long id, final long delayMs) {
         timers.scheduleAfter(id ^ SCRAMBLE, delayMs);
     }

@@ -23,14 +23,14 @@ final class Feed {
         return base;
     }
 
-    /** The version of the present state of its keys. */
+    /** Returns the version of the current state of this feed's keys. */
     long version() {
         return changes.isEmpty() ? base : changes.lastKey();
     }
 
     /**
-     * Whether a watcher can go on from a version. It must be one that this feed has given out, as
-     * one of a lost history may lie between them.
+     * Whether a watcher can resume from {@code version}. Only versions that this feed has issued
+     * count, as one from a lost history may lie between them.
      */
     boolean knows(final long version) {
         return version == base || changes.containsKey(version);
@@ -44,7 +44,10 @@ final class Feed {
         changes.put(change.version(), change);
     }
 
-    /** Drops the change of that version, if it is the oldest one. */
+    /**
+     * Drops the change with {@code version}, if this feed has it. Call it for the oldest change
+     * only.
+     */
     void drop(final long version) {
         if (changes.remove(version) != null) {
             base = version;

@@ -34,7 +34,7 @@ final class FeedIndex {
         }
     }
 
-    /** Adds the feeds that cover a key to a list, shortest first. */
+    /** Adds the feeds that cover a key to {@code found}, shortest prefix first. */
     void collect(final DirectBuffer buffer, final int offset, final int length,
             final List<Feed> found) {
         FeedIndex node = this;

@@ -58,7 +58,7 @@ final class FeedTable {
         return feeds.get(keys);
     }
 
-    /** Begins a feed, or prolongs its life. */
+    /** Creates the feed of {@code keys}, or postpones its expiry if it exists. */
     Feed watch(final Keys keys) {
         if (!feeds.containsKey(keys)) {
             final long version = versions.next();
@@ -90,7 +90,8 @@ final class FeedTable {
     }
 
     /**
-     * A key was put or removed. Allocates nothing if it is not watched.
+     * Records a key's put or removal in the feeds that cover it. Allocates nothing if the key is
+     * not watched.
      *
      * @param valueLength of the value behind the key; -1 if the key was removed
      */
@@ -128,7 +129,7 @@ final class FeedTable {
         return feeds.isEmpty();
     }
 
-    /** Without the changes, whose budget is fixed. */
+    /** Returns the bytes that the feeds use, excluding their changes, which have a fixed budget. */
     long usedBytes() {
         return feedsBytes;
     }

@@ -64,7 +64,9 @@ final class Lifetimes {
         deleter.accept(lifetime.key.byteArray());
     }
 
-    /** A key was put or removed. Allocates nothing if it has no lifetime. */
+    /**
+     * Ends the lifetime of a key that was put or removed. Allocates nothing if the key has none.
+     */
     void onChange(final DirectBuffer buffer, final int offset, final int length) {
         if (byKey.isEmpty()) {
             return;

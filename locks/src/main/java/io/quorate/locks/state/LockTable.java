@@ -49,7 +49,7 @@ final class LockTable {
         this.waker = waker;
     }
 
-    /** That claim of a session; null if there is none. */
+    /** Returns claim {@code number} of {@code session}; null if there is none. */
     Claim find(final long session, final long number) {
         return bySession.getOrDefault(session, Map.of()).get(number);
     }
@@ -87,7 +87,10 @@ final class LockTable {
         grant(claim.name);
     }
 
-    /** Removes all claims of a session before any is granted, so that none goes to the session. */
+    /**
+     * Removes all claims of a session, and only then grants the freed locks, so that none goes to
+     * that session.
+     */
     void releaseAll(final long session) {
         final List<Claim> claims = List.copyOf(bySession.getOrDefault(session, Map.of()).values());
         claims.forEach(this::remove);

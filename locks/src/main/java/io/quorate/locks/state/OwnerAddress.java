@@ -12,7 +12,7 @@ record OwnerAddress(int id, String address) {
     private static final Pattern LITERAL =
             Pattern.compile("(\\d{1,3}(\\.\\d{1,3}){3}|\\[[0-9a-fA-F:.]{2,45}]):\\d{1,5}");
 
-    /** Whether it is empty, or needs no name server. */
+    /** Whether the address is empty, or is a literal IP address and port with a positive id. */
     boolean isValid() {
         return address.isEmpty() || id > 0 && LITERAL.matcher(address).matches();
     }

@@ -37,7 +37,7 @@ public final class OwnerMonitor implements AutoCloseable {
     private volatile boolean isChanged;
     private volatile boolean isClosed;
 
-    /** Any thread. */
+    /** Starts monitoring on behalf of the node {@code launched}. Any thread may call it. */
     public synchronized void start(final RaftNode launched) {
         node = launched;
         wake();

@@ -27,7 +27,7 @@ public final class Queries {
         this.tables = tables;
     }
 
-    /** What a query waits for; null if there is something to tell, or it is malformed. */
+    /** Returns what a query must wait for; null if it can be answered now or is malformed. */
     public Wait waitOf(final Request query) {
         final Object topic = query == null || isBehind(query) ? null : topicOf(query);
         return topic == null ? null : new Wait(topic, query.ms());
@@ -53,7 +53,9 @@ public final class Queries {
         };
     }
 
-    /** Writes the reply, and returns its length; a query that is null is malformed. */
+    /**
+     * Writes the reply to {@code query}, and returns its length. Null stands for a malformed query.
+     */
     public int answer(final Request query, final MutableDirectBuffer reply) {
         if (query != null && query.op() == Op.READ) {
             final int length = tables.store.query(new UnsafeBuffer(query.body()), 0,

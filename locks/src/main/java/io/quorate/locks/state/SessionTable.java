@@ -72,7 +72,7 @@ final class SessionTable {
         onEnded.accept(session);
     }
 
-    /** A copy, oldest first. */
+    /** Returns a copy of the list of open sessions, oldest first. */
     Collection<Entry> all() {
         return List.copyOf(byId.values());
     }

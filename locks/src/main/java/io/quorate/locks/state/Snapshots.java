@@ -67,7 +67,7 @@ public final class Snapshots implements SnapshotPart {
         return views;
     }
 
-    /** Puts all records but the service's into a sink, at once. */
+    /** Writes all snapshot records except the service's to {@code sink}, in one go. */
     void writeOwn(final SnapshotSink sink) {
         try (SnapshotView view = new Sequence(ownViews())) {
             boolean isDone = false;
@@ -83,7 +83,7 @@ public final class Snapshots implements SnapshotPart {
         service.beginRestore();
     }
 
-    /** Empties all but the service, and expects the first record. */
+    /** Empties the tables and the store, and prepares to restore the first snapshot record. */
     void clearOwn() {
         expected = Expected.MARK;
         tables.clear();

@@ -51,14 +51,17 @@ public final class Tables implements KeyValueStore.Listener {
         versions.onTime(timeMs);
     }
 
-    /** Handles a timer; returns false if it is none of the tables'. */
+    /** Handles an expired timer; returns false if the timer does not belong to the tables. */
     public boolean onTimer(final long id) {
         final boolean isOwn = deadlines.expire(id);
         listenIfNeeded();
         return isOwn;
     }
 
-    /** Ends all sessions and feeds: their clients may know of what this history never had. */
+    /**
+     * Ends all sessions and feeds when the cluster goes on from an earlier state, as their clients
+     * may have seen changes that this state lacks.
+     */
     public void onNewHistory() {
         feeds.removeAll();
         sessions.all().forEach(sessions::end);
@@ -74,7 +77,9 @@ public final class Tables implements KeyValueStore.Listener {
         store.apply(Long.MAX_VALUE, new UnsafeBuffer(command), 0, command.length, unreadReply);
     }
 
-    /** Spares the store its listener while no key is watched or has a lifetime. */
+    /**
+     * Listens to the store's changes only when needed, as while a key is watched or has a lifetime.
+     */
     void listenIfNeeded() {
         store.listen(onPut == null && feeds.isEmpty() && lifetimes.isEmpty() ? null : this);
     }
@@ -100,7 +105,9 @@ public final class Tables implements KeyValueStore.Listener {
         return versions.last();
     }
 
-    /** An estimate that is the same on all members; without the store. */
+    /**
+     * Estimates the bytes that the tables use, without the store. All members get the same number.
+     */
     public long usedBytes() {
         return sessions.usedBytes() + locks.usedBytes() + lifetimes.usedBytes()
                 + feeds.usedBytes();

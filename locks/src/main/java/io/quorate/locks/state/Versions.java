@@ -22,7 +22,7 @@ final class Versions {
         return last;
     }
 
-    /** The newest number; 0 before the first. */
+    /** Returns the last number issued; 0 before the first. */
     long last() {
         return last;
     }

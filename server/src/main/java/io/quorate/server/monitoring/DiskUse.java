@@ -21,7 +21,7 @@ record DiskUse(double usedBytes, double freeBytes, double sizeBytes,
         Map<Integer, Long> snapshotMs) {
     static final DiskUse UNKNOWN = new DiskUse(Double.NaN, Double.NaN, Double.NaN, Map.of());
 
-    /** Looks at the files, which may block. */
+    /** Measures the member's directory. May block on the file system. */
     static DiskUse of(final NodeConfig config) {
         if (config.disk().directory() == null) {
             return UNKNOWN;
@@ -60,7 +60,7 @@ record DiskUse(double usedBytes, double freeBytes, double sizeBytes,
             return FileVisitResult.CONTINUE;
         }
 
-        /** The member deletes files meanwhile. */
+        /** Skips the file, as the member may delete files during the walk. */
         @Override
         public FileVisitResult visitFileFailed(final Path file, final IOException gone) {
             return FileVisitResult.CONTINUE;

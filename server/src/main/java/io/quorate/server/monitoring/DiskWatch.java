@@ -19,7 +19,10 @@ final class DiskWatch {
         this.threads = threads;
     }
 
-    /** A new measurement; the one before, if that takes long. One at a time is under way. */
+    /**
+     * Returns a new measurement, or the previous one if measuring takes too long. Only one
+     * measurement runs at a time.
+     */
     DiskUse newest() {
         begin().copy().completeOnTimeout(null, WAIT_MS, TimeUnit.MILLISECONDS).join();
         return newest;

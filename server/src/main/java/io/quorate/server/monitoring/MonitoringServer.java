@@ -57,7 +57,10 @@ public final class MonitoringServer implements AutoCloseable {
         http.start();
     }
 
-    /** Answers for that member from now on; it has one group, or one for each shard. */
+    /**
+     * Starts to serve the probes and metrics of a member. {@code groups} has one group, or one for
+     * each shard.
+     */
     public void watch(final NodeConfig config, final List<RaftNode> groups) {
         final Probes probes = new Probes(groups, config.timing().electionTimeoutNsMax());
         daemon(probes::awaitCatchUp).start();

@@ -15,7 +15,7 @@ final class OpenMetrics {
     /** By name, as the samples of one family must stand together. */
     private final Map<String, StringBuilder> families = new LinkedHashMap<>();
 
-    /** Adds a metric of the member that has those labels. */
+    /** Adds a metric, with the labels {@code ofMember} that identify its member. */
     void add(final Metric metric, final Map<String, String> ofMember) {
         final String name = metric.name().replace('.', '_')
                 + (metric.unit().isEmpty() ? "" : "_" + metric.unit());

@@ -31,7 +31,10 @@ final class Probes {
         return System.nanoTime() - cycleNs;
     }
 
-    /** Empty if the loop of each group has run within the election timeout. */
+    /**
+     * Returns why the member is not live; empty if the loop of each group has run within the
+     * election timeout.
+     */
     Optional<String> whyNotLive() {
         if (!groups.stream().allMatch(RaftNode::isRunning)) {
             return Optional.of("the member has stopped");
@@ -41,7 +44,10 @@ final class Probes {
                 + " not run for " + TimeUnit.NANOSECONDS.toMillis(ageNs) + " ms");
     }
 
-    /** Empty if it is live, and each group has a leader and has caught up since its start. */
+    /**
+     * Returns why the member is not ready; empty if it is live, and each group has a leader and has
+     * caught up since its start.
+     */
     Optional<String> whyNotReady() {
         return whyNotLive().or(() -> {
             if (groups.stream().anyMatch(group -> group.leaderId() == 0)) {
@@ -53,9 +59,10 @@ final class Probes {
     }
 
     /**
-     * Returns when each group has applied what was committed before this call, or has stopped. A
-     * follower's own commit index would not tell, as it ends where its log does. A linearizable
-     * read does: it asks the leader, and is answered once that much is applied here.
+     * Waits until each group has applied what was committed before this call, or has stopped. It
+     * uses a linearizable read, which asks the leader and is answered once this member has applied
+     * that far. A follower's own commit index is not enough, as it never exceeds the follower's
+     * log.
      */
     void awaitCatchUp() {
         hasCaughtUp = groups.stream().allMatch(Probes::isReadAnswered);

@@ -72,7 +72,7 @@ final class ChronicleProcessSettings {
                 || loader.getResource(SLF4J_1_BINDING) != null;
     }
 
-    /** Returns whether the property was set by this call. */
+    /** Sets a system property unless it is set already; returns whether this call set it. */
     private static boolean setUnlessSet(final String property, final String value) {
         return System.getProperties().putIfAbsent(property, value) == null;
     }

@@ -39,8 +39,8 @@ final class DocumentScanner {
     }
 
     /**
-     * The position of the next published batch at or after a position; {@link SealedSegment#NONE}
-     * if the chain of headers ends there or is torn.
+     * Returns the position of the next published batch at or after {@code from};
+     * {@link SealedSegment#NONE} if the chain of headers ends there or is torn.
      */
     static int published(final DirectBuffer file, final int from) {
         final int at = afterMetadata(file, from);

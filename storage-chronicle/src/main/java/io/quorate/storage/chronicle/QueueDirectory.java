@@ -78,8 +78,8 @@ record QueueDirectory(Path path, int number) {
     }
 
     /**
-     * Deletes the directory, and the queue's file last among the files: without it the others mean
-     * nothing.
+     * Deletes the directory. The queue's file goes last, as the other files mean nothing without
+     * it.
      */
     void delete() throws IOException {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(path)) {

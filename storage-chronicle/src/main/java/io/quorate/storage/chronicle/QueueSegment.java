@@ -81,7 +81,8 @@ final class QueueSegment implements OpenSegment {
     }
 
     /**
-     * Writes a first document with metadata. Then the file exists with its header, and is mapped.
+     * Writes a first document with metadata, which makes Chronicle write the file's header and map
+     * the file.
      */
     private UnsafeBuffer writeFirstDocument(final int fileBytes) {
         try (DocumentContext metadata = appender.writingDocument(true)) {
@@ -146,7 +147,10 @@ final class QueueSegment implements OpenSegment {
         return room;
     }
 
-    /** On a disk that is nearly full, no page is touched ahead: each might need a block. */
+    /**
+     * Whether pages may be touched ahead of use. False on a nearly full disk, where each page might
+     * need a new block.
+     */
     @Override
     public boolean isStoredTo() {
         return reserve.isAmpleFor(memory.capacity());

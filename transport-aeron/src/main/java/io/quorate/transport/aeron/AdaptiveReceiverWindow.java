@@ -84,7 +84,10 @@ final class AdaptiveReceiverWindow implements CongestionControl {
         bulkBytes += bytes >= LONG_DATAGRAM ? bytes : 0;
     }
 
-    /** Cuts the window once for all losses within what the sender was granted. */
+    /**
+     * Shrinks the window after a loss. Further losses within the range already granted to the
+     * sender do not shrink it again.
+     */
     private void onLoss(final long grantedFrom, final long nowNs) {
         lossEnd = Math.max(grantedFrom + window, highest);
         resize(window * 7L / 10);
@@ -113,7 +116,10 @@ final class AdaptiveReceiverWindow implements CongestionControl {
         roundTrip.onRequest(nowNs);
     }
 
-    /** After a queue, the window becomes what the link carries in the allowed time. */
+    /**
+     * Adjusts the window to a measured round trip. If data has queued, it shrinks the window
+     * towards what the link carries in the allowed time; otherwise the window may grow.
+     */
     @Override
     public void onRttMeasurement(final long nowNs, final long rttNs,
             final InetSocketAddress source) {

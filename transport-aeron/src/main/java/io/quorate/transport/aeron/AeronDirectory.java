@@ -164,8 +164,8 @@ final class AeronDirectory {
     }
 
     /**
-     * Whether a driver may be starting there, in a process that is not visible from here. One that
-     * was killed while it started counts as starting until the files are old enough.
+     * Whether a driver may be starting in {@code directory}, in a process that this one cannot see.
+     * A driver killed during its start counts as starting until its files are old enough.
      */
     private static boolean mayBeStarting(final Path directory) throws IOException {
         final Path state = directory.resolve(CncFileDescriptor.CNC_FILE);
@@ -177,7 +177,8 @@ final class AeronDirectory {
     }
 
     /**
-     * Whether the driver has written its state: the version, which comes first, is written last.
+     * Whether the driver has finished writing its state file. The version is the file's first
+     * field, and is written last.
      */
     private static boolean isWritten(final Path state) throws IOException {
         try (InputStream file = Files.newInputStream(state)) {

@@ -87,7 +87,8 @@ public final class AeronDriver implements AutoCloseable {
     }
 
     /**
-     * Creates a driver with its own thread, which considers a peer gone after that long a silence.
+     * Starts an embedded driver on its own thread. It considers a peer gone after {@code silenceNs}
+     * of silence.
      */
     static AeronDriver embedded(final IdleStrategy idle, final long silenceNs) {
         final Thread[] thread = new Thread[1];
@@ -111,8 +112,8 @@ public final class AeronDriver implements AutoCloseable {
     }
 
     /**
-     * Creates a driver that its users' threads run, which considers a peer gone after that long a
-     * silence.
+     * Starts an embedded driver that the polling threads run. It considers a peer gone after
+     * {@code silenceNs} of silence.
      */
     static AeronDriver invoked(final long silenceNs) {
         return start(DriverSettings.context(AeronDirectory.unused(), silenceNs)
@@ -131,7 +132,7 @@ public final class AeronDriver implements AutoCloseable {
     }
 
     /**
-     * Uses a driver that runs by itself.
+     * Uses the external media driver in {@code directory}; throws if none runs there.
      *
      * @throws TransportException if none is running in that directory
      */
@@ -170,7 +171,10 @@ public final class AeronDriver implements AutoCloseable {
         }
     }
 
-    /** Whether one runs there, which may take {@link #ALIVE_MS} to tell while it starts. */
+    /**
+     * Whether a driver runs in {@code directory}. May take {@link #ALIVE_MS} while the driver
+     * starts.
+     */
     static boolean isAlive(final String directory) {
         try {
             return new File(directory, "cnc.dat").exists()
@@ -200,7 +204,10 @@ public final class AeronDriver implements AutoCloseable {
         return directory;
     }
 
-    /** The context for an Aeron client of this driver, which its owner invokes. */
+    /**
+     * Creates the context for an Aeron client of this driver. The client has no thread; its owner
+     * must run it.
+     */
     Aeron.Context clientContext() {
         final Aeron.Context context = new Aeron.Context()
                 .aeronDirectoryName(directory)
@@ -216,7 +223,9 @@ public final class AeronDriver implements AutoCloseable {
                 .driverTimeoutMs(TimeUnit.NANOSECONDS.toMillis(EMBEDDED_TIMEOUT_NS));
     }
 
-    /** Runs an invoked driver while a client waits for its answer. */
+    /**
+     * Creates an invoker that runs an invoked driver while a client waits for the driver's answer.
+     */
     private AgentInvoker guardedInvoker() {
         final AgentInvoker guarded = new AgentInvoker(
                 mediaDriver.context().errorHandler(), null, new Agent() {
@@ -235,17 +244,18 @@ public final class AeronDriver implements AutoCloseable {
     }
 
     /**
-     * Runs one duty cycle of an invoked driver; returns the amount of work done, 0 while another
-     * thread runs it. A cycle sends what was offered and receives one datagram from each socket.
-     * While much is on its way, this runs a few cycles.
+     * Runs one duty cycle of an invoked driver, or a few while many datagrams are in flight. A
+     * cycle sends what was offered and receives one datagram from each socket. Returns the work
+     * done; 0 while another thread runs the driver.
      */
     int run() {
         return run(false);
     }
 
     /**
-     * Sends what was offered, and reads no socket. Only for a driver with one client. A cycle sends
-     * one datagram of each stream, and none beyond the end of a term, so there may be several.
+     * Sends what was offered, and reads no socket. Only for a driver with one client. It may run
+     * several cycles, as each sends one datagram per stream, and none beyond the end of an Aeron
+     * term.
      */
     void send() {
         run(true);
@@ -280,19 +290,24 @@ public final class AeronDriver implements AutoCloseable {
         return all;
     }
 
-    /** Counts a datagram as received for each receiver; if there was no work, none is left. */
+    /**
+     * Lowers each receiver's count of pending datagrams by one, or to 0 if the cycle did no
+     * {@code work}.
+     */
     private void countReceived(final int work) {
         for (int receiver = 0; receiver < RECEIVERS; receiver++) {
             pending[receiver] = work == 0 ? 0 : Math.max(0, pending[receiver] - 1);
         }
     }
 
-    /** Lets the thread that runs an invoked driver wait for the driver's sockets. */
+    /**
+     * Returns the selector with which the thread that runs an invoked driver waits for its sockets.
+     */
     DriverSelector selector() {
         return selector;
     }
 
-    /** Chooses the sockets from which this driver's transports send. */
+    /** Returns the object that chooses the sockets from which this driver's transports send. */
     SendSockets sendSockets() {
         return sendSockets;
     }
@@ -303,19 +318,19 @@ public final class AeronDriver implements AutoCloseable {
     }
 
     /**
-     * Whether the last cycle did nothing. Otherwise the next one may have something to send, such
-     * as what a status message has allowed.
+     * Whether the last cycle did no work. If it did, the next cycle may have more to send, such as
+     * data that a status message has allowed.
      */
     boolean isSettled() {
         return isSettled;
     }
 
-    /** Whether the last run ended while much was still on its way. */
+    /** Whether the last run ended with many datagrams still in flight. */
     boolean isBusy() {
         return isBusy;
     }
 
-    /** Records that a message was offered to a member, or to a client (0), and waits to be sent. */
+    /** Records that a message for member {@code to}, or for a client if 0, waits to be sent. */
     void onOffered(final int to) {
         if (invoker != null) {
             hasToSend = true;
@@ -328,13 +343,15 @@ public final class AeronDriver implements AutoCloseable {
         return hasToSend;
     }
 
-    /** How many datagrams that member, or a client (0), has not yet received. */
+    /**
+     * Returns how many datagrams member {@code receiver}, or a client if 0, has not yet received.
+     */
     int pending(final int receiver) {
         return pending[receiver & RECEIVERS - 1];
     }
 
     /**
-     * Registers a member.
+     * Records that a member uses this driver; throws if that member is already open on it.
      *
      * @throws TransportException if it is registered already
      */
@@ -350,7 +367,7 @@ public final class AeronDriver implements AutoCloseable {
         members.remove(member);
     }
 
-    /** Makes the clients of a member, on that stream, share the buffer of the member's socket. */
+    /** Makes the clients that send on {@code streamId} share the buffer of the member's socket. */
     void shareAmongClients(final int streamId) {
         if (clientFlowControl != null) {
             clientFlowControl.share(streamId);

@@ -90,7 +90,10 @@ final class AeronErrors implements ErrorHandler {
                 && refused.errorCode() == ErrorCode.STORAGE_SPACE;
     }
 
-    /** The error, its root cause if that says more, and what to do, if that is known. */
+    /**
+     * Describes an error, with its root cause if that adds information, and a remedy if one is
+     * known.
+     */
     private static String describe(final Throwable error) {
         Throwable cause = error;
         while (cause.getCause() != null) {

@@ -5,10 +5,10 @@ interface AeronResources extends AutoCloseable {
     /** Whether the Aeron client or its media driver is lost; checked every 10 ms. */
     boolean isLost();
 
-    /** The reason for the user; null while it is not lost. */
+    /** Returns why the Aeron client or driver is lost, for the user; null while neither is. */
     String whyLost();
 
-    /** Closes all of them. Idempotent. */
+    /** Closes all resources. Idempotent. */
     @Override
     void close();
 }

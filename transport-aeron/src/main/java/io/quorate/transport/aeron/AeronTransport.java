@@ -70,7 +70,10 @@ public final class AeronTransport implements Transport {
         return connections != null && !isClosed && connections.await(timeoutNs);
     }
 
-    /** Connections that were just replaced need no wake-up: the thread that did it is awake. */
+    /**
+     * Wakes the thread that waits for messages. Connections that were just replaced need no
+     * wake-up, as the thread that replaced them is awake.
+     */
     @Override
     public void wake() {
         final MemberConnections awaited = reopener.current();
@@ -86,7 +89,10 @@ public final class AeronTransport implements Transport {
         }
     }
 
-    /** Errors of a driver may concern all transports in this process, so each counts them. */
+    /**
+     * Adds the process's new Aeron errors to this transport's counter. Each transport counts them,
+     * as a driver's error may concern all.
+     */
     private void countErrors() {
         while (errorsCounted < AeronErrors.count()) {
             errorsCounted++;

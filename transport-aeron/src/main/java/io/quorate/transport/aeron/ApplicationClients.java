@@ -27,7 +27,7 @@ final class ApplicationClients {
         this.selector = selector;
     }
 
-    /** Counts the clients again if one may have come, by a command, or may have timed out. */
+    /** Recounts the driver's clients if a command may have added one, or one may have timed out. */
     void tend(final long nowNs) {
         final long position = commands.consumerPosition();
         if (position != countedAtPosition
@@ -38,7 +38,7 @@ final class ApplicationClients {
         }
     }
 
-    /** The driver keeps a heartbeat counter for each client. */
+    /** Counts the driver's clients by the heartbeat counter that it keeps for each. */
     private int count() {
         int clients = 0;
         for (int id = 0; id <= counters.maxCounterId(); id++) {

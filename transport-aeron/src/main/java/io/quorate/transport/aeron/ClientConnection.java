@@ -111,7 +111,7 @@ final class ClientConnection {
         return target.member();
     }
 
-    /** Whether it is a connection to that address. */
+    /** Whether this connection leads to the address {@code other}. */
     boolean isAt(final String other) {
         return target.endpoint().equals(other);
     }
@@ -145,7 +145,10 @@ final class ClientConnection {
         return replies.poll(reader, limit);
     }
 
-    /** Does what is due some times a second. */
+    /**
+     * Closes an expired former publication, and continues handshakes. Call it several times a
+     * second.
+     */
     void tend(final long nowNs) {
         if (former != null && nowNs - requestedNs > LATE_ANSWERS_NS) {
             closeFormer();
@@ -194,7 +197,10 @@ final class ClientConnection {
         return position != Publication.BACK_PRESSURED && position != Publication.ADMIN_ACTION;
     }
 
-    /** Whether messages have waited long enough for a member that has not connected back. */
+    /**
+     * Whether the timeout has passed for a member that has not connected back. Starts the timer if
+     * needed.
+     */
     private boolean hasWaited(final long nowNs) {
         final boolean isReached = isConnected();
         if (!isWaiting || isReached && !wasReached) {      // a member that has come up gets time
@@ -205,7 +211,10 @@ final class ClientConnection {
         return nowNs - waitingSinceNs > TIMEOUT_NS;
     }
 
-    /** Creates a publication with longer terms; the present one stays open for late replies. */
+    /**
+     * Creates a publication with Aeron terms long enough for {@code messageLength}; the old one
+     * stays open for late replies.
+     */
     private void lengthen(final int messageLength, final long nowNs) {
         termLength = BitUtil.findNextPositivePowerOfTwo(MESSAGES_PER_TERM * messageLength);
         if (publication != null) {
@@ -253,7 +262,7 @@ final class ClientConnection {
         return false;
     }
 
-    /** Whether the member has connected back; asks it to until it has. */
+    /** Whether the member has connected back for replies. Repeats the request until it has. */
     private boolean ensureAnswered(final long nowNs) {
         final boolean isAnswered = sealing == null ? replies.isConnected() : sealing.isReady();
         if ((sealing == null || sealing.needsConnect())
@@ -279,8 +288,9 @@ final class ClientConnection {
     }
 
     /**
-     * Requests arrive, but no replies. Tries another port, which gives the member another socket,
-     * too. It does so only once: each new publication takes memory at a member that is stalled.
+     * Handles a member that receives requests but whose replies do not arrive. Tries another reply
+     * port, which also gives the member another socket. It does so only once, as each new
+     * publication takes memory at a stalled member.
      */
     private void onSilence(final long nowNs) {
         silences++;

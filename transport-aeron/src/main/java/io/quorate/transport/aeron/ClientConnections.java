@@ -133,7 +133,10 @@ final class ClientConnections implements AeronResources {
         return work;
     }
 
-    /** Connects anew after a pause, which neither end of a connection may have noticed yet. */
+    /**
+     * Reconnects all members after a pause of this client, as neither end of a connection may have
+     * noticed the pause yet.
+     */
     private void noticePause(final long nowNs) {
         if (nowNs - ranNs > PAUSE_NS) {
             for (final ClientConnection link : links) {

@@ -59,7 +59,7 @@ abstract class ClientEndpoint {
     /** Removes the client of an image that has ended. */
     abstract void onGone(Image image);
 
-    /** What reads the clients' images. */
+    /** Returns the handler for the fragments of the clients' images. */
     abstract ControlledFragmentHandler fragments();
 
     /** Implements {@link io.quorate.port.Transport#reply}. */
@@ -85,12 +85,15 @@ abstract class ClientEndpoint {
         }
     }
 
-    /** Whether the member has thrown, so that nothing more may be passed to it. */
+    /** Whether the member's handler has thrown, so that no more requests may be passed to it. */
     final boolean hasFailed() {
         return thrown != null;
     }
 
-    /** What does not look like one is checked by the member, and not twice. */
+    /**
+     * Whether a frame is a valid CONNECT request. Other frames are not validated here, as the
+     * member does that.
+     */
     final boolean isConnect(final DirectBuffer buffer, final int offset, final int length) {
         if (!ClientRequest.looksLike(ClientRequest.CONNECT, buffer, offset, length)
                 || Message.validate(buffer, offset, length, clusterId) != Message.Validity.SOUND
@@ -129,7 +132,7 @@ abstract class ClientEndpoint {
         return "";
     }
 
-    /** The clients without keys, at a member that has some. */
+    /** Returns the clients that use clear text although this member has keys. */
     List<ClearText> clearText() {
         return List.of();
     }

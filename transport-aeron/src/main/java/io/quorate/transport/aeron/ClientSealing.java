@@ -84,7 +84,10 @@ final class ClientSealing implements FragmentHandler {
         takesClear |= keys.isClear();
     }
 
-    /** Finds an image that is newer than the publication: a driver's ids only rise. */
+    /**
+     * Finds a reply image that is newer than the publication, by comparing ids, which a driver
+     * issues in rising order.
+     */
     private void findImage(final Subscription subscription, final long nowNs) {
         for (int i = 0; i < subscription.imageCount(); i++) {
             if (subscription.imageAtIndex(i).correlationId() > keys.publication.registrationId()) {
@@ -109,7 +112,7 @@ final class ClientSealing implements FragmentHandler {
         return keys != null && (keys.isSpent() || image != null && image.isClosed());
     }
 
-    /** Whether to name the address for replies in clear text too, behind the HELLO. */
+    /** Whether the reply address must also be sent in clear text, after the HELLO. */
     boolean needsConnect() {
         return acceptsClear() && image == null && keys != null
                 && (keys.isClear() || keys.initiator.hasCalled());
@@ -119,7 +122,10 @@ final class ClientSealing implements FragmentHandler {
         return sealing.keyring().members() == SecurityMode.ACCEPTED;
     }
 
-    /** Why a member that receives this client's frames may not answer; null if not for keys. */
+    /**
+     * Returns a reason, to do with keys, why a member that receives this client's frames may not
+     * answer; null if there is none.
+     */
     String whySilent() {
         if (acceptsClear() || keys == null) {
             return null;

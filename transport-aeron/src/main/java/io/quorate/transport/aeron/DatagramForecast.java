@@ -37,7 +37,7 @@ final class DatagramForecast {
         this.isForData = isForData;
     }
 
-    /** The wait of that number has ended, and found a datagram here. */
+    /** Records that the wait numbered {@code wait} found a datagram in this socket. */
     void onReadable(final long wait) {
         readableAfter = wait;
     }
@@ -48,7 +48,7 @@ final class DatagramForecast {
         sentNs = nowNs;
     }
 
-    /** A read has received a datagram. */
+    /** Records that a read has received a datagram. */
     void onReceived(final long nowNs) {
         if (expected == 0) {
             hasOtherSender = isForData;
@@ -58,7 +58,7 @@ final class DatagramForecast {
         }
     }
 
-    /** A read has found nothing. */
+    /** Records that a read has found no datagram. */
     void onEmpty(final long nowNs) {
         readableAfter = NEVER;
         if (nowNs - sentNs >= EMPTY_NS) {
@@ -67,13 +67,16 @@ final class DatagramForecast {
         emptyNs = nowNs;
     }
 
-    /** Whether a datagram is known to be there, by the last wait or because it was sent here. */
+    /**
+     * Whether a datagram is known to be in the socket: {@code lastWait} found one, or this driver
+     * sent one to it.
+     */
     boolean hasDatagram(final long lastWait) {
         return expected > 0 || readableAfter == lastWait;
     }
 
     /**
-     * Whether it was found empty lately, and nothing is likely to have come since.
+     * Whether the socket was recently found empty, and no datagram is likely to have arrived since.
      *
      * @param isWaitedFor whether the thread waits for its sockets as soon as there is nothing to do
      */

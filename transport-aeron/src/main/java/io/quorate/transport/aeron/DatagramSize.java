@@ -29,7 +29,7 @@ final class DatagramSize {
     private DatagramSize() {
     }
 
-    /** The size for these members. */
+    /** Returns the default datagram length for the members in {@code settings}. */
     static int of(final Settings settings) {
         if (!settings.name().equals(AeronTransportFactory.UDP)) {
             return ONE_HOST;

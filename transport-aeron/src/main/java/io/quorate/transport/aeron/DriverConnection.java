@@ -87,7 +87,9 @@ final class DriverConnection implements AutoCloseable {
         }
     }
 
-    /** Maintains a member's connection, and removes the Aeron clients of its dead processes. */
+    /**
+     * Counts the driver's clients, and removes Aeron clients left by the member's dead processes.
+     */
     void tend(final long nowNs) {
         countClients(nowNs);
         if (staleClients != null) {
@@ -124,7 +126,7 @@ final class DriverConnection implements AutoCloseable {
         return lease.driver();
     }
 
-    /** Counts and logs errors. */
+    /** Returns the handler that counts and logs errors. */
     ErrorHandler errors() {
         return errors;
     }

@@ -42,7 +42,7 @@ final class DriverFileWatch implements AutoCloseable {
         }
     }
 
-    /** Looks at the file now; returns whether it is another one, or gone. */
+    /** Checks the driver's control file now; returns whether it was replaced or removed. */
     boolean look() {
         final Object key = key();
         if (change == null && !Objects.equals(key, firstKey)) {
@@ -66,7 +66,10 @@ final class DriverFileWatch implements AutoCloseable {
         return change;
     }
 
-    /** How a client waits for the driver's answer: it yields, and throws once none can come. */
+    /**
+     * Returns the idle strategy of a client that waits for the driver. It yields, and throws once
+     * the driver was replaced or removed.
+     */
     IdleStrategy awaitingStrategy() {
         return new IdleStrategy() {
             @Override

@@ -46,14 +46,15 @@ final class DriverInvocations {
         return work + (isCheckDue() ? runClient() : 0);
     }
 
-    /** Whether this poll should also check what seldom changes. */
+    /** Whether this poll should also run the occasional checks of state that seldom changes. */
     boolean isCheckDue() {
         return polls % POLLS_PER_CHECK == 0;
     }
 
     /**
-     * After a poll that received nothing: sends what was offered, and returns 0 if another poll
-     * would not help. With a driver of its own, a transport only sends; a wait tells it what comes.
+     * Sends what was offered, after a poll that received nothing; returns 0 if another poll would
+     * not help. A transport with its own driver reads no socket here, as its next wait detects
+     * incoming data.
      */
     int afterEmptyPoll() {
         if (driver.hasToSend() && !driver.selector().hasOneClient()) {
@@ -64,8 +65,8 @@ final class DriverInvocations {
     }
 
     /**
-     * Sends what was offered, unless another transport uses the driver: members of one loop send in
-     * shared runs.
+     * Sends what was offered, unless another transport uses the driver. Members on one loop send
+     * together when the driver next runs.
      */
     void flush() {
         if (driver.hasToSend() && driver.selector().hasOneClient()) {
@@ -74,7 +75,7 @@ final class DriverInvocations {
         }
     }
 
-    /** Notes whether a message was sent or refused for now; returns the same. */
+    /** Records whether a message was accepted or refused for now; returns {@code isTaken}. */
     boolean sent(final boolean isTaken) {
         isRefused |= !isTaken;
         return isTaken;
@@ -116,7 +117,10 @@ final class DriverInvocations {
         return 0;
     }
 
-    /** Handles all news of the driver, which tells each client of everything. */
+    /**
+     * Runs the Aeron client to handle the driver's pending events, which the driver broadcasts to
+     * all clients.
+     */
     private int runClient() {
         int news = 0;
         while (client.invoke() > 0 && news < NEWS_MAX) {

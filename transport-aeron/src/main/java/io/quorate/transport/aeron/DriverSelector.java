@@ -64,12 +64,15 @@ final class DriverSelector implements AutoCloseable {
                 .sendChannelEndpointSupplier(Sending::new);
     }
 
-    /** Counts the transports' Aeron clients: 1 for one that connects, -1 for one that closes. */
+    /**
+     * Adjusts the count of the transports' Aeron clients: {@code more} is 1 on connect, -1 on
+     * close.
+     */
     void count(final int more) {
         clients.addAndGet(more);
     }
 
-    /** Takes the number of all Aeron clients that the driver knows, an application's included. */
+    /** Records the number of all the driver's Aeron clients, to detect those of an application. */
     void onAllClients(final int all) {
         hasApplicationClients = all > clients.get();
     }
@@ -139,7 +142,7 @@ final class DriverSelector implements AutoCloseable {
         }
     }
 
-    /** Call it before each run of the driver, and say whether that run only sends. */
+    /** Records whether the driver's next run only sends. Call it before each run. */
     void beforeRun(final boolean onlySends) {
         isSending = onlySends;
     }

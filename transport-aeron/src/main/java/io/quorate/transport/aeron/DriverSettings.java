@@ -56,8 +56,8 @@ final class DriverSettings {
     }
 
     /**
-     * Leaves out the thread for look-ups, as the driver gets IP addresses only. Aeron has that
-     * setting up to 1.51; later drivers of one thread start no second one.
+     * Disables the driver's thread for name look-ups, as it gets only IP addresses. Aeron has this
+     * setting up to 1.51; later single-threaded drivers start no second thread.
      */
     private static MediaDriver.Context withoutExecutorThread(final MediaDriver.Context context) {
         try {

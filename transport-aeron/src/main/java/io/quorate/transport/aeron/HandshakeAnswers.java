@@ -80,7 +80,7 @@ final class HandshakeAnswers {
         }
     }
 
-    /** Continues all answers; returns whether one is about to be sent. */
+    /** Continues sending all pending answers; returns whether one is about to be sent. */
     boolean tend(final long nowNs) {
         boolean isUnderWay = false;
         for (int i = open.size() - 1; i >= 0; i--) {

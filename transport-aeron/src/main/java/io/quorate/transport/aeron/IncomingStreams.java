@@ -37,8 +37,8 @@ final class IncomingStreams {
     }
 
     /**
-     * Makes that driver create its windows here, and report a gap in the cycle that finds it. Call
-     * it before the driver starts.
+     * Makes {@code driver} create its receiver windows here, and report a gap in the cycle that
+     * finds it. Call it before the driver starts.
      *
      * @param limits gives each stream its longest window
      */
@@ -54,7 +54,7 @@ final class IncomingStreams {
         });
     }
 
-    /** Whether the driver should ask for that gap now. */
+    /** Whether the driver should send a NAK for this gap now. */
     boolean isRepairDue(final int sessionId, final int streamId, final int termId, final int offset,
             final int length, final long nowNs) {
         for (int i = streams.length - 1; i >= 0; i--) {   // an older one of that id has ended

@@ -34,7 +34,10 @@ final class ListenAddressWatch {
         endpoint = addresses.channel(self.id()).endpoint();
     }
 
-    /** Looks at the connections to all peers. Call it every two seconds. */
+    /**
+     * Checks the connections to all peers for signs that this member is unreachable. Call it every
+     * two seconds.
+     */
     void look(final PeerConnection[] links) {
         boolean isAnyHeard = false;
         for (final PeerConnection link : links) {
@@ -86,7 +89,10 @@ final class ListenAddressWatch {
         }
     }
 
-    /** Why the member must listen anew, for the user; null while it need not. */
+    /**
+     * Returns a message that the member's name now resolves to another address, so it must listen
+     * anew; null if not.
+     */
     String whyMoved() {
         return newEndpoint == null ? null : "member." + self.id() + " = " + self.address()
                 + " means " + newEndpoint + " now, not " + endpoint;

@@ -144,14 +144,17 @@ final class LogBufferAllocator implements AutoCloseable {
         }
     }
 
-    /** Maps it without making the file again if it was just deleted, as Agrona would. */
+    /**
+     * Maps the first page of a stream's file. Unlike Agrona, it does not recreate a file that was
+     * just deleted.
+     */
     private static MappedByteBuffer firstPage(final Path stream) throws IOException {
         try (FileChannel channel = FileChannel.open(stream, READ)) {
             return channel.map(READ_ONLY, 0, PAGE);
         }
     }
 
-    /** Declares the exception that Aeron throws undeclared. */
+    /** Opens a stream's log buffers, and declares the exception that Aeron throws undeclared. */
     private static LogBuffers open(final Path stream) throws IOException {
         return new LogBuffers(stream.toString());
     }

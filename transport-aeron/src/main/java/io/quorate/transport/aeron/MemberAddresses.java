@@ -86,8 +86,8 @@ final class MemberAddresses {
     }
 
     /**
-     * What the member's own name means to clients on its host, if that is a loopback address and
-     * the member listens elsewhere for its peers; else null.
+     * Returns the loopback address to which the member's name resolves for clients on its host, if
+     * the member listens at another address for its peers; else null.
      */
     String loopbackEndpoint() {
         return loopbackEndpoint;
@@ -112,7 +112,7 @@ final class MemberAddresses {
         return !isUdp || member.address().matches("[0-9.]{7,15}:.*|\\[.*\\]:.*|[^:]*");
     }
 
-    /** A channel to, or at, a member. */
+    /** Returns the channel with a member's address, for sending to it or listening as it. */
     ChannelUriStringBuilder channel(final int member) {
         final ChannelUriStringBuilder channel = new ChannelUriStringBuilder();
         return isUdp
@@ -130,7 +130,9 @@ final class MemberAddresses {
                 : endpoint.isEmpty();
     }
 
-    /** A channel to, or at, a client. */
+    /**
+     * Returns the channel with a client's {@code endpoint}, for sending to it or listening as it.
+     */
     ChannelUriStringBuilder channelToClient(final String endpoint) {
         final ChannelUriStringBuilder channel = new ChannelUriStringBuilder();
         return isUdp ? channel.media(CommonContext.UDP_MEDIA).endpoint(endpoint)
@@ -180,8 +182,8 @@ final class MemberAddresses {
     }
 
     /**
-     * Describes why a link-local address is refused: its interface name differs between hosts, and
-     * Aeron drops it.
+     * Creates the exception that refuses a link-local address, whose interface name differs between
+     * hosts and is dropped by Aeron.
      */
     private static TransportException linkLocal(final Peer member) {
         return new TransportException("member." + member.id() + " = " + member.address()

@@ -179,7 +179,7 @@ final class MemberConnections implements AeronResources {
         return clear;
     }
 
-    /** Sets what notices that the member is not reached where it listens. */
+    /** Sets the watch that detects when the member is unreachable at its listen address. */
     void watchBy(final ListenAddressWatch watch) {
         listenWatch = watch;
     }
@@ -268,7 +268,10 @@ final class MemberConnections implements AeronResources {
         return whyLost;
     }
 
-    /** Waits for messages. False if it can't wait, or only shortly, as while it is connecting. */
+    /**
+     * Waits for messages. Returns false if it cannot wait, or can wait only briefly, as while
+     * connecting.
+     */
     boolean await(final long timeoutNs) {
         final boolean isUnderWay = isConnecting || lookups.underWay() > 0;
         final boolean hasWaited =

@@ -257,8 +257,8 @@ final class MemberTransportStartup {
     }
 
     /**
-     * The datagram length of the control stream. It is small, as longer datagrams would need longer
-     * terms.
+     * Returns the datagram length of the control stream. It is small, as longer datagrams would
+     * need longer Aeron terms.
      */
     private int controlMtu() {
         return Math.min(options.mtu(), DatagramSize.ONE_HOST);

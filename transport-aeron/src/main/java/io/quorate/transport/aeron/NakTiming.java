@@ -18,7 +18,7 @@ final class NakTiming {
     private int missingTo;
     private long progressNs;              // when it was asked for, or a part of it arrived
 
-    /** Whether to ask for that gap now. If so, it counts as asked for. */
+    /** Whether to send a NAK for this gap now. If so, records the NAK as sent. */
     boolean isDue(final int gapTermId, final int offset, final int length, final long rttNs,
             final long nowNs) {
         final boolean wasAskedFor = gapTermId == termId && offset >= missingFrom

@@ -46,7 +46,7 @@ final class PeerAddressLookups {
         this.errors = errors;
     }
 
-    /** Starts to look up a member, in place of one with the same id at another address. */
+    /** Starts to look up {@code peer}, replacing a look-up for the same id at another address. */
     void expect(final Peer peer, final long nowNs) {
         final Lookup known = underWay.get(peer.id());
         if (known == null || !isSame(known.peer, peer)) {
@@ -89,7 +89,7 @@ final class PeerAddressLookups {
         }
     }
 
-    /** Drops the look-ups of all other members. */
+    /** Drops the look-ups of members that are not in {@code wanted}. */
     void keep(final List<Peer> wanted) {
         underWay.values().removeIf(lookup ->
                 wanted.stream().noneMatch(peer -> isSame(lookup.peer, peer)));

@@ -32,12 +32,14 @@ final class PeerConnection {
         return peer;
     }
 
-    /** Whether it is a connection to that address. */
+    /** Whether this connection leads to the address {@code other}. */
     boolean isAt(final String other) {
         return other.equals(endpoint);
     }
 
-    /** Whether it is a connection to that member, at that address unless it is empty. */
+    /**
+     * Whether this connection leads to {@code wanted}. An empty address in it matches any address.
+     */
     boolean isTo(final Peer wanted) {
         return PeerAddressLookups.isSame(peer, wanted);
     }
@@ -126,7 +128,10 @@ final class PeerConnection {
         return isPeerNew;
     }
 
-    /** Connects what is not connected; returns whether that is still going on. */
+    /**
+     * Connects the publications that are not connected; returns whether connecting is still under
+     * way.
+     */
     boolean tend(final long nowNs) {
         final boolean isAnswering = sealing != null && sealing.tend(nowNs);
         if (endpoint == null) {

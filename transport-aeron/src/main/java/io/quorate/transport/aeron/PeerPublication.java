@@ -133,7 +133,7 @@ final class PeerPublication {
     }
 
     /**
-     * Reconnects after the first message of the peer, as earlier setup frames were lost.
+     * Reconnects after the peer's first message, as setup frames sent before it were lost.
      *
      * <p>The peer does the same when it receives the new publication. On a busy host neither
      * connects within the shortest time, and each would replace its publication again and again. So
@@ -169,7 +169,10 @@ final class PeerPublication {
         return isConnectingBack || registrationId != NO_REQUEST || isShakingHands;
     }
 
-    /** A peer that has lost the connection has lost its keys with it. */
+    /**
+     * Continues the handshake; returns whether it is under way. Drops the keys if disconnected, as
+     * the peer has then lost its keys too.
+     */
     private boolean tendKeys(final long nowNs) {
         if (!isConnected()) {
             sealing.reset();
@@ -184,8 +187,8 @@ final class PeerPublication {
     }
 
     /**
-     * Replaces the socket if no publication has connected over it for a while, as after an address
-     * translation has forgotten its flow. Call it some times a second.
+     * Replaces the socket if no publication has connected over it for a while, as when a NAT has
+     * forgotten its flow. Call it several times a second.
      *
      * @param isWorthTrying false where a new publication would be made in vain
      */
@@ -286,8 +289,9 @@ final class PeerPublication {
     }
 
     /**
-     * Replaces the publication by one that takes a message of that length, and refuses the message
-     * for now. It carries an entry that a member with a higher {@code max-command} has accepted.
+     * Replaces the publication by one that fits {@code messageLength}, and refuses the message for
+     * now. Such a message carries an entry that a member with a higher {@code max-command} has
+     * accepted.
      */
     private boolean lengthenTerms(final int messageLength) {
         channel.termLength(BitUtil.findNextPositivePowerOfTwo(MESSAGES_PER_TERM * messageLength));

@@ -145,7 +145,7 @@ final class PeerSealing {
         return answersOut.tend(nowNs) || hasRead || isControlBusy || isBulkBusy;
     }
 
-    /** Takes an answer or a notice for one of this member's publications. */
+    /** Handles a handshake answer or a notice for one of this member's publications. */
     void onResponse(final DirectBuffer frame, final int offset, final int length,
             final Header header) {
         if (!Envelope.isResponse(frame, offset, length)) {
@@ -166,7 +166,7 @@ final class PeerSealing {
         responder.onAnswered();
     }
 
-    /** Carries the notices of responders. */
+    /** Returns the sink through which responders send their notices. */
     FrameSink notices() {
         return notices;
     }
@@ -176,7 +176,10 @@ final class PeerSealing {
         return control != null && control.offer(frame, length);
     }
 
-    /** The peer has proved a key, so this member's own handshakes can succeed, too. */
+    /**
+     * Records that the peer has proved {@code key}, and retries this member's own handshakes on
+     * lanes in clear text.
+     */
     void onProved(final TrustedKey key) {
         proved = key;
         for (final Lane lane : lanes) {

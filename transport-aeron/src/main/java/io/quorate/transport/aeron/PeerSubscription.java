@@ -55,7 +55,7 @@ final class PeerSubscription {
         consider(available);
     }
 
-    /** Follows an image if it counts and is the newest. */
+    /** Switches to the image {@code other} if its messages are accepted and it is the newest. */
     void consider(final Image other) {
         if (other != image && counts(other)
                 && (!isConnected() || !StreamIds.isOlder(other.sessionId(), sessionId))) {
@@ -97,7 +97,10 @@ final class PeerSubscription {
         return session == sessionId || !isDraining && isOfSecondProcess(session);
     }
 
-    /** Whether it is the newest session of another process than the newest. */
+    /**
+     * Whether {@code session} is the newest session of a peer process other than the one that is
+     * followed.
+     */
     private boolean isOfSecondProcess(final int session) {
         final int process = StreamIds.incarnation(session);
         for (int i = 0; i < subscription.imageCount(); i++) {
@@ -127,7 +130,7 @@ final class PeerSubscription {
         return image != null && !image.isClosed() && counts(image);
     }
 
-    /** Whether any session is open, also one that does not count. */
+    /** Whether any session of the peer is open, even one whose messages are not accepted. */
     boolean hasImage() {
         return subscription.isConnected();
     }

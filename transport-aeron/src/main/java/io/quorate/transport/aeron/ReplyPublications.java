@@ -46,7 +46,7 @@ final class ReplyPublications {
             return isRefused;
         }
 
-        /** Whether it is connected, or was waited for long enough. */
+        /** Whether the publication to the client is connected, or the wait for it has timed out. */
         boolean isAnswerable() {
             if (!isOpen) {
                 isOpen = isMade() && publication.isConnected()
@@ -67,7 +67,7 @@ final class ReplyPublications {
             return publication != null;
         }
 
-        /** Whether a reply would be refused now. It is counted as refused then. */
+        /** Whether a reply would be refused now. If so, counts a refusal. */
         boolean refusesReply() {
             final boolean isFull = pieces != null || publication != null
                     && publication.availableWindow() <= 0 && publication.isConnected();
@@ -113,7 +113,10 @@ final class ReplyPublications {
             return isMade() && SealedPublication.offerWhole(publication, frame, length) > 0;
         }
 
-        /** Marks it to be closed by the next poll, as Aeron allows no close in its callbacks. */
+        /**
+         * Marks the publication for closing by the next poll, as Aeron allows no close in its
+         * callbacks.
+         */
         void close() {
             toClose.add(this);
         }
@@ -142,7 +145,8 @@ final class ReplyPublications {
     }
 
     /**
-     * Whether another client may connect while that many are connected; reports an error if not.
+     * Whether another client may connect while {@code clients} are connected; reports an error if
+     * not.
      */
     boolean hasRoomBeside(final int clients) {
         if (clients >= ClientEndpoint.CLIENTS_MAX) {
@@ -153,7 +157,7 @@ final class ReplyPublications {
         return clients < ClientEndpoint.CLIENTS_MAX;
     }
 
-    /** Counts a reply to a client that is not there; it counts as sent. */
+    /** Counts a reply to an absent client as lost; returns true, so that it is treated as sent. */
     boolean lost() {
         counters.onLost();
         return true;

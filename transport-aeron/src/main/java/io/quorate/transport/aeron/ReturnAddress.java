@@ -15,7 +15,7 @@ record ReturnAddress(String endpoint, int streamId) {
         return ByteBuffer.allocate(Integer.BYTES + text.length).putInt(streamId).put(text).array();
     }
 
-    /** Decodes an address; null if the bytes are not one of this transport. */
+    /** Decodes an address; returns null if the bytes are not a valid address for this transport. */
     static ReturnAddress decode(final byte[] bytes, final MemberAddresses addresses) {
         if (bytes.length < Integer.BYTES) {
             return null;

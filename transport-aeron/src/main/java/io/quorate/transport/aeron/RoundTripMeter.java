@@ -36,7 +36,10 @@ final class RoundTripMeter {
         }
     }
 
-    /** Returns the silence, or the shorter one whose place it takes among the longest. */
+    /**
+     * Keeps {@code silenceNs} if it is among the longest silences, and returns the one that it
+     * displaces; otherwise returns {@code silenceNs}.
+     */
     private long keepIfLongest(final long silenceNs) {
         long shorterNs = silenceNs;
         for (int i = 0; i < PAUSES; i++) {
@@ -83,7 +86,9 @@ final class RoundTripMeter {
         return newestNs;
     }
 
-    /** The busy time as a share of what is allowed: above 1, the window was too long. */
+    /**
+     * Returns the link's busy time divided by the allowed time. Above 1, the window was too long.
+     */
     double load() {
         final long emptyNs = Math.max(distanceNs, newestNs - busyNs);
         return (double) busyNs / (emptyNs + emptyNs / 2 + QUEUE_NS);

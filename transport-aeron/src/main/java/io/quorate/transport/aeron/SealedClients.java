@@ -77,7 +77,10 @@ final class SealedClients extends ClientEndpoint {
             }
         }
 
-        /** A client with a key sends CONNECT too, in case that its HELLO is refused. */
+        /**
+         * Handles a clear-text CONNECT. A client with a key sends one too, in case its HELLO is
+         * refused.
+         */
         private void onConnect() {
             if (back != null && back.isRefused()) {
                 disconnect();
@@ -107,7 +110,9 @@ final class SealedClients extends ClientEndpoint {
             }
         }
 
-        /** Returns whether there is more to do. */
+        /**
+         * Continues this client's handshake and connection; returns whether there is more to do.
+         */
         boolean tend(final long nowNs) {
             responder.tend(nowNs, this);
             final boolean isWithdrawn = id != 0 && !isSealed() && !isClear();

@@ -36,7 +36,7 @@ abstract class SealedImage {
         responder = new Responder(sealing, route, image.sourceIdentity(), System.nanoTime());
     }
 
-    /** A handshake is confirmed: the sender is there, and has a listed key. */
+    /** Called when a handshake is confirmed: the sender is present, and has a listed key. */
     abstract void onSealed();
 
     /** Receives a message of the sender: sealed, or in clear text where that is accepted. */
@@ -50,7 +50,10 @@ abstract class SealedImage {
         return responder.peer() != null;
     }
 
-    /** Whether it takes clear text. One that was sealed never does, though its key is withdrawn. */
+    /**
+     * Whether this image accepts clear text. An image that was once sealed never does, even if its
+     * key is withdrawn.
+     */
     final boolean isClear() {
         return acceptsClear && !wasSealed;
     }
@@ -68,7 +71,7 @@ abstract class SealedImage {
         }
     }
 
-    /** Returns the length of the frame if this fragment completes it, else 0. */
+    /** Adds a fragment to its frame; returns the frame's length if that completes it, else 0. */
     private int assemble(final DirectBuffer buffer, final int offset, final int length,
             final byte flags) {
         final int at = (flags & FrameDescriptor.BEGIN_FRAG_FLAG) != 0 ? 0 : assembled;

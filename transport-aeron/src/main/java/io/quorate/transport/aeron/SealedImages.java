@@ -98,7 +98,7 @@ final class SealedImages implements FragmentHandler {
         return incoming != null && incoming.image == image ? incoming : null;
     }
 
-    /** Whether the messages of an image count. */
+    /** Whether the messages of {@code image} are accepted. */
     boolean counts(final Image image) {
         final Incoming incoming = find(image);
         return incoming != null && counts(incoming);
@@ -108,7 +108,7 @@ final class SealedImages implements FragmentHandler {
         return incoming.isSealed() || incoming.isClear() && sealed == 0;
     }
 
-    /** Lets the subscription choose again if other images count now. */
+    /** Recounts the sealed images, and lets the subscription choose again which image to follow. */
     private void review() {
         sealed = 0;
         for (int i = 0; i < all.size(); i++) {

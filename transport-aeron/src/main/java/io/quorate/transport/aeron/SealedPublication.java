@@ -72,13 +72,16 @@ final class SealedPublication implements FrameSink {
         return acceptsClear && wasSealed && (!isSealed() || initiator.whyNoKeys() != null);
     }
 
-    /** Why it is in clear text. */
+    /** Returns why this publication sends clear text. */
     String whyClear() {
         final String known = initiator.whyNoKeys();
         return known == null ? "it has security = off, or is of an older build" : known;
     }
 
-    /** Seals and sends a message; returns what Aeron does. Only if it {@link #isSealed}. */
+    /**
+     * Seals and sends a message; returns the result of Aeron's offer. Call it only if
+     * {@link #isSealed}.
+     */
     long offer(final Message message, final DirectBuffer body, final int offset, final int length) {
         if (publication.availableWindow() <= 0 && publication.isConnected()) {
             return Publication.BACK_PRESSURED;   // saves the sealing
@@ -97,7 +100,7 @@ final class SealedPublication implements FrameSink {
         return isSent;
     }
 
-    /** Offers a frame, and once more if the term was full: that try succeeds. */
+    /** Offers a frame, and retries once if the Aeron term was full, as the retry then succeeds. */
     static long offerWhole(final ExclusivePublication to, final DirectBuffer frame,
             final int length) {
         final long position = to.offer(frame, 0, length);

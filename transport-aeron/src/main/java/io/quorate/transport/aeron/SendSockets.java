@@ -30,7 +30,10 @@ final class SendSockets {
         return tag;
     }
 
-    /** Gives up a socket over which the channel does not connect, unless another user has. */
+    /**
+     * Stops using socket {@code tag}, over which {@code channel} does not connect, unless another
+     * user has replaced it already.
+     */
     void abandon(final ChannelUriStringBuilder channel, final long tag) {
         if (channel.endpoint() != null) {        // IPC has no socket
             tagByEndpoint.compute(channel.endpoint(), (endpoint, newest) ->

@@ -42,7 +42,7 @@ final class StaleAeronClients {
         lookAtNs = nowNs;
     }
 
-    /** Removes the clients that are stale now. */
+    /** Removes stale Aeron clients, if a check is due. */
     void tend(final long nowNs) {
         if (isDone || nowNs - lookAtNs < 0) {
             return;

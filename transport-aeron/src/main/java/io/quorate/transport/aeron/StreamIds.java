@@ -43,19 +43,22 @@ final class StreamIds {
         return (int) mix(mix(mix(clusterId) + from) + 2L * to + lane);
     }
 
-    /** The stream for the answers to handshakes. */
+    /** Returns the stream id for the answers to handshakes. */
     static int ofAnswers(final long clusterId, final int from, final int to) {
         return streamId(~clusterId, from, to, CONTROL);
     }
 
-    /** Spreads what differs in any bit over all bits (the finalizer of SplitMix64). */
+    /**
+     * Mixes {@code value} so that each of its bits affects all result bits (the finalizer of
+     * SplitMix64).
+     */
     private static long mix(final long value) {
         final long once = (value ^ value >>> 30) * 0xbf58476d1ce4e5b9L;
         final long twice = (once ^ once >>> 27) * 0x94d049bb133111ebL;
         return twice ^ twice >>> 31;
     }
 
-    /** The number of an incarnation that starts now; no other in this JVM has it. */
+    /** Returns a new incarnation number, based on the current time and unique in this JVM. */
     static int newIncarnation() {
         final int now = (int) (System.currentTimeMillis() / INCARNATION_UNIT_MS) & INCARNATION_MASK;
         return NEWEST_INCARNATION.updateAndGet(newest ->
@@ -71,7 +74,7 @@ final class StreamIds {
         return sessionId >>> PUBLICATION_BITS;
     }
 
-    /** Whether a session began less than an hour before the other. */
+    /** Whether {@code sessionId} began before {@code other}, by less than an hour. */
     static boolean isOlder(final int sessionId, final int other) {
         final int ahead = other - sessionId;
         return ahead > 0 && ahead < HOUR;

@@ -53,14 +53,14 @@ enum AeronLayout {
     }
 
     /**
-     * Whether the client's thread runs a driver of the client's own. Otherwise the client shares
-     * the driver of members in its process, or has one on a thread.
+     * Returns whether the client's thread also runs the client's own media driver. If not, the
+     * client shares the driver of members in its process, or its driver has a thread.
      */
     boolean isClientInline() {
         return isClientInline;
     }
 
-    /** How often the driver runs in a cycle of the one thread at most, while it has work. */
+    /** Returns the most times that a busy driver runs in one cycle of the shared thread. */
     int driverRuns() {
         return driverRuns;
     }

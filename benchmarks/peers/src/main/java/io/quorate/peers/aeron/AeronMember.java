@@ -73,7 +73,7 @@ final class AeronMember implements PeerNode {
         directory = config.directory(node);
     }
 
-    /** How many UDP ports a cluster of so many members needs. */
+    /** Returns how many UDP ports a cluster of {@code members} members needs. */
     static int ports(final int members) {
         return members * PORTS;
     }
@@ -116,8 +116,8 @@ final class AeronMember implements PeerNode {
     }
 
     /**
-     * Has one thread run archive and consensus module besides the driver. The module blocks until
-     * the service is there, so it is started by this thread and handed over afterwards.
+     * Starts the archive and the consensus module on the driver's thread. The module blocks until
+     * the service is up, so the calling thread starts it and then hands it over.
      */
     private void startOnOneThread() {
         archive = Archive.launch(archive().threadingMode(ArchiveThreadingMode.INVOKER)
@@ -241,7 +241,7 @@ final class AeronMember implements PeerNode {
         return config.directory(node).resolve("archive");
     }
 
-    /** Ends the service's thread alone. */
+    /** Stops only the service's thread. */
     void endService() {
         CloseHelper.quietClose(container);
     }

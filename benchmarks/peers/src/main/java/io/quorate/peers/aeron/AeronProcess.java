@@ -36,7 +36,10 @@ final class AeronProcess extends ChildProcess implements ProcessNode {
         state = MemberMain.state(config, node);
     }
 
-    /** Removes the driver's files, and marks that tell for ten seconds that the member runs. */
+    /**
+     * Deletes the driver's files, and the mark files, which would show the member as running for
+     * ten more seconds.
+     */
     @Override
     protected void clean() {
         state.reset();

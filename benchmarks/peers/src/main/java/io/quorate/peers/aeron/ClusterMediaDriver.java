@@ -19,8 +19,8 @@ final class ClusterMediaDriver {
     }
 
     /**
-     * The driver of the members: with a thread of its own, or run by the thread that runs all other
-     * agents.
+     * Returns the settings of the members' driver, which has its own thread or shares one with all
+     * other agents.
      */
     static MediaDriver.Context ofMembers(final PeerConfig config, final AeronLayout layout) {
         return context(config).threadingMode(

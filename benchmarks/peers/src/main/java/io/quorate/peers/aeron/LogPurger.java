@@ -68,8 +68,7 @@ final class LogPurger implements AutoCloseable {
     }
 
     /**
-     * Parses the recording and the first byte's position from a name such as
-     * {@code 0-134217728.rec}.
+     * Parses the position of a segment's first byte from a name such as {@code 0-134217728.rec}.
      */
     private static long position(final Path segment) {
         final String name = segment.getFileName().toString();

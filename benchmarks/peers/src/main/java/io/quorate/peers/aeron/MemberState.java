@@ -48,7 +48,7 @@ final class MemberState {
         leads(false);
     }
 
-    /** Counts a command; for the service's thread alone. */
+    /** Counts an applied command. Only the service's thread may call this. */
     void onApplied() {
         buffer.putLongRelease(APPLIED, buffer.getLong(APPLIED) + 1);
     }

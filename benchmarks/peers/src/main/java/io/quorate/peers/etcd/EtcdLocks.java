@@ -71,7 +71,7 @@ public final class EtcdLocks implements LockService {
         cluster.close();
     }
 
-    /** A message whose fields, from 1 on, are these numbers and bytes. */
+    /** Encodes a protobuf message from numbers and byte arrays, as fields 1, 2 and so on. */
     private static byte[] message(final Object... fields) {
         final UnknownFieldSet.Builder message = UnknownFieldSet.newBuilder();
         for (int i = 0; i < fields.length; i++) {

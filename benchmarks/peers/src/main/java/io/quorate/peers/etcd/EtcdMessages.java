@@ -30,14 +30,14 @@ final class EtcdMessages {
     private EtcdMessages() {
     }
 
-    /** The call of that name, with one question and one answer. */
+    /** Returns the descriptor of the unary gRPC method {@code name}. */
     static MethodDescriptor<byte[], byte[]> call(final String name) {
         return MethodDescriptor.<byte[], byte[]>newBuilder()
                 .setType(MethodDescriptor.MethodType.UNARY).setFullMethodName(name)
                 .setRequestMarshaller(new Bytes()).setResponseMarshaller(new Bytes()).build();
     }
 
-    /** Puts a value under a key. */
+    /** Encodes a request that puts a value under a key. */
     static byte[] put(final byte[] key, final byte[] value) {
         try {
             final byte[] message = new byte[CodedOutputStream.computeByteArraySize(KEY, key)
@@ -51,7 +51,7 @@ final class EtcdMessages {
         }
     }
 
-    /** Asks for a key. */
+    /** Encodes a request that reads a key. */
     static byte[] range(final byte[] key) {
         try {
             final byte[] message = new byte[CodedOutputStream.computeByteArraySize(KEY, key)];
@@ -62,7 +62,7 @@ final class EtcdMessages {
         }
     }
 
-    /** How often the key has been put, by the answer to {@link #range}; 0 if it is not there. */
+    /** Returns how often the key was put, from a response to {@link #range}; 0 if it is absent. */
     static long version(final byte[] answer) {
         final byte[] kv = bytes(answer, RANGE_KVS);
         return kv.length == 0 ? 0 : number(kv, KV_VERSION);
@@ -78,7 +78,7 @@ final class EtcdMessages {
         return number(bytes(answer, HEADER), HEADER_MEMBER);
     }
 
-    /** A field that is a number; 0 if the message lacks it. */
+    /** Reads a numeric field of a message; 0 if the field is missing. */
     static long number(final byte[] message, final int field) {
         try {
             final CodedInputStream in = CodedInputStream.newInstance(message);
@@ -94,7 +94,7 @@ final class EtcdMessages {
         }
     }
 
-    /** A field of bytes; empty if the message lacks it. */
+    /** Reads a bytes field of a message; empty if the field is missing. */
     static byte[] bytes(final byte[] message, final int field) {
         try {
             final CodedInputStream in = CodedInputStream.newInstance(message);

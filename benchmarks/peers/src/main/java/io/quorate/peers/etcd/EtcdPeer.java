@@ -50,7 +50,7 @@ public final class EtcdPeer implements Peer {
         Deadline.await("a leader of etcd", () -> leader() >= 0);
     }
 
-    /** Whether the program is on the PATH. */
+    /** Returns whether etcd is on the PATH. */
     public static boolean isInstalled() {
         return EtcdProcess.program().isPresent();
     }
@@ -86,7 +86,7 @@ public final class EtcdPeer implements Peer {
         return leader;
     }
 
-    /** Where the leader takes clients. */
+    /** Returns the leader's client port. */
     int leadersPort() {
         return EtcdProcess.clientPort(ports, leader());
     }

@@ -27,7 +27,7 @@ final class EtcdProcess extends ChildProcess {
         return InstalledProgram.find(PROGRAM);
     }
 
-    /** How many TCP ports a cluster of so many members needs. */
+    /** Returns how many TCP ports a cluster of {@code members} members needs. */
     static int ports(final int members) {
         return members * PORTS;
     }

@@ -112,7 +112,7 @@ final class JRaftMember implements PeerNode {
         node.apply(task);
     }
 
-    /** Asks the node, which leads, to let another one lead. */
+    /** Asks this node, the leader, to transfer its leadership to {@code other}. */
     void transferTo(final JRaftMember other) {
         node.transferLeadershipTo(other.self);
     }
@@ -123,8 +123,8 @@ final class JRaftMember implements PeerNode {
     }
 
     /**
-     * Kills the node. A node that is asked to stop transfers leadership first; one that was killed
-     * could not, so it forgets the others before.
+     * Kills the node. Its replicators are stopped first, as an orderly shutdown would transfer the
+     * leadership, which a killed node could not do.
      */
     @Override
     public void kill() {

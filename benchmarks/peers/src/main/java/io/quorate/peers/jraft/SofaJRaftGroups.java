@@ -40,7 +40,7 @@ public final class SofaJRaftGroups extends GroupedPeer {
         }
     }
 
-    /** Creates the server of a node, with as many threads as that of a single group has. */
+    /** Starts a node's RPC server, with as many threads as the server of a single group has. */
     private static RpcServer serve(final PeerId node) {
         final NodeOptions usual = new NodeOptions();
         return RaftRpcServerFactory.createAndStartRaftRpcServer(node.getEndpoint(),

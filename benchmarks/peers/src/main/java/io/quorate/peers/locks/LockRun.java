@@ -38,7 +38,10 @@ final class LockRun {
         this.directory = directory;
     }
 
-    /** Times from the other owner's call of unlock to this one's next line, and the other way. */
+    /**
+     * Measures lock handovers between this JVM and another owner, in both directions: from one
+     * owner's call of unlock until the other's call of lock returns.
+     */
     List<Long> handoversNs(final int seconds, final Path jdk) throws Exception {
         final ChildProcess other = startOwner(jdk, seconds);
         try {
@@ -56,7 +59,7 @@ final class LockRun {
         }
     }
 
-    /** Counts only turns that directly follow one of the other owner. */
+    /** Returns the handover times of the turns that directly follow a turn of the other owner. */
     static List<Long> handoversNs(final List<Turn> own, final List<Turn> others) {
         final NavigableSet<Turn> all =
                 new TreeSet<>((one, other) -> Long.signum(one.lockedNs() - other.lockedNs()));
@@ -75,7 +78,7 @@ final class LockRun {
         return times;
     }
 
-    /** Times of single commits, each after the same pause as a handover. */
+    /** Measures single commits, each after the same pause that precedes a handover. */
     List<Long> commitsNs() throws Exception {
         final List<Long> times = new ArrayList<>();
         for (int i = 0; i < COMMITS; i++) {
@@ -87,7 +90,10 @@ final class LockRun {
         return times;
     }
 
-    /** The time from {@code kill -9} of an owner on that JDK to this one's next line. */
+    /**
+     * Measures the time from {@code kill -9} of a lock owner, which runs on {@code jdk}, until this
+     * JVM holds the lock.
+     */
     long takeoverNs(final Path jdk) throws Exception {
         final ChildProcess owner = startOwner(jdk, 0);
         try {

@@ -9,7 +9,7 @@ public interface LockService extends AutoCloseable {
     /** The same for idle clients: Quorate's default. */
     int IDLE_SESSION_SECONDS = 10;
 
-    /** What a client in any process needs to connect. */
+    /** Returns the address with which a client in any process can connect. */
     String address();
 
     List<ProcessHandle> members();

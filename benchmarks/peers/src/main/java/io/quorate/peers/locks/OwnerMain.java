@@ -22,7 +22,10 @@ public final class OwnerMain {
     private OwnerMain() {
     }
 
-    /** Arguments: the system, its address, and the seconds to take turns; 0 to hold the lock. */
+    /**
+     * Competes for the lock. The arguments are the system, its address, and the seconds to take
+     * turns; 0 seconds means to hold the lock.
+     */
     public static void main(final String[] arguments) throws Exception {
         final PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
         final int seconds = Integer.parseInt(arguments[2]);
@@ -39,7 +42,10 @@ public final class OwnerMain {
         }
     }
 
-    /** Takes turns: as fast as it can for half the time, to warm up, and then those it returns. */
+    /**
+     * Locks and unlocks at full speed for half of {@code seconds}, to warm up. Then takes timed
+     * turns at the lock for the other half, and returns those.
+     */
     static List<Turn> takeTurns(final LockClient client, final int seconds) throws Exception {
         final long halfNs = TimeUnit.SECONDS.toNanos(seconds) / 2;
         final long warmNs = System.nanoTime() + halfNs;

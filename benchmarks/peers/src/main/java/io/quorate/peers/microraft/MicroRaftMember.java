@@ -73,7 +73,7 @@ final class MicroRaftMember implements PeerNode, Transport, StateMachine, AutoCl
         return !isDead && name.equals(node.getTerm().getLeaderEndpoint());
     }
 
-    /** The newest term that it knows of. */
+    /** Returns the newest term that the node knows. */
     @Override
     public long term() {
         final RaftTerm term = node.getTerm();

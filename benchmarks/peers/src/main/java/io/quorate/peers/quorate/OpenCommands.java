@@ -24,7 +24,7 @@ final class OpenCommands {
         return count == window;
     }
 
-    /** Counts a command if the client has taken it; returns whether it has. */
+    /** Counts a command if the client accepted it; returns {@code isTaken}. */
     boolean offered(final boolean isTaken) {
         count += isTaken ? 1 : 0;
         return isTaken;

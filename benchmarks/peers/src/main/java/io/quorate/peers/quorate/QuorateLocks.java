@@ -29,7 +29,7 @@ public final class QuorateLocks implements LockService {
         cluster.awaitLeader();
     }
 
-    /** Connects by the clients' file. */
+    /** Connects a lock client with the client configuration in {@code file}. */
     public static LockClient connect(final String file) {
         final QuorateClient client = QuorateClient.connect(ClusterConfig.load(Path.of(file)));
         final Session session = Session.builder(client, "owner")
@@ -70,7 +70,7 @@ public final class QuorateLocks implements LockService {
         return cluster.members().stream().map(MemberProcess::handle).toList();
     }
 
-    /** One thread runs all clients, so that they leave the processors to the members. */
+    /** Connects idle clients. One thread runs them all, to leave the processors to the members. */
     @Override
     public AutoCloseable idleClients(final int count) {
         final List<QuorateClient> clients = new CopyOnWriteArrayList<>();

@@ -36,14 +36,14 @@ final class Refusals {
         }
     }
 
-    /** Offers what was refused, the oldest first, until one is not taken. */
+    /** Offers the refused commands again, oldest first, until {@code submit} rejects one. */
     void offer(final LongPredicate submit) {
         while (!toOffer.isEmpty() && submit.test(toOffer.peek())) {
             toOffer.remove();
         }
     }
 
-    /** Whether all that was refused has been offered again. */
+    /** Returns whether all refused commands have been offered again. */
     boolean areOffered() {
         return toOffer.isEmpty();
     }

@@ -35,7 +35,7 @@ final class EnsembleMember implements PeerNode {
         this.ports = ports;
     }
 
-    /** How many TCP ports an ensemble of so many servers needs. */
+    /** Returns how many TCP ports an ensemble of {@code servers} servers needs. */
     static int ports(final int servers) {
         return servers * PORTS;
     }
