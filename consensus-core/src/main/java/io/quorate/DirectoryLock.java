@@ -77,7 +77,7 @@ public final class DirectoryLock implements AutoCloseable {
             throw inUse(path);
         } catch (final IOException e) {
             CloseHelper.quietClose(channel);
-            throw FileErrors.naming(path.resolve(FILE), e);
+            throw FileErrorMessages.naming(path.resolve(FILE), e);
         }
         if (taken == null) {
             CloseHelper.quietClose(channel);

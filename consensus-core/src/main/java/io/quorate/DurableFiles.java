@@ -46,7 +46,7 @@ public final class DurableFiles {
         try (FileChannel channel = FileChannel.open(file, option)) {
             channel.force(true);
         } catch (final IOException e) {
-            throw FileErrors.naming(file, e);
+            throw FileErrorMessages.naming(file, e);
         }
     }
 }

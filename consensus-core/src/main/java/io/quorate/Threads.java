@@ -1,9 +1,9 @@
 package io.quorate;
 
-/** @deprecated use {@link ThreadEnd} */
+/** @deprecated use {@link ThreadJoiner} */
 @Deprecated
 @Internal
-public final class Threads extends ThreadEnd {
+public final class Threads extends ThreadJoiner {
     private Threads() {
     }
 }

@@ -49,7 +49,7 @@ public final class Uninterrupted {
         final Thread thread = new Thread(() -> result.set(work.get()), name);
         thread.setUncaughtExceptionHandler((ended, thrown) -> failure.set(thrown));
         thread.start();
-        ThreadEnd.awaitEnd(thread);
+        ThreadJoiner.awaitEnd(thread);
         if (failure.get() != null) {
             LangUtil.rethrowUnchecked(failure.get());
         }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.linux.SystemCallFilter;
+import io.quorate.linux.SeccompCallCheck;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ class CompilerThreadsTest {
     @Test
     @EnabledForJreRange(min = JRE.JAVA_22)
     void theyYieldAndOtherThreadsDoNot() throws IOException {
-        assumeTrue(SystemCallFilter.allows("setpriority"), "a seccomp filter is set");
+        assumeTrue(SeccompCallCheck.allows("setpriority"), "a seccomp filter is set");
         assertTrue(CompilerThreads.yieldToOthers() > 0);
 
         final Path self = Path.of("/proc/thread-self/stat");

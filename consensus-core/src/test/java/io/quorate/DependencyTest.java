@@ -89,7 +89,7 @@ class DependencyTest {
     void keysKnowNeitherPortsNorNodeNorAdapter() {
         hold(noClasses().that().resideInAnyPackage(packages("security"))
                 .should().dependOnClassesThat(ourOwnBut("security")
-                        .and(not(belongToAnyOf(FileErrors.class, ThreadEnd.class)))));
+                        .and(not(belongToAnyOf(FileErrorMessages.class, ThreadJoiner.class)))));
     }
 
     @Test

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.load.Params;
+import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.ParameterCustomizer;
 import io.quorate.benchmarks.rig.RigConfig;
@@ -40,7 +40,7 @@ public abstract class ClusterParams {
 
     /** Launches the cluster that JMH's parameters describe. */
     static ClusterRig launch(final BenchmarkParams params) {
-        final Map<String, String> all = Params.of(params);
+        final Map<String, String> all = JmhParamsConverter.of(params);
         return ClusterRig.launch(RigConfig.of(all), ParameterCustomizer.of(all));
     }
 }

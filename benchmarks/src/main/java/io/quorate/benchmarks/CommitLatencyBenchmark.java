@@ -1,7 +1,7 @@
 package io.quorate.benchmarks;
 
+import io.quorate.benchmarks.load.IterationLatencyRecorder;
 import io.quorate.benchmarks.load.LatencyLoop;
-import io.quorate.benchmarks.load.LoopRecorder;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.LeaderTarget;
 import java.util.concurrent.TimeUnit;
@@ -51,14 +51,14 @@ public class CommitLatencyBenchmark extends LoadParams {
     private ClusterRig rig;
     private LeaderTarget target;
     private LatencyLoop client;
-    private LoopRecorder recorder;
+    private IterationLatencyRecorder recorder;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
         rig = launch(params);
         target = new LeaderTarget(rig, OUTSTANDING);
         client = new LatencyLoop(target, rate, OUTSTANDING, payload);
-        recorder = new LoopRecorder("open", params);
+        recorder = new IterationLatencyRecorder("open", params);
     }
 
     @Setup(Level.Iteration)

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.load.Params;
+import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.benchmarks.load.RecordedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.CommandTarget;
@@ -82,7 +82,7 @@ public class CommitThroughputBenchmark extends LoadParams {
 
     /** Returns the parameters from which the cluster is configured. */
     Map<String, String> settings(final BenchmarkParams params) {
-        return Params.of(params);
+        return JmhParamsConverter.of(params);
     }
 
     @Setup(Level.Iteration)

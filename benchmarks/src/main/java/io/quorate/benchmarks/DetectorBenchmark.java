@@ -2,7 +2,7 @@ package io.quorate.benchmarks;
 
 import io.quorate.benchmarks.detect.ComparedDetector;
 import io.quorate.benchmarks.detect.DisturbanceKind;
-import io.quorate.benchmarks.detect.LiveLeaderWatch;
+import io.quorate.benchmarks.detect.FalseSuspicionSimulation;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -45,16 +45,16 @@ public class DetectorBenchmark {
     @Param({"42"})
     public int seed;
 
-    private LiveLeaderWatch hour;
+    private FalseSuspicionSimulation hour;
 
     @Setup(Level.Trial)
     public void begin() {
-        hour = new LiveLeaderWatch(ComparedDetector.ofLabel(contender),
+        hour = new FalseSuspicionSimulation(ComparedDetector.ofLabel(contender),
                 DisturbanceKind.ofLabel(weather), seed);
     }
 
     @Benchmark
-    @OperationsPerInvocation(LiveLeaderWatch.HEARTBEATS)
+    @OperationsPerInvocation(FalseSuspicionSimulation.HEARTBEATS)
     public void watch(final Blackhole blackhole) {
         blackhole.consume(hour.goOn());
     }

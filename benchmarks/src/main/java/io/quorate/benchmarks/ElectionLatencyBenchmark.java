@@ -1,6 +1,6 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.load.Params;
+import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.trial.ElectionTrial.Cause;
 import io.quorate.benchmarks.trial.ElectionTrial;
@@ -76,7 +76,8 @@ public class ElectionLatencyBenchmark extends DetectionParams {
         rig = launch(params);
         final ElectionTrial election = new ElectionTrial(rig, why, seed);
         path.warm(rig, election);
-        trials = new TrialRunner(election, params.getBenchmark(), Params.of(params), seed);
+        trials = new TrialRunner(election, params.getBenchmark(), JmhParamsConverter.of(params),
+                seed);
     }
 
     @Setup(Level.Invocation)

@@ -1,10 +1,10 @@
 package io.quorate.benchmarks;
 
 import io.quorate.benchmarks.cluster.Fault;
-import io.quorate.benchmarks.load.Params;
+import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.InjectedFaults;
 import io.quorate.benchmarks.rig.RigConfig;
+import io.quorate.benchmarks.rig.RigFaultInjector;
 import io.quorate.benchmarks.trial.FailoverTrial;
 import io.quorate.benchmarks.trial.TrialRunner;
 import io.quorate.benchmarks.trial.WarmupMode;
@@ -82,11 +82,12 @@ public class FailoverTimeBenchmark extends DetectionParams {
         FailoverTrial.requireMajorityWithoutOne(nodes);
         final WarmupMode path = WarmupMode.ofLabel(warm);
         final Fault struck = FailoverTrial.faultOf(fault);
-        final RigConfig config = RigConfig.of(Params.of(params));
-        rig = ClusterRig.launch(config, InjectedFaults.of(config, struck));
+        final RigConfig config = RigConfig.of(JmhParamsConverter.of(params));
+        rig = ClusterRig.launch(config, RigFaultInjector.of(config, struck));
         final FailoverTrial failover = new FailoverTrial(rig, struck, rate, seed);
         path.warm(rig, failover);
-        trials = new TrialRunner(failover, params.getBenchmark(), Params.of(params), seed);
+        trials = new TrialRunner(failover, params.getBenchmark(), JmhParamsConverter.of(params),
+                seed);
     }
 
     @Setup(Level.Invocation)

@@ -2,7 +2,7 @@ package io.quorate.benchmarks;
 
 import io.quorate.benchmarks.floor.FloorRig;
 import io.quorate.benchmarks.load.RecordedLoop;
-import io.quorate.benchmarks.process.DataDirectory;
+import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.benchmarks.rig.DriverThreading;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -67,7 +67,7 @@ public class FloorBenchmark {
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
         rig = new FloorRig(transport, payload, legs, DriverThreading.ofLabel(driver),
-                DataDirectory.parent(dir));
+                TempDataDirectory.parent(dir));
         client = new RecordedLoop("floor", params, rig, window, payload);
     }
 

@@ -1,10 +1,10 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.load.Params;
+import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.RigConfig;
-import io.quorate.benchmarks.trial.ReplacementTrial;
 import io.quorate.benchmarks.trial.TrialRunner;
+import io.quorate.benchmarks.trial.VoterReplacementTrial;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -66,9 +66,10 @@ public class MembershipChangeBenchmark extends ClusterParams {
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        rig = ClusterRig.launchWithSpares(RigConfig.of(Params.of(params)), nodes);
-        final ReplacementTrial replacement = new ReplacementTrial(rig, rate, seed);
-        trials = new TrialRunner(replacement, params.getBenchmark(), Params.of(params), seed);
+        rig = ClusterRig.launchWithSpares(RigConfig.of(JmhParamsConverter.of(params)), nodes);
+        final VoterReplacementTrial replacement = new VoterReplacementTrial(rig, rate, seed);
+        trials = new TrialRunner(replacement, params.getBenchmark(), JmhParamsConverter.of(params),
+                seed);
     }
 
     @Setup(Level.Invocation)

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks;
 
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.Producers;
+import io.quorate.benchmarks.rig.ProducerThreads;
 import io.quorate.benchmarks.rig.SafetyViolation;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -45,13 +45,13 @@ public class ProducersBenchmark extends LoadParams {
     public int window;
 
     private ClusterRig rig;
-    private Producers clients;
+    private ProducerThreads clients;
     private long goal;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
         rig = launch(params);
-        clients = new Producers(rig, producers, window);
+        clients = new ProducerThreads(rig, producers, window);
     }
 
     /** Starts an iteration; commands completed since the previous one do not count. */

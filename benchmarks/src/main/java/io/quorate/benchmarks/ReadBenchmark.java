@@ -1,6 +1,6 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.load.Params;
+import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.benchmarks.load.RecordedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.ReadTarget;
@@ -66,7 +66,7 @@ public class ReadBenchmark extends LoadParams {
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
         final ReadTarget.At at = ReadTarget.At.valueOf(member.toUpperCase(Locale.ROOT));
-        final Map<String, String> words = new TreeMap<>(Params.of(params));
+        final Map<String, String> words = new TreeMap<>(JmhParamsConverter.of(params));
         words.put("observers", at == ReadTarget.At.OBSERVER ? "1" : "0");
         rig = ClusterRig.launch(RigConfig.of(words), new WithLease());
         target = new ReadTarget(rig, ReadLevel.valueOf(level.toUpperCase(Locale.ROOT)), at, window);

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.load.HandOff;
 import io.quorate.benchmarks.load.RecordedLoop;
+import io.quorate.benchmarks.load.RingBufferOnlyTarget;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -45,7 +45,8 @@ public class ReadHandOffBenchmark {
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        client = new RecordedLoop("handOff", params, new HandOff(window, payload), window, payload);
+        client = new RecordedLoop("handOff", params, new RingBufferOnlyTarget(window, payload),
+                window, payload);
     }
 
     @Setup(Level.Iteration)

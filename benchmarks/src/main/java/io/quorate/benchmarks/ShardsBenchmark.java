@@ -1,6 +1,6 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.process.DataDirectory;
+import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.benchmarks.rig.SafetyViolation;
 import io.quorate.kv.KeyValue;
 import io.quorate.kv.KeyValueMachine;
@@ -60,7 +60,7 @@ public class ShardsBenchmark {
     private final List<byte[]> commands = new ArrayList<>();
     private final List<AutoCloseable> members = new ArrayList<>();
     private final Consumer<Reply> onReply = this::onReply;
-    private DataDirectory directory;
+    private TempDataDirectory directory;
     private ShardedClient client;
     private Semaphore room;
     private volatile Reply failure;
@@ -72,7 +72,7 @@ public class ShardsBenchmark {
             keys.add(key.getBytes(StandardCharsets.UTF_8));
             commands.add(KeyValue.put(key, "12345678"));
         }
-        directory = DataDirectory.in(DataDirectory.parent(""), "shards");
+        directory = TempDataDirectory.in(TempDataDirectory.parent(""), "shards");
         room = new Semaphore(window);
         final List<Peer> peers = FreePorts.members(MEMBERS);
         for (int member = 1; member <= MEMBERS; member++) {

@@ -3,7 +3,7 @@ package io.quorate.benchmarks;
 import io.quorate.benchmarks.deployed.ProcessorTime;
 import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
-import io.quorate.benchmarks.process.ProcessPlan;
+import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.ClusterHealth;
@@ -71,7 +71,8 @@ public class ShardsFailoverBenchmark {
 
     @Setup(Level.Trial)
     public void start() {
-        cluster = new ProcessCluster(ProcessPlan.ofExamples(MEMBERS).set("priority.hold", "1s")
+        cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(MEMBERS)
+                .set("priority.hold", "1s")
                 .set("shards", Integer.toString(shards)));
         client = ShardedClient.connect(NodeConfig.loadCluster(cluster.remote().file()));
     }

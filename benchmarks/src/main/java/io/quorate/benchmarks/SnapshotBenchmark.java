@@ -1,6 +1,6 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.load.Params;
+import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.benchmarks.load.RecordedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.LeaderTarget;
@@ -63,7 +63,8 @@ public class SnapshotBenchmark extends LoadParams {
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        rig = ClusterRig.launch(RigConfig.of(Params.of(params)), (long) megabytes << 20);
+        rig = ClusterRig.launch(RigConfig.of(JmhParamsConverter.of(params)),
+                (long) megabytes << 20);
         target = new LeaderTarget(rig, window);
         isInstall = params.getBenchmark().endsWith(".installed");
         client = new RecordedLoop(isInstall ? "snapshot-installed"

@@ -1,6 +1,6 @@
 package io.quorate.backup;
 
-import io.quorate.FileErrors;
+import io.quorate.FileErrorMessages;
 import io.quorate.Uninterrupted;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.NodeConfig;
@@ -114,7 +114,7 @@ public final class Backup {
     public BackupInfo restore(final List<NodeConfig> members, final String name) {
         return run("restored", () -> {
             try (BackupReader reader = new BackupReader(file)) {
-                new Restore(reader, List.copyOf(members), name, progress).run();
+                new BackupRestorer(reader, List.copyOf(members), name, progress).run();
                 return reader.index().info();
             }
         });
@@ -131,7 +131,7 @@ public final class Backup {
                 return work.run();
             } catch (final IOException e) {
                 throw new BackupException("the back-up " + file + " was not " + participle + " ("
-                        + FileErrors.describe(e) + "); check the path, the disk and the"
+                        + FileErrorMessages.describe(e) + "); check the path, the disk and the"
                         + " permissions", e);
             } catch (final StorageException e) {
                 throw new BackupException(e.getMessage(), e);

@@ -2,8 +2,8 @@ package io.quorate.backup;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.quorate.wire.BackupSnapshotOffer;
 import io.quorate.wire.Crc32c;
-import io.quorate.wire.SnapshotOffer;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -19,12 +19,12 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <pre>
  *  | "QUORBACK" | format | snapshot 0 | snapshot 1 ... | index | length of index | its crc32c |
  *        8          4                                                  4               4
- *  index: | time in ms, 8 | shards, 4 | for each: length, 4, and a {@link SnapshotOffer} |
+ *  index: | time in ms, 8 | shards, 4 | for each: length, 4, and a {@link BackupSnapshotOffer} |
  * </pre>
  * Numbers are little-endian. The snapshots have checksums of their own, whose digests are in the
  * index. The index is written last, so a file that was cut short has none.
  */
-record BackupIndex(Instant time, List<SnapshotOffer> shards) {
+record BackupIndex(Instant time, List<BackupSnapshotOffer> shards) {
     /** Where the first snapshot begins. */
     static final int HEAD_LENGTH = 12;
 
@@ -44,7 +44,8 @@ record BackupIndex(Instant time, List<SnapshotOffer> shards) {
      * shard count.
      */
     long positionOf(final int shard) {
-        return HEAD_LENGTH + shards.stream().limit(shard).mapToLong(SnapshotOffer::length).sum();
+        return HEAD_LENGTH + shards.stream().limit(shard).mapToLong(BackupSnapshotOffer::length)
+                .sum();
     }
 
     /** Names a progress step: {@code verb}, prefixed by the shard if there are several. */
@@ -59,7 +60,7 @@ record BackupIndex(Instant time, List<SnapshotOffer> shards) {
     void write(final FileChannel file) throws IOException {
         final ByteBuffer index = allocate(INDEX_LENGTH_MAX + TAIL_LENGTH)
                 .putLong(time.toEpochMilli()).putInt(shards.size());
-        for (final SnapshotOffer shard : shards) {
+        for (final BackupSnapshotOffer shard : shards) {
             final byte[] encoded = shard.encode();
             index.putInt(encoded.length).put(encoded);
         }
@@ -110,11 +111,11 @@ record BackupIndex(Instant time, List<SnapshotOffer> shards) {
 
     private static BackupIndex decode(final ByteBuffer bytes) {
         final Instant time = Instant.ofEpochMilli(bytes.getLong());
-        final List<SnapshotOffer> shards = new ArrayList<>();
+        final List<BackupSnapshotOffer> shards = new ArrayList<>();
         for (int left = bytes.getInt(); left > 0; left--) {
             final byte[] encoded = new byte[bytes.getInt()];
             bytes.get(encoded);
-            shards.add(SnapshotOffer.decode(encoded));
+            shards.add(BackupSnapshotOffer.decode(encoded));
         }
         return new BackupIndex(time, shards);
     }

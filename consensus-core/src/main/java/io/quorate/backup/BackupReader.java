@@ -2,9 +2,9 @@ package io.quorate.backup;
 
 import static java.nio.file.StandardOpenOption.READ;
 
+import io.quorate.wire.BackupSnapshotOffer;
 import io.quorate.wire.SnapshotBlock;
 import io.quorate.wire.SnapshotCheck;
-import io.quorate.wire.SnapshotOffer;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ final class BackupReader implements AutoCloseable {
 
     /** Reads a shard's snapshot; throws {@link BackupException} if it is damaged. */
     void read(final int shard, final BlockHandler handler) throws IOException {
-        final SnapshotOffer offer = index.shards().get(shard);
+        final BackupSnapshotOffer offer = index.shards().get(shard);
         final SnapshotCheck check =
                 new SnapshotCheck(offer.clusterId(), offer.lastIndex(), offer.lastTerm());
         final long start = index.positionOf(shard);

@@ -4,7 +4,7 @@ import static java.nio.file.StandardOpenOption.READ;
 
 import io.quorate.DurableFiles;
 import io.quorate.client.QuorateClient;
-import io.quorate.wire.SnapshotOffer;
+import io.quorate.wire.BackupSnapshotOffer;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -69,11 +69,12 @@ final class BackupWriter {
     private BackupIndex fetch(final List<QuorateClient> shards, final FileChannel file)
             throws IOException {
         final Instant time = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        final List<SnapshotOffer> offers = new ArrayList<>();
+        final List<BackupSnapshotOffer> offers = new ArrayList<>();
         long position = BackupIndex.HEAD_LENGTH;
         for (final QuorateClient client : shards) {
             final int shard = offers.size();
-            final SnapshotOffer offer = new SnapshotFetch(client, timeout, (step, done, total) ->
+            final BackupSnapshotOffer offer = new SnapshotFetch(client, timeout,
+                    (step, done, total) ->
                     progress.onProgress(BackupIndex.step(step, shard, shards.size()), done, total))
                     .into(file, position);
             offers.add(offer);

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.port.Durability;
+import io.quorate.raft.BackupRestoreBootstrap;
 import io.quorate.raft.RaftConfig;
-import io.quorate.raft.RestoredStart;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -75,12 +75,12 @@ final class RestorePlan {
     }
 
     /** Returns the initial state that all restored members of a shard share. */
-    RestoredStart startOf(final NodeConfig group, final int shard) {
+    BackupRestoreBootstrap startOf(final NodeConfig group, final int shard) {
         final RaftConfig raft = group.raft();
         final String all = name + "/" + index.time() + "/" + index.shards().get(shard).digest()
                 + "/" + group.clusterId() + "/" + HexFormat.of().formatHex(
                         raft.configuration().encode().byteArray());
-        return new RestoredStart(raft,
+        return new BackupRestoreBootstrap(raft,
                 UUID.nameUUIDFromBytes(all.getBytes(UTF_8)).getLeastSignificantBits() >>> 1);
     }
 }

@@ -6,11 +6,11 @@ import io.quorate.port.Durability;
 import io.quorate.port.SnapshotWriter;
 import io.quorate.port.Storage;
 import io.quorate.port.StorageFactory;
+import io.quorate.raft.BackupRestoreBootstrap;
 import io.quorate.raft.Configuration;
-import io.quorate.raft.RestoredStart;
+import io.quorate.wire.BackupSnapshotOffer;
 import io.quorate.wire.SnapshotBlock;
 import io.quorate.wire.SnapshotBuilder;
-import io.quorate.wire.SnapshotOffer;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.DirectBuffer;
@@ -20,15 +20,15 @@ final class ShardRestore {
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
     private final NodeConfig group;
-    private final SnapshotOffer offer;
-    private final RestoredStart start;
+    private final BackupSnapshotOffer offer;
+    private final BackupRestoreBootstrap start;
     private final Storage storage;
     private final SnapshotWriter writer;
     private final SnapshotBuilder builder = new SnapshotBuilder();
 
     /** Begins in storage that is new and open. */
-    ShardRestore(final NodeConfig group, final SnapshotOffer offer, final RestoredStart start,
-            final Storage storage) {
+    ShardRestore(final NodeConfig group, final BackupSnapshotOffer offer,
+            final BackupRestoreBootstrap start, final Storage storage) {
         this.group = group;
         this.offer = offer;
         this.start = start;
@@ -51,7 +51,7 @@ final class ShardRestore {
             case SnapshotBlock.BEGIN -> builder.begin(group.clusterId(), offer.lastIndex(),
                     offer.lastTerm(), offer.lastIndex());
             case SnapshotBlock.CONFIGURATION ->
-                putMembers(RestoredStart.isUpgraded(block, SnapshotBlock.HEADER_LENGTH));
+                putMembers(BackupRestoreBootstrap.isUpgraded(block, SnapshotBlock.HEADER_LENGTH));
             case SnapshotBlock.END -> builder.end();
             default -> builder.copyBlock(section, block, SnapshotBlock.HEADER_LENGTH,
                     SnapshotBlock.bodyLength(block, 0));

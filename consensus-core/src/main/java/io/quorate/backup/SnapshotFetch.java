@@ -5,8 +5,8 @@ import io.quorate.client.QuorateClient;
 import io.quorate.node.MemberStatus;
 import io.quorate.node.Reply;
 import io.quorate.node.UpgradeState;
+import io.quorate.wire.BackupSnapshotOffer;
 import io.quorate.wire.SnapshotCheck;
-import io.quorate.wire.SnapshotOffer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -44,7 +44,7 @@ final class SnapshotFetch {
     /**
      * Fetches a snapshot into {@code file} at position {@code start}, and returns its description.
      */
-    SnapshotOffer into(final FileChannel file, final long start) throws IOException {
+    BackupSnapshotOffer into(final FileChannel file, final long start) throws IOException {
         final MemberStatus status = join(client.status());
         if (status.upgrade() == UpgradeState.OLD_BUILD) {
             throw new BackupException("member " + status.id() + " runs an old build, which gives"
@@ -52,9 +52,9 @@ final class SnapshotFetch {
         }
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             number = ThreadLocalRandom.current().nextLong();
-            final SnapshotOffer offer = awaitOffer();
+            final BackupSnapshotOffer offer = awaitOffer();
             if (copy(offer, file, start)) {
-                join(ask(SnapshotOffer.CLOSE, 0).exceptionally(unheard -> null));
+                join(ask(BackupSnapshotOffer.CLOSE, 0).exceptionally(unheard -> null));
                 return offer;
             }
         }
@@ -62,12 +62,12 @@ final class SnapshotFetch {
                 + " leaders changed or other back-ups ran; try again when the cluster is calm");
     }
 
-    private SnapshotOffer awaitOffer() {
+    private BackupSnapshotOffer awaitOffer() {
         long seen = 0;
         long seenNs = System.nanoTime();
         for (Reply reply = open();; reply = open()) {
             if (reply.bytes().length > 0) {
-                return SnapshotOffer.decode(reply.bytes());
+                return BackupSnapshotOffer.decode(reply.bytes());
             }
             if (reply.index() != seen) {
                 seen = reply.index();
@@ -83,11 +83,11 @@ final class SnapshotFetch {
     }
 
     private Reply open() {
-        return join(ask(SnapshotOffer.OPEN, 0));
+        return join(ask(BackupSnapshotOffer.OPEN, 0));
     }
 
     /** Copies the offered snapshot into the file; false if the asked member does not hold it. */
-    private boolean copy(final SnapshotOffer offer, final FileChannel file, final long start)
+    private boolean copy(final BackupSnapshotOffer offer, final FileChannel file, final long start)
             throws IOException {
         final SnapshotCheck check =
                 new SnapshotCheck(offer.clusterId(), offer.lastIndex(), offer.lastTerm());
@@ -95,7 +95,7 @@ final class SnapshotFetch {
         long asked = 0;
         while (asked < offer.length() || !underWay.isEmpty()) {
             while (asked < offer.length() && underWay.size() < PIECES_UNDER_WAY) {
-                underWay.add(ask(SnapshotOffer.READ, asked));
+                underWay.add(ask(BackupSnapshotOffer.READ, asked));
                 asked += offer.pieceBytes();
             }
             final Reply reply = join(underWay.remove());
@@ -115,7 +115,7 @@ final class SnapshotFetch {
     }
 
     private CompletableFuture<Reply> ask(final int level, final long position) {
-        return client.backupRequest(level, SnapshotOffer.request(number, position));
+        return client.backupRequest(level, BackupSnapshotOffer.request(number, position));
     }
 
     private static <T> T join(final CompletableFuture<T> call) {

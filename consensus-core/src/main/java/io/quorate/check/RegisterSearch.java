@@ -38,7 +38,7 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
     private final List<RegisterEffect> open = new ArrayList<>(); // by place; null: a free place
     private final int[] places;                                  // by operation
     private final BitSet seen = new BitSet();                    // values
-    private RegisterSearchStates states = new RegisterSearchStates();
+    private PrunedSearchStateSet states = new PrunedSearchStateSet();
     private int returns;
     private long asked;
     private long maxSteps;
@@ -105,7 +105,7 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
         open.set(place, effect);
         places[operation] = place;
         if (effect.isRead()) {
-            final RegisterSearchStates after = new RegisterSearchStates();
+            final PrunedSearchStateSet after = new PrunedSearchStateSet();
             for (final RegisterSearchState state : states.all()) {
                 after.add(withReads(state));
             }
@@ -114,9 +114,9 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
     }
 
     /** Keeps only the states in which the operation that has just returned has taken effect. */
-    private RegisterSearchStates onReturn(final int place) {
-        final RegisterSearchStates after = new RegisterSearchStates();
-        final RegisterSearchStates visited = new RegisterSearchStates();
+    private PrunedSearchStateSet onReturn(final int place) {
+        final PrunedSearchStateSet after = new PrunedSearchStateSet();
+        final PrunedSearchStateSet visited = new PrunedSearchStateSet();
         final Deque<RegisterSearchState> left = new ArrayDeque<>(states.all());
         while (!left.isEmpty() && !isGivenUp) {
             final RegisterSearchState state = left.pop();
@@ -133,9 +133,9 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
     }
 
     /** Returns the states with all values on which no later return depends merged into one. */
-    private RegisterSearchStates forget(final RegisterSearchStates all) {
+    private PrunedSearchStateSet forget(final PrunedSearchStateSet all) {
         final int[] kinds = writes.rename(value -> history.valueAfter(returns, value));
-        final RegisterSearchStates after = new RegisterSearchStates();
+        final PrunedSearchStateSet after = new PrunedSearchStateSet();
         for (final RegisterSearchState state : all.all()) {
             final int value = named(state.value());
             after.add(kinds == null ? state.at(value) : state.rename(kinds).at(value));

@@ -234,7 +234,7 @@ public final class ClientBuilder {
                 0, peers, options, TransportFactory.Settings.BODY_MAX, keyring);
         final Liveness processes = links(wire);
         try {
-            final ClientTransport opened = KeyedClientTransport.open(factory, wire);
+            final ClientTransport opened = SecureClientTransport.open(factory, wire);
             final Channel channel = new NetworkChannel(opened, processes, clusterId,
                     new KnownMembers(peers, isLearning && opened.canChangeMembers()),
                     settings.responseNs(), SystemNanoClock.INSTANCE);

@@ -33,9 +33,9 @@ final class ClusterConnection {
     private final CommandSender commands;
     private final RetryDelay retryDelay;
     private final Channel.ReplyHandler onReply = this::onReply;
-    private final TargetChooser members;
+    private final TargetMemberChooser members;
     private final ClientSession session = new ClientSession();
-    private final ReplyTimes replies;
+    private final ReplyTimeoutTracker replies;
     private long nowNs;
     private long targetRound = 1;        // the round in which the target was chosen
 
@@ -46,12 +46,13 @@ final class ClusterConnection {
         this.settings = settings;
         this.nowNs = nowNs;
         retryDelay = new RetryDelay(settings.pauseNs(), nowNs);
-        members = new TargetChooser(channel, settings, nowNs);
+        members = new TargetMemberChooser(channel, settings, nowNs);
         request = requestOf(settings);
         window = new CommandWindow(settings.window());
         commands = new CommandSender(requestOf(settings), channel, window, effort);
         sessionless = new SessionlessCalls(request, channel, settings.retriesOverload());
-        replies = new ReplyTimes(settings.responseNs(), session, window, sessionless, nowNs);
+        replies = new ReplyTimeoutTracker(settings.responseNs(), session, window, sessionless,
+                nowNs);
     }
 
     private static ClientRequest requestOf(final ClientSettings settings) {

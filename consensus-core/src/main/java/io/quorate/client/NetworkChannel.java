@@ -32,7 +32,7 @@ final class NetworkChannel implements Channel {
     private final IntHashSet lost = new IntHashSet();    // members whose process has ended
     private final long clusterId;
     private final KnownMembers members;
-    private final StandbyConnections standby;
+    private final MemberListPoller standby;
     private final ClientReplies replies = new ClientReplies();
     private final ClientReply reply = new ClientReply();
     private final Transport.FrameHandler onFrame = this::onFrame;
@@ -53,7 +53,7 @@ final class NetworkChannel implements Channel {
         this.links = links;
         this.clusterId = clusterId;
         this.members = members;
-        standby = new StandbyConnections(transport, clusterId, members, responseNs, clock);
+        standby = new MemberListPoller(transport, clusterId, members, responseNs, clock);
         onLost = lost::add;
         links.wakeBy(transport::wake);
     }
@@ -175,7 +175,7 @@ final class NetworkChannel implements Channel {
     }
 
     private void onReply() {
-        if (StandbyConnections.isReply(reply)) {
+        if (MemberListPoller.isReply(reply)) {
             members.onMembers(replies.from(), reply);
             return;
         }

@@ -13,7 +13,7 @@
  * at 32 bytes a command takes 40 bytes each way. An answer names the leader, and the client
  * switches to it.
  *
- * <p>A client asks each member for the members every 2 s ({@code StandbyConnections}). So it learns
+ * <p>A client asks each member for the members every 2 s ({@code MemberListPoller}). So it learns
  * of new and moved ones, and its connections stay open: opening an Aeron connection takes about 13
  * ms, which would delay the first command after a failover. Clients that live for less than 100 ms
  * connect only to the members that they need.

@@ -22,7 +22,7 @@ public final class KeyValueMachine implements StateMachine {
     private static final int ENTRY_MIN = 64;
     private static final int ENTRY_MAX = 64 << 10;
 
-    private final KeyValueTable table;
+    private final OffHeapHashTable table;
 
     /** A store of up to 65,536 entries of 256 bytes. */
     public KeyValueMachine() {
@@ -44,7 +44,7 @@ public final class KeyValueMachine implements StateMachine {
             throw new IllegalArgumentException("a store holds 1 to 2^24 entries of a power of two"
                     + " from 64 to 65536 bytes, not " + maxEntries + " of " + entryBytes);
         }
-        table = new KeyValueTable(maxEntries, entryBytes);
+        table = new OffHeapHashTable(maxEntries, entryBytes);
     }
 
     @Override

@@ -17,7 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class KeyValueSnapshot implements SnapshotView {
     static final int ENTRY_HEAD = 8;
 
-    private final KeyValueTable table;
+    private final OffHeapHashTable table;
     private final UnsafeBuffer[] pages;
     private final ExpandableDirectByteBuffer record = new ExpandableDirectByteBuffer(64 << 10);
     private int next;
@@ -30,7 +30,7 @@ final class KeyValueSnapshot implements SnapshotView {
         void onEntry(DirectBuffer record, int key, int keyLength, int valueLength);
     }
 
-    KeyValueSnapshot(final KeyValueTable table) {
+    KeyValueSnapshot(final OffHeapHashTable table) {
         this.table = table;
         pages = table.freeze();
     }
@@ -64,12 +64,12 @@ final class KeyValueSnapshot implements SnapshotView {
     private int copy(final UnsafeBuffer page) {
         int length = 0;
         for (int at = 0; at < page.capacity(); at += table.slotBytes()) {
-            final int content = KeyValueTable.contentLength(page, at);
+            final int content = OffHeapHashTable.contentLength(page, at);
             if (content > 0) {
-                final int keyLength = KeyValueTable.keyLength(page, at);
+                final int keyLength = OffHeapHashTable.keyLength(page, at);
                 record.putInt(length, keyLength, LITTLE_ENDIAN);
                 record.putInt(length + 4, content - keyLength, LITTLE_ENDIAN);
-                record.putBytes(length + ENTRY_HEAD, page, at + KeyValueTable.HEAD, content);
+                record.putBytes(length + ENTRY_HEAD, page, at + OffHeapHashTable.HEAD, content);
                 length += ENTRY_HEAD + content;
             }
         }

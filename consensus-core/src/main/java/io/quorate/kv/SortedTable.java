@@ -19,7 +19,7 @@ final class SortedTable {
     private final NavigableSet<StoredKey> inOrder = new TreeSet<>();
     private final ValueBlocks values = new ValueBlocks();
     private final StoredKey sought = new StoredKey();
-    private SortedTableView view;                        // null unless a snapshot is being taken
+    private SortedTableSnapshot view;                       // null unless a snapshot is being taken
     private long epoch;
     private long usedBytes;
 
@@ -92,7 +92,7 @@ final class SortedTable {
         if (view != null) {
             throw new IllegalStateException("a view of this store is open already; close it first");
         }
-        view = new SortedTableView(inOrder, values, epoch++, () -> view = null);
+        view = new SortedTableSnapshot(inOrder, values, epoch++, () -> view = null);
         return view;
     }
 

@@ -12,7 +12,7 @@ import java.util.Optional;
  * JDK 17.
  *
  * <p>A pointer or an {@code int} is passed as a {@code long}, which is the same on 64-bit hosts.
- * System calls that the JVM itself never makes are left out where a {@link SystemCallFilter} might
+ * System calls that the JVM itself never makes are left out where a {@link SeccompCallCheck} might
  * kill the process for them; their methods then return -1, as after any other failure.
  */
 public final class LinuxCalls {
@@ -33,8 +33,8 @@ public final class LinuxCalls {
     private final MethodHandle setpriority;
     private final MethodHandle setsockopt;
     private final MethodHandle syscall;
-    private final boolean mayCloseRange = SystemCallFilter.allows("close_range");
-    private final boolean maySetPriority = SystemCallFilter.allows("setpriority");
+    private final boolean mayCloseRange = SeccompCallCheck.allows("close_range");
+    private final boolean maySetPriority = SeccompCallCheck.allows("setpriority");
 
     /**
      * Finds the functions.

@@ -1,6 +1,6 @@
 package io.quorate.liveness;
 
-import io.quorate.security.LinkNumbers;
+import io.quorate.security.LivenessLinkTokens;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
@@ -12,7 +12,7 @@ import java.nio.ByteOrder;
  *  | magic, version |   cluster id   | member | incarnation|
  *  +----------------+----------------+--------+------------+
  * </pre>
- * Version 2 is for ends with keys: one of the {@link LinkNumbers} replaces the cluster id.
+ * Version 2 is for ends with keys: one of the {@link LivenessLinkTokens} replaces the cluster id.
  */
 record Handshake(long clusterId, int member, int incarnation) {
     static final int LENGTH = 24;
@@ -21,7 +21,7 @@ record Handshake(long clusterId, int member, int incarnation) {
     private static final long MAGIC_WITH_NUMBER = MAGIC + 1;
 
     ByteBuffer encode() {
-        return encode(LinkNumbers.NONE, buffer());
+        return encode(LivenessLinkTokens.NONE, buffer());
     }
 
     /**
@@ -29,7 +29,7 @@ record Handshake(long clusterId, int member, int incarnation) {
      * nothing.
      */
     ByteBuffer encode(final long number, final ByteBuffer buffer) {
-        final boolean hasNumber = number != LinkNumbers.NONE;
+        final boolean hasNumber = number != LivenessLinkTokens.NONE;
         return buffer.clear().putLong(hasNumber ? MAGIC_WITH_NUMBER : MAGIC)
                 .putLong(hasNumber ? number : clusterId).putInt(member).putInt(incarnation).flip();
     }
@@ -47,10 +47,10 @@ record Handshake(long clusterId, int member, int incarnation) {
         return buffer.getLong(offset) == MAGIC && buffer.getLong(offset + 8) == clusterId;
     }
 
-    /** The number that the message at that offset shows, or {@link LinkNumbers#NONE}. */
+    /** The number that the message at that offset shows, or {@link LivenessLinkTokens#NONE}. */
     static long numberAt(final ByteBuffer buffer, final int offset) {
         return buffer.getLong(offset) == MAGIC_WITH_NUMBER ? buffer.getLong(offset + 8)
-                : LinkNumbers.NONE;
+                : LivenessLinkTokens.NONE;
     }
 
     /** The sender of the message at that offset: a member id or {@link #CLIENT}. */
@@ -60,7 +60,7 @@ record Handshake(long clusterId, int member, int incarnation) {
 
     /** Decodes a full buffer of version 1; null if it is no such message. */
     static Handshake decode(final ByteBuffer full) {
-        return decode(full, full.getLong(8), LinkNumbers.NONE);
+        return decode(full, full.getLong(8), LivenessLinkTokens.NONE);
     }
 
     /**
@@ -68,7 +68,7 @@ record Handshake(long clusterId, int member, int incarnation) {
      * number is expected, {@code clusterId}.
      */
     static Handshake decode(final ByteBuffer full, final long clusterId, final long number) {
-        final boolean isExpected = number == LinkNumbers.NONE ? isOf(clusterId, full, 0)
+        final boolean isExpected = number == LivenessLinkTokens.NONE ? isOf(clusterId, full, 0)
                 : numberAt(full, 0) == number;
         return isExpected ? new Handshake(clusterId, memberAt(full, 0), full.getInt(20)) : null;
     }

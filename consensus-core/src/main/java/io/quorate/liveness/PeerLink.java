@@ -2,7 +2,7 @@ package io.quorate.liveness;
 
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.security.Keyring;
-import io.quorate.security.LinkNumbers;
+import io.quorate.security.LivenessLinkTokens;
 import io.quorate.security.SecurityMode;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -62,7 +62,7 @@ final class PeerLink {
     private final Keyring keyring;
     private final Selector selector;
     private final Callbacks callbacks;
-    private final PeerAddress address;
+    private final PeerAddressResolver address;
     private final ByteBuffer received = Handshake.buffer();
     private volatile State state = State.DOWN;      // only the liveness thread writes it
     private SocketChannel channel;
@@ -80,7 +80,7 @@ final class PeerLink {
         this.keyring = keyring;
         this.selector = selector;
         this.callbacks = callbacks;
-        address = new PeerAddress(peer.address(), callbacks.resolver);
+        address = new PeerAddressResolver(peer.address(), callbacks.resolver);
         address.refresh(nowNs);
         dueNs = nowNs;
     }
@@ -156,15 +156,15 @@ final class PeerLink {
         }
     }
 
-    private LinkNumbers.Pair numbers() {
+    private LivenessLinkTokens.Pair numbers() {
         return keyring.isOn()
                 ? keyring.linkNumbers().of(self.clusterId(), self.member(), peer.id()) : null;
     }
 
     private ByteBuffer greeting() {
-        final LinkNumbers.Pair numbers = numbers();
-        expected = numbers == null ? LinkNumbers.NONE : numbers.ofMember();
-        return self.encode(numbers == null ? LinkNumbers.NONE : numbers.ofWatcher(),
+        final LivenessLinkTokens.Pair numbers = numbers();
+        expected = numbers == null ? LivenessLinkTokens.NONE : numbers.ofMember();
+        return self.encode(numbers == null ? LivenessLinkTokens.NONE : numbers.ofWatcher(),
                 Handshake.buffer());
     }
 

@@ -1,7 +1,7 @@
 package io.quorate.liveness;
 
 import io.quorate.Internal;
-import io.quorate.ThreadEnd;
+import io.quorate.ThreadJoiner;
 import io.quorate.port.Liveness;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
@@ -95,14 +95,15 @@ public final class TcpLiveness implements Liveness {
             final Selector selector = Selector.open();
             final ServerSocketChannel listener = ServerSocketChannel.open();
             try {
-                listener.bind(PeerAddress.resolve(address));
+                listener.bind(PeerAddressResolver.resolve(address));
                 listener.configureBlocking(false);
             } catch (final IOException | RuntimeException e) {
                 listener.close();
                 selector.close();
                 throw e;
             }
-            return started(self, keyring, selector, listener, isUnshared, PeerAddress::resolve);
+            return started(self, keyring, selector, listener, isUnshared,
+                    PeerAddressResolver::resolve);
         } catch (final IOException | RuntimeException e) {
             throw new TransportException("member " + self.member() + " cannot listen for liveness"
                     + " links at TCP " + address + ": " + e.getMessage()
@@ -116,7 +117,7 @@ public final class TcpLiveness implements Liveness {
      * @throws TransportException if the process may open nothing more
      */
     public static TcpLiveness watch(final long clusterId) {
-        return watch(clusterId, Keyring.OFF, PeerAddress::resolve);
+        return watch(clusterId, Keyring.OFF, PeerAddressResolver::resolve);
     }
 
     static TcpLiveness watch(final long clusterId, final Keyring keyring,
@@ -343,6 +344,6 @@ public final class TcpLiveness implements Liveness {
     @Override
     public void close() {
         end();
-        ThreadEnd.awaitEnd(thread);
+        ThreadJoiner.awaitEnd(thread);
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.liveness;
 
-import io.quorate.LoopbackNames;
+import io.quorate.OwnHostAddressResolver;
 import io.quorate.port.Liveness;
 import io.quorate.port.LivenessFactory;
 import io.quorate.port.TransportException;
@@ -40,10 +40,10 @@ public final class TcpLivenessFactory implements LivenessFactory {
      * loopback here but not on other hosts.
      */
     private static String listenAddress(final String address, final Settings settings) {
-        final String host = LoopbackNames.hostOf(address);
+        final String host = OwnHostAddressResolver.hostOf(address);
         try {
             final InetAddress found = InetAddress.getByName(host);
-            return found.equals(LoopbackNames.forMembers(host, found, settings.members(),
+            return found.equals(OwnHostAddressResolver.forMembers(host, found, settings.members(),
                     InetAddress::getByName)) ? address
                             : "0.0.0.0" + address.substring(host.length());
         } catch (final UnknownHostException unknown) {
@@ -53,6 +53,7 @@ public final class TcpLivenessFactory implements LivenessFactory {
 
     @Override
     public Liveness watch(final Settings settings) {
-        return TcpLiveness.watch(settings.clusterId(), settings.keyring(), PeerAddress::resolve);
+        return TcpLiveness.watch(settings.clusterId(), settings.keyring(),
+                PeerAddressResolver::resolve);
     }
 }

@@ -15,8 +15,8 @@ import org.agrona.CloseHelper;
  */
 final class WatcherConnections {
     private final Selector selector;
-    private final WatcherPlaces places;
-    private final Watcher[] watchers = new Watcher[WatcherPlaces.PLACES];
+    private final WatcherConnectionSlots places;
+    private final Watcher[] watchers = new Watcher[WatcherConnectionSlots.PLACES];
     private final ByteBuffer answer = Handshake.buffer();
 
     /** One connection; it is attached to its key. */
@@ -25,7 +25,7 @@ final class WatcherConnections {
 
     WatcherConnections(final Handshake self, final Keyring keyring, final Selector selector) {
         this.selector = selector;
-        places = new WatcherPlaces(self, keyring, this::closeChannel);
+        places = new WatcherConnectionSlots(self, keyring, this::closeChannel);
     }
 
     void accept(final SocketChannel channel, final long nowNs) throws IOException {
@@ -33,7 +33,7 @@ final class WatcherConnections {
             return;
         }
         final int place = places.take(nowNs);
-        if (place == WatcherPlaces.NONE) {
+        if (place == WatcherConnectionSlots.NONE) {
             channel.close();
             return;
         }

@@ -1,10 +1,10 @@
 package io.quorate.liveness;
 
-import io.quorate.ThreadEnd;
+import io.quorate.ThreadJoiner;
 import io.quorate.linux.LinuxCalls;
-import io.quorate.linux.SystemCallFilter;
+import io.quorate.linux.SeccompCallCheck;
 import io.quorate.security.Keyring;
-import io.quorate.security.LinkNumbers;
+import io.quorate.security.LivenessLinkTokens;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
@@ -33,7 +33,7 @@ final class WatcherServer {
     private static final int CONTROL = 0;                // places in the list for poll
     private static final int LISTENER = 1;
     private static final int FIRST = 2;
-    private static final int PLACES = FIRST + WatcherPlaces.PLACES;
+    private static final int PLACES = FIRST + WatcherConnectionSlots.PLACES;
     private static final int PLACE_LENGTH = 8;           // int fd; short events; short revents
     private static final int EVENTS = 4;
     private static final int RETURNED_EVENTS = 6;
@@ -46,7 +46,7 @@ final class WatcherServer {
     private final LinuxCalls linux;
     private final TcpKeepAlive keepAlive;
     private final Handshake self;
-    private final WatcherPlaces watchers;
+    private final WatcherConnectionSlots watchers;
     private final Pipe.SinkChannel control;   // a byte closes connections, its end the server
     private final Thread thread;
     private final CompletableFuture<Boolean> isServing = new CompletableFuture<>();
@@ -65,8 +65,8 @@ final class WatcherServer {
         keepAlive = new TcpKeepAlive(linux);
         keepAlive.enable(FREE);                          // fails, and links what it calls
         control = pipe.sink();
-        watchers = new WatcherPlaces(self, keyring, this::closeSocket);
-        self.encode(LinkNumbers.NONE, handshake);        // links what it calls
+        watchers = new WatcherConnectionSlots(self, keyring, this::closeSocket);
+        self.encode(LivenessLinkTokens.NONE, handshake);        // links what it calls
         place(CONTROL, LinuxCalls.descriptorOf(pipe.source()));
         place(LISTENER, listener);
         thread = new Thread(this::run, "quorate-watchers-" + self.member());
@@ -98,7 +98,7 @@ final class WatcherServer {
                     return server;
                 }
                 throw new UnsupportedOperationException("close_range needs Linux 5.9 or newer, and"
-                        + " under a seccomp filter -D" + SystemCallFilter.PROPERTY
+                        + " under a seccomp filter -D" + SeccompCallCheck.PROPERTY
                         + "=close_range");
             } catch (final ReflectiveOperationException | RuntimeException | Error e) {
                 pipe.sink().close();
@@ -124,7 +124,7 @@ final class WatcherServer {
         for (int i = 0; i < LAST_THREADS; i++) {
             final Thread last = new Thread(() -> {
                 linux.setNice(0, LAST_NICE);
-                ThreadEnd.awaitEnd(thread);
+                ThreadJoiner.awaitEnd(thread);
             }, "quorate-last-" + self.member());
             last.setDaemon(true);
             last.start();
@@ -139,7 +139,7 @@ final class WatcherServer {
     /** Closes the listening socket, then the connections. Returns when that is done. */
     void close() {
         CloseHelper.quietClose(control);
-        ThreadEnd.awaitEnd(thread);
+        ThreadJoiner.awaitEnd(thread);
     }
 
     // ---- the thread -----------------------------------------------------------------------------
@@ -210,7 +210,7 @@ final class WatcherServer {
             return false;
         }
         final int watcher = watchers.take(System.nanoTime());
-        if (watcher == WatcherPlaces.NONE) {
+        if (watcher == WatcherConnectionSlots.NONE) {
             linux.close(descriptor);
         } else {
             keepAlive.enable(descriptor);

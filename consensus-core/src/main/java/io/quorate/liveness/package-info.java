@@ -22,6 +22,6 @@
  * <p>Clients hold such connections too ({@code ClientBuilder.link}). A member reserves 960 places
  * for clients and keeps the rest of 1,024 for members. TCP keepalive frees the place of a vanished
  * host after a minute. A connection that shows no handshake is closed after a second; with keys it
- * must show a number that it has got over the sealed transport ({@code WatcherPlaces}).
+ * must show a number that it has got over the sealed transport ({@code WatcherConnectionSlots}).
  */
 package io.quorate.liveness;

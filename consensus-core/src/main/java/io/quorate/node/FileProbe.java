@@ -1,8 +1,8 @@
 package io.quorate.node;
 
-import io.quorate.FileErrors;
+import io.quorate.FileErrorMessages;
 import io.quorate.Internal;
-import io.quorate.SystemErrors;
+import io.quorate.OsErrorClassifier;
 import io.quorate.port.DiskProbe;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -69,8 +69,8 @@ public final class FileProbe implements DiskProbe {
         try {
             writeNumber(file, isSynced);
         } catch (final IOException e) {
-            if (!SystemErrors.isDiskFull(e)) {
-                throw FileErrors.naming(file, e);
+            if (!OsErrorClassifier.isDiskFull(e)) {
+                throw FileErrorMessages.naming(file, e);
             }
         }
     }
@@ -107,7 +107,7 @@ public final class FileProbe implements DiskProbe {
 
     private static void warn(final IOException error) {
         System.getLogger(FileProbe.class.getName()).log(Level.WARNING, "the probe of the disk"
-                + " fails (" + FileErrors.describe(error) + "), so this member counts as"
+                + " fails (" + FileErrorMessages.describe(error) + "), so this member counts as"
                 + " unhealthy; check the disk and the permissions");
     }
 

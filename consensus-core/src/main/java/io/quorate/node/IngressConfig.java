@@ -1,7 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.node.apply.SessionApplier;
-import io.quorate.node.requests.Request;
+import io.quorate.node.requests.IncomingRequest;
 import io.quorate.session.SessionLimits;
 import io.quorate.wire.SessionEntry;
 import java.util.List;
@@ -42,7 +42,7 @@ public record IngressConfig(int maxCommandLength, int maxReplyLength, int ringBy
                     + maxReplyLength);
         }
         if (!BitUtil.isPowerOfTwo(ringBytes) || ringBytes < RING_BYTES_MIN
-                || ringBytes / 8 < maxCommandLength + Request.OVERHEAD) {
+                || ringBytes / 8 < maxCommandLength + IncomingRequest.OVERHEAD) {
             throw new IllegalArgumentException("ringBytes must be a power of two, 4096 or more and"
                     + " more than 8 times the longest command (" + maxCommandLength + "), not "
                     + ringBytes);
@@ -82,7 +82,7 @@ public record IngressConfig(int maxCommandLength, int maxReplyLength, int ringBy
 
     /** Creates limits for commands and replies of that length, with the smallest suitable ring. */
     public static IngressConfig of(final int maxCommandLength, final int maxReplyLength) {
-        final long needed = 8L * (maxCommandLength + Request.OVERHEAD);
+        final long needed = 8L * (maxCommandLength + IncomingRequest.OVERHEAD);
         final long ring = Math.max(1 << 20, BitUtil.findNextPositivePowerOfTwo(needed));
         return new IngressConfig(maxCommandLength, maxReplyLength, Math.toIntExact(ring));
     }

@@ -6,7 +6,7 @@ import io.quorate.detector.Detection;
 import io.quorate.node.config.ConfigFileReader;
 import io.quorate.node.config.DirectoryParser;
 import io.quorate.node.config.Settings;
-import io.quorate.node.requests.Request;
+import io.quorate.node.requests.IncomingRequest;
 import io.quorate.port.Durability;
 import io.quorate.port.StorageFactory;
 import io.quorate.port.TransportFactory.Peer;
@@ -150,7 +150,7 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
         public Limits {
             for (final Breaker breaker : Breaker.values()) {
                 final long bytes = admission.of(breaker);
-                require(bytes >= Request.OVERHEAD + (long) maxCommandLength,
+                require(bytes >= IncomingRequest.OVERHEAD + (long) maxCommandLength,
                         Settings.BREAKER + breaker.label() + " = " + Units.size(bytes)
                                 + " would refuse the longest command by itself; make it more than"
                                 + " max-command = " + Units.size(maxCommandLength)

@@ -2,7 +2,7 @@ package io.quorate.node;
 
 import io.quorate.Uninterrupted;
 import io.quorate.node.apply.StateMachineCloser;
-import io.quorate.node.events.StartAndCloseEvents;
+import io.quorate.node.events.StartAndCloseLogger;
 import io.quorate.node.launch.NodeLauncher;
 import io.quorate.node.launch.NodeRunner;
 import io.quorate.port.StateMachine;
@@ -28,7 +28,7 @@ public final class RaftNode implements AutoCloseable {
     private final NodeAgent agent;
     private final NodeCounters counters;
     private final NodeRunner runner;
-    private final StartAndCloseEvents life;
+    private final StartAndCloseLogger life;
     private final NodeMetrics metrics;
     private final long transferNsMax;
 

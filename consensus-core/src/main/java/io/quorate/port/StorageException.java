@@ -20,7 +20,7 @@ public final class StorageException extends RuntimeException {
     /**
      * Whether the English text of an I/O error says that the disk is full or a quota is used up.
      *
-     * @deprecated {@code io.quorate.SystemErrors.isDiskFull} tells that in every language
+     * @deprecated {@code io.quorate.OsErrorClassifier.isDiskFull} tells that in every language
      */
     @Deprecated
     public static boolean isFull(final Throwable error) {

@@ -2,10 +2,10 @@ package io.quorate.raft;
 
 import io.quorate.Internal;
 
-/** @deprecated use {@link RaftStatus}, and the methods of {@link Raft} that these call */
+/** @deprecated use {@link RaftStatusView}, and the methods of {@link Raft} that these call */
 @Deprecated
 @Internal
-public final class Condition extends RaftStatus {
+public final class Condition extends RaftStatusView {
     Condition(final Raft raft) {
         super(raft);
     }

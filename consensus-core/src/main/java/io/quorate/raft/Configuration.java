@@ -228,7 +228,9 @@ public final class Configuration {
         return payload;
     }
 
-    /** Marks an encoded configuration as that of a snapshot which covers the {@link Upgrade}. */
+    /**
+     * Marks an encoded configuration as that of a snapshot which covers the {@link FormatUpgrade}.
+     */
     static void markUpgraded(final MutableDirectBuffer encoded) {
         encoded.putInt(4, encoded.getInt(4, LITTLE_ENDIAN) | UPGRADED, LITTLE_ENDIAN);
     }

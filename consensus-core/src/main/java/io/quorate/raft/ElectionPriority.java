@@ -5,7 +5,7 @@ package io.quorate.raft;
  * influence on votes, so any voter can be elected. A member of priority 0 starts an election once
  * there has been no leader for long, because the newest entries may be in its log alone. An
  * unhealthy member does once the node calls it {@link Fitness#NEEDED}. Both hand leadership over at
- * once, see {@link PreferredLeader}.
+ * once, see {@link PreferredLeaderPolicy}.
  */
 final class ElectionPriority {
     private ElectionPriority() {

@@ -28,7 +28,7 @@ final class Leader {
     private final LeaderLease lease;
     private final Reads reads;
     private final ReadIndexResponder readRequests;
-    private final PreferredLeader preferredLeader;
+    private final PreferredLeaderPolicy preferredLeader;
     private final EntrySender entries;
     private final SnapshotSender snapshots;
     private final long[] positions = new long[MemberSlots.CAPACITY];     // one per slot, reused
@@ -49,7 +49,7 @@ final class Leader {
         clocks = new VoterWallClocks(state, config);
         tracker = new ProgressTracker(state, config, message);
         entries = new EntrySender(state, config, message, lease, tracker, snapshots);
-        preferredLeader = new PreferredLeader(state, config, transfer);
+        preferredLeader = new PreferredLeaderPolicy(state, config, transfer);
         reconfiguration = new Reconfiguration(state, config, tracker, lease, transfer);
     }
 

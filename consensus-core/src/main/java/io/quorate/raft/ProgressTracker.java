@@ -1,7 +1,7 @@
 package io.quorate.raft;
 
 import io.quorate.wire.AppendEntries;
-import io.quorate.wire.Trouble;
+import io.quorate.wire.MemberProblem;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -17,7 +17,8 @@ final class ProgressTracker {
     private final RaftState state;
     private final RaftConfig config;
     private final ReplicationProgress[] bySlot = new ReplicationProgress[MemberSlots.CAPACITY];
-    private final Trouble[] troubles = new Trouble[MemberSlots.CAPACITY];  // of the peers, by slot
+    // of the peers, by slot
+    private final MemberProblem[] troubles = new MemberProblem[MemberSlots.CAPACITY];
     private final AppendEntries message;
     private ReplicationProgress[] peers = NOBODY;
     private int named;                // the position of the peer that messages name as troubled
@@ -73,7 +74,7 @@ final class ProgressTracker {
             if (bySlot[slot] == null || bySlot[slot].id != id) {
                 bySlot[slot] = new ReplicationProgress(id, slot, config);
             }
-            troubles[slot] = Trouble.NONE;
+            troubles[slot] = MemberProblem.NONE;
             bySlot[slot].begin(state.lastIndex() + 1, nextRound, nowNs);
         }
         return bySlot[slot];
@@ -119,43 +120,44 @@ final class ProgressTracker {
         for (final ReplicationProgress peer : peers) {
             final boolean isVoter = state.membership().quorum().includes(peer.slot);
             troubles[peer.slot] = trouble(peer, isVoter, nowNs - peer.contactNs() > spanNs);
-            isDegraded |= isVoter && troubles[peer.slot] != Trouble.NONE;
+            isDegraded |= isVoter && troubles[peer.slot] != MemberProblem.NONE;
         }
         nameNextTroubled();
     }
 
-    private Trouble trouble(final ReplicationProgress peer, final boolean isVoter,
+    private MemberProblem trouble(final ReplicationProgress peer, final boolean isVoter,
             final boolean isSilent) {
         if (isSilent && state.membership().hasOtherStorage(peer.slot, peer.id)) {
-            return Trouble.DISPLACED;
+            return MemberProblem.DISPLACED;
         }
         if (isVoter && isSilent) {
-            return Trouble.SILENT;
+            return MemberProblem.SILENT;
         }
-        return isVoter && peer.matchIndex() < earlierCommit ? Trouble.BEHIND : Trouble.NONE;
+        return isVoter && peer.matchIndex() < earlierCommit ? MemberProblem.BEHIND
+                : MemberProblem.NONE;
     }
 
     /** Puts the next troubled member into the leader's message, which has room for only one. */
     private void nameNextTroubled() {
         for (int step = 1; step <= peers.length; step++) {
             final ReplicationProgress peer = peers[(named + step) % peers.length];
-            if (troubles[peer.slot] != Trouble.NONE) {
+            if (troubles[peer.slot] != MemberProblem.NONE) {
                 named = (named + step) % peers.length;
                 message.trouble(peer.id, troubles[peer.slot]);
                 return;
             }
         }
-        message.trouble(0, Trouble.NONE);
+        message.trouble(0, MemberProblem.NONE);
     }
 
     /** What was wrong with that member at the last {@link #updateDegraded}. */
-    Trouble troubleOf(final int id) {
+    MemberProblem troubleOf(final int id) {
         for (final ReplicationProgress peer : peers) {
             if (peer.id == id) {
                 return troubles[peer.slot];
             }
         }
-        return Trouble.NONE;
+        return MemberProblem.NONE;
     }
 
     /** Whether a voter was silent or behind at the last {@link #updateDegraded}. */

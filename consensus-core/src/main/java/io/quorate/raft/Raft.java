@@ -31,10 +31,10 @@ public final class Raft {
     final Follower follower;
     final Election election;
     final PeerHealthChecks checks;
-    private final TroubledMembers troubles;
+    private final UnhealthyMemberTracker troubles;
     private final ClusterFounding founding;
     private final Compaction compaction;
-    private final RaftStatus status;
+    private final RaftStatusView status;
     private final MessageRouter router;
 
     /**
@@ -49,10 +49,10 @@ public final class Raft {
         follower = new Follower(state, disk.snapshots(), leader.clocks);
         election = new Election(state, reads, follower, leader);
         checks = new PeerHealthChecks(state, election.timer, leader.tracker);
-        troubles = new TroubledMembers(state, config, leader.tracker);
+        troubles = new UnhealthyMemberTracker(state, config, leader.tracker);
         founding = new ClusterFounding(state, election);
         compaction = new Compaction(state, follower, leader.tracker);
-        status = new RaftStatus(this);
+        status = new RaftStatusView(this);
         router = new MessageRouter(this);
         follower.begin();
     }
@@ -152,7 +152,7 @@ public final class Raft {
      * Returns the part that knows where in the log the new formats begin, and which members run an
      * old build.
      */
-    public Upgrade upgrade() {
+    public FormatUpgrade upgrade() {
         return state.upgrade();
     }
 
@@ -162,12 +162,12 @@ public final class Raft {
     }
 
     /** The members that the leader cannot count on, and why. */
-    public TroubledMembers troubles() {
+    public UnhealthyMemberTracker troubles() {
         return troubles;
     }
 
     /** Returns the read-only view of this member for counters, metrics and explanations. */
-    public RaftStatus status() {
+    public RaftStatusView status() {
         return status;
     }
 

@@ -16,7 +16,7 @@ final class RaftState {
     private final Incarnation incarnation;
     private final Membership membership;
     private final RaftLog log;
-    private final Upgrade upgrade;
+    private final FormatUpgrade upgrade;
     private final StateSizeLimits stateLimits;
     private final ClusterIdentity cluster;
     private final Invariants invariants = new Invariants();
@@ -45,7 +45,7 @@ final class RaftState {
         membership = new Membership(config.configuration(), id);
         final Snapshot newest = disk.snapshots().newest();
         log = RaftLog.open(disk, membership);
-        upgrade = new Upgrade(log, votes, membership);
+        upgrade = new FormatUpgrade(log, votes, membership);
         stateLimits = new StateSizeLimits(id, membership);
         commitIndex = Math.max(log.firstIndex() - 1, newest == null ? 0 : newest.lastIndex());
         durableIndex = log.storage().durableIndex();
@@ -169,7 +169,7 @@ final class RaftState {
         return stateLimits;
     }
 
-    Upgrade upgrade() {
+    FormatUpgrade upgrade() {
         return upgrade;
     }
 

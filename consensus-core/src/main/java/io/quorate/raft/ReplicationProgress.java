@@ -27,7 +27,7 @@ final class ReplicationProgress {
     final int id;
     final int slot;
     private final InflightWindow window;
-    private final SnapshotTransfer snapshotTransfer = new SnapshotTransfer();
+    private final SnapshotSendProgress snapshotTransfer = new SnapshotSendProgress();
     private State state = State.PROBE;
     private long matchIndex;          // the peer's last entry on disk
     private long agreedIndex;         // the last that it has at all
@@ -325,7 +325,7 @@ final class ReplicationProgress {
     }
 
     /** The transfer of a snapshot to the peer; idle except in {@link State#SNAPSHOT}. */
-    SnapshotTransfer snapshotTransfer() {
+    SnapshotSendProgress snapshotTransfer() {
         return snapshotTransfer;
     }
 

@@ -76,7 +76,7 @@ public class SnapshotBlockReader {
         return SnapshotBlock.bodyLength(block, 0);
     }
 
-    /** Whether a snapshot covers the entry of the {@link Upgrade}. */
+    /** Whether a snapshot covers the entry of the {@link FormatUpgrade}. */
     static boolean isUpgraded(final Snapshot snapshot) {
         final SnapshotBlockReader reader = new SnapshotBlockReader(snapshot);
         reader.next();

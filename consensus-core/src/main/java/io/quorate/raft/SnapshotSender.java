@@ -62,7 +62,7 @@ final class SnapshotSender {
 
     private boolean send(final ReplicationProgress peer, final long round,
             final Outbound outbound) {
-        final SnapshotTransfer transfer = peer.snapshotTransfer();
+        final SnapshotSendProgress transfer = peer.snapshotTransfer();
         final Snapshot snapshot = transfer.snapshot();
         final int room = Math.max(1, outbound.frameCapacity() - message.fixedLength());
         final int length = transfer.nextLength(room);

@@ -5,7 +5,7 @@ import io.quorate.wire.VoteRefusal;
 import java.util.List;
 
 /**
- * A detailed status of a member, created by {@link RaftStatus#standing}. Times are nanoseconds
+ * A detailed status of a member, created by {@link RaftStatusView#standing}. Times are nanoseconds
  * before or after that moment.
  *
  * @param id            the member

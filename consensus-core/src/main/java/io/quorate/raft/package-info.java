@@ -24,7 +24,7 @@
  *   6, 4t         membership, joint consensus     Membership, Reconfiguration, Quorum
  *   4.2.1t        learners catch up               LearnerCatchUp
  *   4.2.3t        leader stickiness               LeaderStickiness
- *   3.10t         leadership transfer, priority   LeadershipTransfer, PreferredLeader
+ *   3.10t         leadership transfer, priority   LeadershipTransfer, PreferredLeaderPolicy
  *   6.2t, 6.4.1t  check-quorum, leader lease      Leader, LeaderLease
  *   6.4t          linearizable reads              Reads, ReadIndexRequester, ReadIndexResponder
  *   7             snapshots                       SnapshotSender, SnapshotReceiver, Compaction

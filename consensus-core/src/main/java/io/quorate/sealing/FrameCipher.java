@@ -22,7 +22,7 @@ final class FrameCipher {
     /** The result of {@link #open} for a frame that is damaged, forged or repeated. */
     static final int REJECTED = -1;
 
-    private static final int TEXT = Envelope.LENGTH + Long.BYTES;
+    private static final int TEXT = SealedFrameHeader.LENGTH + Long.BYTES;
 
     private final int keyId;
     private final SecretKeySpec key;
@@ -59,9 +59,9 @@ final class FrameCipher {
         if (length > 0) {
             buffers.input.putBytes(headLength, body, offset, length);
         }
-        buffers.output.checkLimit(plainLength + Envelope.OVERHEAD);
-        Envelope.write(buffers.output, Envelope.SEALED, keyId, 0);
-        buffers.output.putLong(Envelope.LENGTH, number, LITTLE_ENDIAN);
+        buffers.output.checkLimit(plainLength + SealedFrameHeader.OVERHEAD);
+        SealedFrameHeader.write(buffers.output, SealedFrameHeader.SEALED, keyId, 0);
+        buffers.output.putLong(SealedFrameHeader.LENGTH, number, LITTLE_ENDIAN);
         try {
             init(Cipher.ENCRYPT_MODE, number);
             return TEXT + cipher.doFinal(buffers.input.byteArray(), 0, plainLength,
@@ -72,12 +72,12 @@ final class FrameCipher {
     }
 
     /**
-     * Decrypts and authenticates a frame of the type {@link Envelope#SEALED}.
+     * Decrypts and authenticates a frame of the type {@link SealedFrameHeader#SEALED}.
      *
      * @return the length of its message in the output, or {@link #REJECTED}
      */
     int open(final DirectBuffer frame, final int offset, final int length, final Buffers buffers) {
-        final long number = frame.getLong(offset + Envelope.LENGTH, LITTLE_ENDIAN);
+        final long number = frame.getLong(offset + SealedFrameHeader.LENGTH, LITTLE_ENDIAN);
         if (number < nextNumber || number == Long.MAX_VALUE) {
             return REJECTED;
         }

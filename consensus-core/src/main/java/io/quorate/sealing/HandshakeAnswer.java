@@ -1,7 +1,7 @@
 package io.quorate.sealing;
 
 import io.quorate.security.Keyring;
-import io.quorate.security.LinkNumbers;
+import io.quorate.security.LivenessLinkTokens;
 import io.quorate.security.OwnKey;
 import io.quorate.security.TrustedKey;
 import java.nio.ByteBuffer;
@@ -21,7 +21,7 @@ final class HandshakeAnswer {
     String refusal;
 
     /** Computes it, which takes up to a millisecond. */
-    HandshakeAnswer(final Sealing sealing, final HandshakeParties route, final int keyId,
+    HandshakeAnswer(final SealingContext sealing, final HandshakeParties route, final int keyId,
             final byte[] hello) {
         this.keyId = keyId;
         final Keyring keyring = sealing.keyring();
@@ -47,14 +47,16 @@ final class HandshakeAnswer {
 
     private void refuse(final String reason) {
         refusal = reason;
-        frame = Envelope.of(Envelope.NOTICE, keyId, Envelope.NOT_LISTED, new byte[0]);
+        frame = SealedFrameHeader.of(SealedFrameHeader.NOTICE, keyId, SealedFrameHeader.NOT_LISTED,
+                new byte[0]);
     }
 
     private void accept(final NoiseHandshake handshake, final TrustedKey initiator,
-            final HandshakeParties route, final LinkNumbers numbers)
+            final HandshakeParties route, final LivenessLinkTokens numbers)
             throws GeneralSecurityException {
-        final LinkNumbers.Pair link = numbers.give(initiator.key(), route.from());
-        frame = Envelope.of(Envelope.ANSWER, keyId, 0, handshake.writeSecond(OwnKey.generate(),
+        final LivenessLinkTokens.Pair link = numbers.give(initiator.key(), route.from());
+        frame = SealedFrameHeader.of(SealedFrameHeader.ANSWER, keyId, 0,
+                handshake.writeSecond(OwnKey.generate(),
                 ByteBuffer.allocate(2 * Long.BYTES).putLong(link.ofWatcher())
                         .putLong(link.ofMember()).array()));
         final NoiseHandshake.Keys both = handshake.split();

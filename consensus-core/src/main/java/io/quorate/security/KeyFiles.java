@@ -8,7 +8,7 @@ import static java.nio.file.attribute.PosixFilePermission.OTHERS_WRITE;
 import static java.nio.file.attribute.PosixFilePermission.OWNER_READ;
 import static java.nio.file.attribute.PosixFilePermission.OWNER_WRITE;
 
-import io.quorate.FileErrors;
+import io.quorate.FileErrorMessages;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -55,7 +55,7 @@ final class KeyFiles {
             }
             return new String(Files.readAllBytes(file), UTF_8).replace(BYTE_ORDER_MARK, "");
         } catch (final IOException e) {
-            throw new KeyException(FileErrors.describe(FileErrors.naming(file, e))
+            throw new KeyException(FileErrorMessages.describe(FileErrorMessages.naming(file, e))
                     + "; name a file of keys that this user may read", e);
         }
     }
@@ -78,7 +78,7 @@ final class KeyFiles {
             throw new KeyException(file + " exists, and a key is never overwritten; name a new"
                     + " file", e);
         } catch (final IOException e) {
-            throw new KeyException(FileErrors.describe(FileErrors.naming(file, e))
+            throw new KeyException(FileErrorMessages.describe(FileErrorMessages.naming(file, e))
                     + "; name a file that this user may create", e);
         }
     }

@@ -21,11 +21,11 @@ public final class Keyring {
     private final SecurityMode members;
     private final SecurityMode clients;
     private final OwnKey own;                            // null if off
-    private final CurrentKeyList current;                   // null if off
-    private final LinkNumbers linkNumbers = new LinkNumbers();
+    private final KeyListReloader current;                   // null if off
+    private final LivenessLinkTokens linkNumbers = new LivenessLinkTokens();
 
     private Keyring(final SecurityMode members, final SecurityMode clients, final OwnKey own,
-            final CurrentKeyList current) {
+            final KeyListReloader current) {
         this.members = members;
         this.clients = clients;
         this.own = own;
@@ -39,7 +39,7 @@ public final class Keyring {
      */
     public static Keyring of(final SecurityMode mode, final OwnKey own, final KeyList list) {
         return mode == SecurityMode.OFF ? OFF
-                : new Keyring(mode, mode, Objects.requireNonNull(own), new CurrentKeyList(list));
+                : new Keyring(mode, mode, Objects.requireNonNull(own), new KeyListReloader(list));
     }
 
     /**
@@ -50,7 +50,7 @@ public final class Keyring {
      */
     public static Keyring load(final SecurityMode mode, final Path ownKey, final Path list) {
         return mode == SecurityMode.OFF ? OFF
-                : new Keyring(mode, mode, OwnKey.load(ownKey), new CurrentKeyList(list));
+                : new Keyring(mode, mode, OwnKey.load(ownKey), new KeyListReloader(list));
     }
 
     /**
@@ -140,7 +140,7 @@ public final class Keyring {
      * @return ends both; idempotent
      */
     @Internal
-    public Runnable watch(final ListGuard guard) {
+    public Runnable watch(final KeyListChangeGuard guard) {
         if (current == null) {
             return () -> {};
         }
@@ -158,7 +158,7 @@ public final class Keyring {
      * links of the same member or client.
      */
     @Internal
-    public LinkNumbers linkNumbers() {
+    public LivenessLinkTokens linkNumbers() {
         return linkNumbers;
     }
 

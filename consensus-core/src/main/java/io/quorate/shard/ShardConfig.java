@@ -35,7 +35,8 @@ public final class ShardConfig {
      * share of the node's memory limits. It runs in its caller's loop.
      *
      * <p>Unless the file sets priorities, shard <i>s</i> prefers the <i>s</i>-th voter as leader,
-     * counted round, so leaders are spread evenly. {@link LeaderSpread} follows later changes.
+     * counted round, so leaders are spread evenly. {@link ShardLeaderBalancer} follows later
+     * changes.
      *
      * @return {@code node} itself if it has one shard
      */
@@ -85,7 +86,7 @@ public final class ShardConfig {
             return roles;
         }
         return new Roles(roles.observers(),
-                Map.of(LeaderSpread.preferred(voters, shard), LeaderSpread.PREFERRED),
+                Map.of(ShardLeaderBalancer.preferred(voters, shard), ShardLeaderBalancer.PREFERRED),
                 roles.isJoining());
     }
 

@@ -1,7 +1,7 @@
 package io.quorate.shard;
 
 import io.quorate.Idle;
-import io.quorate.ThreadEnd;
+import io.quorate.ThreadJoiner;
 import io.quorate.WaitingIdleStrategy;
 import io.quorate.node.RaftNode;
 import io.quorate.raft.Role;
@@ -131,7 +131,7 @@ final class ShardLoop implements AutoCloseable {
     public void close() {
         isClosed = true;
         if (Thread.currentThread() != thread) {
-            ThreadEnd.awaitEndOrExit(thread);
+            ThreadJoiner.awaitEndOrExit(thread);
         }
     }
 }

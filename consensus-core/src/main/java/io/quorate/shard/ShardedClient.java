@@ -1,7 +1,7 @@
 package io.quorate.shard;
 
 import io.quorate.Idle;
-import io.quorate.ThreadEnd;
+import io.quorate.ThreadJoiner;
 import io.quorate.WaitingIdleStrategy;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
@@ -78,8 +78,9 @@ public final class ShardedClient implements AutoCloseable {
     /** Connects to only some of the members, such as one whose status is wanted. */
     public static ShardedClient connect(final NodeConfig cluster, final List<Peer> members,
             final UnaryOperator<ClientBuilder> settings) {
-        final SharedLiveness links = cluster.wire().hasLinks()
-                ? new SharedLiveness(Adapters.liveness(cluster.wire().link()), cluster.clusterId())
+        final SharedLivenessLinks links = cluster.wire().hasLinks()
+                ? new SharedLivenessLinks(Adapters.liveness(cluster.wire().link()),
+                cluster.clusterId())
                 : null;
         final SharedClientTransport transport =
                 new SharedClientTransport(new SingleGroupClientTransport(cluster.clusterId()));
@@ -189,7 +190,7 @@ public final class ShardedClient implements AutoCloseable {
     public void close() {
         isClosed = true;
         if (Thread.currentThread() != thread) {
-            ThreadEnd.awaitEnd(thread);
+            ThreadJoiner.awaitEnd(thread);
         }
     }
 }

@@ -59,7 +59,7 @@ public final class ShardedNode implements AutoCloseable {
                 backlogBytes(config), System::nanoTime);
         NodeParts parts = NodeParts.standard().transport(transport);
         if (config.wire().hasLinks()) {
-            parts = parts.liveness(new SharedLiveness(Adapters.liveness(config.wire().link()),
+            parts = parts.liveness(new SharedLivenessLinks(Adapters.liveness(config.wire().link()),
                     config.clusterId()));
         }
         final List<RaftNode> nodes = new ArrayList<>();
@@ -120,10 +120,11 @@ public final class ShardedNode implements AutoCloseable {
     private static ShardLoop.Group group(final NodeConfig config, final SharedTransport transport,
             final RaftNode node, final int shard) {
         final long groupId = ShardMap.groupId(config.clusterId(), shard, config.shards());
-        LongConsumer upkeep = new DropWarning("member " + config.memberId() + " of shard " + shard
+        LongConsumer upkeep = new DroppedFrameLogger("member " + config.memberId() + " of shard "
+                + shard
                 + " of cluster " + config.clusterId(), transport.droppedOf(groupId))::onTime;
         if (config.roles().priorities().isEmpty()) {
-            upkeep = upkeep.andThen(new LeaderSpread(node, shard,
+            upkeep = upkeep.andThen(new ShardLeaderBalancer(node, shard,
                     config.timing().leading().preferenceHoldNs())::onTime);
         }
         return new ShardLoop.Group(node, transport.inputOf(groupId), upkeep);

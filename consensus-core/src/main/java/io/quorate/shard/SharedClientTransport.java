@@ -22,7 +22,7 @@ final class SharedClientTransport implements TransportFactory, Wakeable {
     private final TransportFactory source;
     private final Long2ObjectHashMap<Group> groupById = new Long2ObjectHashMap<>();
     private final Transport.FrameHandler onFrame = this::onFrame;
-    private final SharedMembers known = new SharedMembers();
+    private final MemberAddressMerger known = new MemberAddressMerger();
     private ClientTransport transport;                   // null before the first group
 
     /** Opens the transport of that factory when the first client connects. */

@@ -217,7 +217,7 @@ final class SharedTransport implements TransportFactory, Wakeable {
     }
 
     /** What one group has of the transport. */
-    private final class Group extends SharedConnections {
+    private final class Group extends SharedConnectionsView {
         private final FrameBacklog frames = new FrameBacklog(lock, backlogBytes, clock);
         private final FrameBacklog requests = new FrameBacklog(lock, backlogBytes, clock);
         private final AtomicLong dropped = new AtomicLong();

@@ -4,8 +4,8 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.quorate.DurableFiles;
-import io.quorate.FileErrors;
-import io.quorate.SystemErrors;
+import io.quorate.FileErrorMessages;
+import io.quorate.OsErrorClassifier;
 import io.quorate.linux.Mounts;
 import io.quorate.port.Durability;
 import java.io.IOException;
@@ -80,7 +80,8 @@ public final class Disk {
             try {
                 position += channel.write(zeros, position);
             } catch (final IOException e) {
-                throw lacksOnlyRoom(channel, position) ? new SystemErrors.NoRoomException(e) : e;
+                throw lacksOnlyRoom(channel, position) ? new OsErrorClassifier.NoRoomException(e)
+                        : e;
             }
         }
     }
@@ -148,7 +149,7 @@ public final class Disk {
                 }
             }
         } catch (final IOException e) {
-            throw FileErrors.naming(file, e);
+            throw FileErrorMessages.naming(file, e);
         } finally {
             BufferUtil.free(bytes);
         }
@@ -159,7 +160,7 @@ public final class Disk {
         try (FileChannel channel = FileChannel.open(file, READ, WRITE)) {
             channel.force(true);
         } catch (final IOException e) {
-            throw FileErrors.naming(file, e);
+            throw FileErrorMessages.naming(file, e);
         }
     }
 

@@ -1,6 +1,6 @@
 package io.quorate.storage;
 
-import io.quorate.SystemErrors;
+import io.quorate.OsErrorClassifier;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -83,7 +83,7 @@ public final class DiskReserve implements AutoCloseable {
      * @throws IOException the failure itself, unless the disk is full and there was room to give
      */
     public synchronized void releaseAfter(final IOException failure) throws IOException {
-        if (!isHeld || !SystemErrors.isDiskFull(failure)) {
+        if (!isHeld || !OsErrorClassifier.isDiskFull(failure)) {
             throw failure;
         }
         isHeld = false;

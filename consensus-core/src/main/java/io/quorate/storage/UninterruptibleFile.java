@@ -3,7 +3,7 @@ package io.quorate.storage;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.quorate.FileErrors;
+import io.quorate.FileErrorMessages;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -70,7 +70,7 @@ public final class UninterruptibleFile implements AutoCloseable {
                 }
             }
         } catch (final IOException e) {
-            throw FileErrors.naming(file, e);
+            throw FileErrorMessages.naming(file, e);
         } finally {
             interruptIf(isInterrupted);
         }
@@ -90,7 +90,7 @@ public final class UninterruptibleFile implements AutoCloseable {
                 }
             }
         } catch (final IOException e) {
-            throw FileErrors.naming(file, e);
+            throw FileErrorMessages.naming(file, e);
         } finally {
             interruptIf(isInterrupted);
         }

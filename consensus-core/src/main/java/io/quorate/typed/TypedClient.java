@@ -1,7 +1,7 @@
 package io.quorate.typed;
 
-import io.quorate.client.CommandCheck;
 import io.quorate.client.QuorateClient;
+import io.quorate.client.TypedCommandPrecheck;
 import io.quorate.node.ClusterConfig;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
@@ -69,11 +69,12 @@ public final class TypedClient implements AutoCloseable {
     private <R> CompletableFuture<R> submit(final Command<R> command,
             final UnaryOperator<byte[]> wrap, final UnaryOperator<byte[]> unwrap) {
         final Class<?> type = StoredNames.classOf(command);
-        final Type reply = ReplyTypes.OF_COMMANDS.get(type);
+        final Type reply = ReplyTypeResolver.OF_COMMANDS.get(type);
         final Set<Object> used = new HashSet<>();
         final byte[] payload = encode(command, used);
         final CompletableFuture<?> check = checked.containsAll(used) ? null
-                : CommandCheck.send(client, RequestFormat.check(StoredNames.of(type), payload))
+                : TypedCommandPrecheck.send(client,
+                RequestFormat.check(StoredNames.of(type), payload))
                         .thenAccept(answer -> onChecked(answer, used));
         return order.submit(wrap.apply(RequestFormat.call(StoredNames.of(type), payload)), check)
                 .thenApply(answer -> decode(unwrap.apply(answer.bytes()), reply));
@@ -96,7 +97,7 @@ public final class TypedClient implements AutoCloseable {
      */
     public <R> CompletableFuture<R> read(final ReadLevel level, final Query<R> query) {
         final Class<?> type = StoredNames.classOf(query);
-        final Type reply = ReplyTypes.OF_QUERIES.get(type);
+        final Type reply = ReplyTypeResolver.OF_QUERIES.get(type);
         return client.read(level,
                 RequestFormat.call(StoredNames.of(type), encode(query, new HashSet<>())))
                 .thenApply(answer -> decode(answer.bytes(), reply));

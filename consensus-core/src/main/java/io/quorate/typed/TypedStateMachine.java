@@ -54,7 +54,7 @@ public abstract class TypedStateMachine implements StateMachine {
     private final Codec codec;
     private final Map<String, Route<?>> commands = new HashMap<>();
     private final Map<String, Route<?>> queries = new HashMap<>();
-    private ValueSnapshots<?> snapshots;                 // null if there are none
+    private SingleValueSnapshotter<?> snapshots;                 // null if there are none
     private long index;
 
     /** Creates a state machine without handlers. Its clients must have the same codec. */
@@ -80,13 +80,13 @@ public abstract class TypedStateMachine implements StateMachine {
     /** Registers the handler for commands of {@code type}. */
     protected final <C extends Command<R>, R> void onCommand(final Class<C> type,
             final Handler<C, R> handler) {
-        add(commands, new Route<>(type, ReplyTypes.OF_COMMANDS.get(type), handler));
+        add(commands, new Route<>(type, ReplyTypeResolver.OF_COMMANDS.get(type), handler));
     }
 
     /** Registers the handler for queries of {@code type}. It must not change the state. */
     protected final <Q extends Query<R>, R> void onQuery(final Class<Q> type,
             final Handler<Q, R> handler) {
-        add(queries, new Route<>(type, ReplyTypes.OF_QUERIES.get(type), handler));
+        add(queries, new Route<>(type, ReplyTypeResolver.OF_QUERIES.get(type), handler));
     }
 
     private static void add(final Map<String, Route<?>> routes, final Route<?> route) {
@@ -111,7 +111,7 @@ public abstract class TypedStateMachine implements StateMachine {
      */
     protected final <S> void onSnapshot(final Class<S> type, final Supplier<S> state,
             final Consumer<S> restore) {
-        snapshots = new ValueSnapshots<>(codec, type, state, restore);
+        snapshots = new SingleValueSnapshotter<>(codec, type, state, restore);
     }
 
     /** Returns the log index of the command being applied, which is unique to that command. */
@@ -206,7 +206,7 @@ public abstract class TypedStateMachine implements StateMachine {
         snapshots().restore(record, offset, length);
     }
 
-    private ValueSnapshots<?> snapshots() {
+    private SingleValueSnapshotter<?> snapshots() {
         if (snapshots == null) {
             throw new UnsupportedOperationException(getClass().getName() + " was given a snapshot;"
                     + " call onSnapshot, or override both beginRestore and restore");

@@ -75,8 +75,8 @@ public final class AppendEntries extends Message {
     }
 
     /** What is wrong with the member that has the {@link #troubledTag}. */
-    public Trouble trouble() {
-        return Trouble.of(flags() >>> TROUBLE_SHIFT & 3);
+    public MemberProblem trouble() {
+        return MemberProblem.of(flags() >>> TROUBLE_SHIFT & 3);
     }
 
     /** The {@linkplain #tagOf tag} of the member that {@link #trouble} is about. */
@@ -90,7 +90,7 @@ public final class AppendEntries extends Message {
     }
 
     /** Sets {@link #trouble} and {@link #troubledTag}. */
-    public AppendEntries trouble(final int memberId, final Trouble trouble) {
+    public AppendEntries trouble(final int memberId, final MemberProblem trouble) {
         putFlags(flags() & (1 << TROUBLE_SHIFT) - 1 | trouble.code() << TROUBLE_SHIFT
                 | tagOf(memberId) << TAG_SHIFT);
         return this;

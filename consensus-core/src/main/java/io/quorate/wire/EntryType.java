@@ -24,7 +24,7 @@ public final class EntryType {
     public static final int SESSION_KEEP_ALIVE = 7;
     /** An operator's decision that no member executes the entry whose index is the payload. */
     public static final int SKIP = 8;
-    /** Sets the log's date, in an upgraded cluster: a {@link DateEntry}. */
+    /** Sets the log's date, in an upgraded cluster: a {@link WallClockEntry}. */
     public static final int DATE = 16;
 
     private EntryType() {

@@ -12,7 +12,7 @@ import io.quorate.node.Clocks;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeParts;
 import io.quorate.node.RaftNode;
-import io.quorate.wire.SnapshotOffer;
+import io.quorate.wire.BackupSnapshotOffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletionException;
@@ -52,16 +52,16 @@ class HeldSnapshotsTest {
     }
 
     private boolean hasAnswer(final int level, final long number, final long position) {
-        return client.backupRequest(level, SnapshotOffer.request(number, position)).join()
+        return client.backupRequest(level, BackupSnapshotOffer.request(number, position)).join()
                 .bytes().length > 0;
     }
 
     private void open(final long number) {
-        Await.until("a snapshot", () -> hasAnswer(SnapshotOffer.OPEN, number, 0));
+        Await.until("a snapshot", () -> hasAnswer(BackupSnapshotOffer.OPEN, number, 0));
     }
 
     private boolean isHeld(final long number) {
-        return hasAnswer(SnapshotOffer.READ, number, 0);
+        return hasAnswer(BackupSnapshotOffer.READ, number, 0);
     }
 
     @Test
@@ -92,7 +92,7 @@ class HeldSnapshotsTest {
 
         for (final long position : new long[] {-1, Long.MAX_VALUE}) {
             assertThrows(CompletionException.class,
-                    () -> hasAnswer(SnapshotOffer.READ, 1, position));
+                    () -> hasAnswer(BackupSnapshotOffer.READ, 1, position));
         }
         assertTrue(isHeld(1));
     }

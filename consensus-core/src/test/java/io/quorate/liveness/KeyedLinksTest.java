@@ -11,7 +11,7 @@ import io.quorate.node.FreePorts;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.security.ClusterKeys;
 import io.quorate.security.Keyring;
-import io.quorate.security.LinkNumbers;
+import io.quorate.security.LivenessLinkTokens;
 import io.quorate.security.SecurityMode;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -29,11 +29,11 @@ class KeyedLinksTest {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Keyring keyring = KEYS.ofMember(1, REQUIRED);
-    private final LinkNumbers.Pair ofTwo =
+    private final LivenessLinkTokens.Pair ofTwo =
             keyring.linkNumbers().give(KEYS.member(2).publicKey(), 2);
     private final List<Integer> closed = new ArrayList<>();
     private final ByteBuffer answer = Handshake.buffer();
-    private WatcherPlaces places = new WatcherPlaces(SELF, keyring, closed::add);
+    private WatcherConnectionSlots places = new WatcherConnectionSlots(SELF, keyring, closed::add);
     private long nowNs;
 
     private boolean admits(final int watcher, final long number) {
@@ -43,10 +43,10 @@ class KeyedLinksTest {
 
     @Test
     void aWatcherMustShowItsOwnNumberAndIsShownTheMembers() {
-        assertFalse(admits(2, LinkNumbers.NONE));
+        assertFalse(admits(2, LivenessLinkTokens.NONE));
         assertFalse(admits(2, ofTwo.ofMember()));
         assertFalse(admits(3, ofTwo.ofWatcher()));
-        assertFalse(admits(Handshake.CLIENT, LinkNumbers.NONE));
+        assertFalse(admits(Handshake.CLIENT, LivenessLinkTokens.NONE));
 
         assertTrue(admits(2, ofTwo.ofWatcher()));
         assertEquals(SELF, Handshake.decode(answer, 7, ofTwo.ofMember()));
@@ -55,10 +55,11 @@ class KeyedLinksTest {
 
     @Test
     void clientsThatAreAcceptedInClearTextNeedNoNumberButMembersDo() {
-        places = new WatcherPlaces(SELF, keyring.withClients(SecurityMode.ACCEPTED), closed::add);
+        places = new WatcherConnectionSlots(SELF, keyring.withClients(SecurityMode.ACCEPTED),
+                closed::add);
 
-        assertTrue(admits(Handshake.CLIENT, LinkNumbers.NONE));
-        assertFalse(admits(2, LinkNumbers.NONE));
+        assertTrue(admits(Handshake.CLIENT, LivenessLinkTokens.NONE));
+        assertFalse(admits(2, LivenessLinkTokens.NONE));
     }
 
     @Test
@@ -68,7 +69,7 @@ class KeyedLinksTest {
         }
         assertTrue(admits(2, ofTwo.ofWatcher()));
         places.closeOverdue(SECOND_NS);
-        assertEquals(1_101 - WatcherPlaces.PLACES, closed.size());
+        assertEquals(1_101 - WatcherConnectionSlots.PLACES, closed.size());
 
         places.closeOverdue(nowNs + SECOND_NS);
         assertEquals(1_100, closed.size());
@@ -103,7 +104,7 @@ class KeyedLinksTest {
         final Peer member = FreePorts.members(1).get(0);
         final Keyring ofClient = KEYS.ofClient(REQUIRED);
         try (TcpLiveness watched = TcpLiveness.open(SELF, keyring, member.address(), isUnshared);
-                TcpLiveness client = TcpLiveness.watch(7, ofClient, PeerAddress::resolve)) {
+                TcpLiveness client = TcpLiveness.watch(7, ofClient, PeerAddressResolver::resolve)) {
             client.peers(List.of(member));
             ofClient.linkNumbers().put(7, Handshake.CLIENT, 1,
                     keyring.linkNumbers().give(KEYS.client().publicKey(), Handshake.CLIENT));

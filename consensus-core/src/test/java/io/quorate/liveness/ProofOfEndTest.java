@@ -26,7 +26,8 @@ class ProofOfEndTest {
     private final List<Integer> lost = new ArrayList<>();
     private final CompletableFuture<InetSocketAddress> answer = new CompletableFuture<>();
     private final TcpLiveness watcher = TcpLiveness.watch(CLUSTER, Keyring.OFF,
-            address -> address.startsWith("mute") ? answer.join() : PeerAddress.resolve(address));
+            address -> address.startsWith("mute") ? answer.join()
+            : PeerAddressResolver.resolve(address));
 
     @AfterEach
     void closeAll() {
@@ -83,7 +84,7 @@ class ProofOfEndTest {
     void aPeerIsConnectedOnceItsNameIsFound() {
         watcher.peers(List.of(new Peer(2, "mute:9002")));
 
-        answer.complete(PeerAddress.resolve(members.get(1).address()));
+        answer.complete(PeerAddressResolver.resolve(members.get(1).address()));
 
         startAndAwaitLink(2, 1).close();
         awaitLoss(2);

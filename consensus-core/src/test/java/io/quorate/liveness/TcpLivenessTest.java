@@ -61,7 +61,7 @@ class TcpLivenessTest extends LivenessContract {
         open(7, 2, 1);
         Await.until("a link", () -> first.isWatching(2));
         final String port = String.format(Locale.ROOT, ":%04X",
-                PeerAddress.resolve(members.get(1).address()).getPort());
+                PeerAddressResolver.resolve(members.get(1).address()).getPort());
 
         Await.until("two keepalive timers", () -> keepAliveSeconds(port).size() == 2);
 

@@ -47,7 +47,7 @@ class WatcherListenerTest {
         }
 
         public static void main(final String[] args) throws IOException {
-            final InetSocketAddress address = PeerAddress.resolve(args[0]);
+            final InetSocketAddress address = PeerAddressResolver.resolve(args[0]);
             try (TcpLiveness member = TcpLiveness.open(7, 1, 1, args[0], false);
                     SocketChannel first = SocketChannel.open(address);
                     SocketChannel second = SocketChannel.open()) {

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.node.counters.CounterValues;
 import io.quorate.node.replies.RemoteReplyBatch;
 import io.quorate.node.replies.UnsentReplies;
-import io.quorate.node.requests.Request;
+import io.quorate.node.requests.IncomingRequest;
 import io.quorate.raft.Role;
 import io.quorate.transport.loopback.LoopbackNetwork;
 import io.quorate.wire.ClientReplies;
@@ -87,7 +87,7 @@ class ClientBatchTest {
 
     @Test
     void aRunIsTakenAsFarAsABreakerAllowsAndItsBytesAreReleasedWithItsAnswers() {
-        final int five = 5 * (8 + Request.OVERHEAD);
+        final int five = 5 * (8 + IncomingRequest.OVERHEAD);
         try (InlineCluster cluster = InlineCluster.limited(3, id -> ECHO,
                 new AdmissionLimits(five, 0, 0, 0, 100))) {
             final NodeAgent leader = cluster.lead();

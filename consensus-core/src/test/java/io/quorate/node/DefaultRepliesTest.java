@@ -7,8 +7,8 @@ import io.quorate.Await;
 import io.quorate.client.QuorateClient;
 import io.quorate.port.Durability;
 import io.quorate.port.StateMachine;
+import io.quorate.raft.FormatUpgradeAttempt;
 import io.quorate.raft.Role;
-import io.quorate.raft.UpgradeAttempt;
 import io.quorate.storage.memory.MemoryLog;
 import io.quorate.wire.ClientRequest;
 import java.lang.management.BufferPoolMXBean;
@@ -86,8 +86,8 @@ class DefaultRepliesTest {
             assertEquals(1000, command(cluster, submitter, old, 2, 1000).bytes().length);
             assertEquals(1000, command(cluster, submitter, old, 2, 1000).bytes().length);
 
-            final UpgradeAttempt upgrade = new UpgradeAttempt(cluster.node(1).raft());
-            cluster.runUntil(() -> upgrade.poll() == UpgradeAttempt.State.DONE);
+            final FormatUpgradeAttempt upgrade = new FormatUpgradeAttempt(cluster.node(1).raft());
+            cluster.runUntil(() -> upgrade.poll() == FormatUpgradeAttempt.State.DONE);
             openSession(cluster, submitter);
             assertEquals(2000, command(cluster, submitter, old, 3, 2000).bytes().length);
             final List<Integer> expected = List.of(1024, 1024, 1024, 256 << 10);

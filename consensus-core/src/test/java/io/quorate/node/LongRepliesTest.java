@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.management.ThreadMXBean;
 import io.quorate.Await;
 import io.quorate.node.local.LocalSubmitters;
-import io.quorate.node.requests.Request;
+import io.quorate.node.requests.IncomingRequest;
 import io.quorate.node.requests.RequestRecord;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ class LongRepliesTest {
             new LocalSubmitters(IngressConfig.of(64, LONGEST), UNREAD_MAX);
     private final Submitter submitter = new Submitter(submitters, WINDOW);
     private final ManyToOneRingBuffer commands = submitters.requests();
-    private final Request request = new Request();
+    private final IncomingRequest request = new IncomingRequest();
     private final UnsafeBuffer text = new UnsafeBuffer(new byte[LONGEST]);
     private final List<Reply> replies = new ArrayList<>();
     private Outcome outcome = Outcome.COMMITTED;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import io.quorate.Await;
 import io.quorate.kv.KeyValue;
 import io.quorate.kv.KeyValueMachine;
-import io.quorate.linux.BareMetal;
+import io.quorate.linux.BareMetalDetector;
 import io.quorate.raft.Role;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -78,7 +78,7 @@ class PausedMachineTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aLeaderThatWakesCutOffAnswersALeaseReadOnlyIfItsClockIsTrusted(final boolean isTrusted) {
-        assumeFalse(BareMetal.isProven(Path.of("/")), "this host is no virtual machine");
+        assumeFalse(BareMetalDetector.isProven(Path.of("/")), "this host is no virtual machine");
         for (int id = 1; id <= 3; id++) {
             machines.add(new Machine(id, isTrusted));
         }

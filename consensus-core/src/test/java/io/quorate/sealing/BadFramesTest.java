@@ -102,7 +102,7 @@ class BadFramesTest {
 
     private void answerWith(final byte[] bytes) {
         final DirectBuffer frame = new UnsafeBuffer(bytes);
-        if (Envelope.isResponse(frame, 0, bytes.length)
+        if (SealedFrameHeader.isResponse(frame, 0, bytes.length)
                 && ends.initiator.onResponse(frame, 0, bytes.length)) {
             ends.computations.remove().run();
         }
@@ -117,8 +117,9 @@ class BadFramesTest {
         for (int i = 0; i < 3_000; i++) {
             final byte[] junk = new byte[random.nextInt(260)];
             random.nextBytes(junk);
-            if (junk.length >= Envelope.LENGTH) {
-                Envelope.write(new UnsafeBuffer(junk), Envelope.HELLO + random.nextInt(4),
+            if (junk.length >= SealedFrameHeader.LENGTH) {
+                SealedFrameHeader.write(new UnsafeBuffer(junk), SealedFrameHeader.HELLO
+                        + random.nextInt(4),
                         random.nextBoolean() ? keyId : random.nextInt(), random.nextInt(3));
             }
             ends.deliver(junk);
@@ -131,8 +132,9 @@ class BadFramesTest {
 
     @Test
     void aFloodOfBadHellosIsComputedFiveTimesASecond() {
-        final byte[] hello = Envelope.of(Envelope.HELLO, 1,
-                Envelope.hintOf(KEYS.member(2).publicKey().bytes()), new byte[100]).byteArray();
+        final byte[] hello = SealedFrameHeader.of(SealedFrameHeader.HELLO, 1,
+                SealedFrameHeader.hintOf(KEYS.member(2).publicKey().bytes()), new byte[100])
+                .byteArray();
         for (int i = 0; i < 10_000; i++) {
             ends.nowNs += 100_000;
             ends.deliver(hello);
@@ -148,7 +150,7 @@ class BadFramesTest {
         final byte[] older = ends.run(50).seal("older");
         older[4] = Message.VERSION;
         ends.deliver(older);
-        ends.send("x".repeat(Envelope.FRAME_MAX));
+        ends.send("x".repeat(SealedFrameHeader.FRAME_MAX));
 
         assertEquals(List.of(), ends.received);
         assertEquals(2, ends.counters.rejected());

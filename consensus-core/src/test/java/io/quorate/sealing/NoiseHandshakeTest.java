@@ -99,7 +99,7 @@ class NoiseHandshakeTest {
             final int length =
                     senders[i % 2].seal(payload, 4, payload, 4, payload.capacity() - 4, buffers);
             assertEquals(FRAMES[i][1], HexFormat.of().formatHex(buffers.output.byteArray(),
-                    Envelope.LENGTH + Long.BYTES, length));
+                    SealedFrameHeader.LENGTH + Long.BYTES, length));
         }
     }
 }

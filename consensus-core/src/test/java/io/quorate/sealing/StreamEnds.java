@@ -21,10 +21,10 @@ final class StreamEnds {
     final List<byte[]> recorded = new ArrayList<>();                 // on the way to the responder
     final List<String> received = new ArrayList<>();
     final Queue<Runnable> computations = new ArrayDeque<>();
-    final Sealing calling;
-    final Sealing called;
-    Initiator initiator;
-    Responder responder;
+    final SealingContext calling;
+    final SealingContext called;
+    SealedStreamInitiator initiator;
+    SealedStreamResponder responder;
     long nowNs;
     long callerSleptMs;
     long calledSleptMs;
@@ -33,19 +33,21 @@ final class StreamEnds {
     private long waitedNs;
 
     StreamEnds(final Keyring ofInitiator, final Keyring ofResponder, final HandshakeParties route) {
-        calling = new Sealing(ofInitiator, new TransportCounters(), new Sealing.Environment(
+        calling = new SealingContext(ofInitiator, new TransportCounters(),
+                new SealingContext.Environment(
                 computations::add, computations::add, () -> nowNs / 1_000_000 + callerSleptMs,
                 () -> {}, warnings::add));
-        called = new Sealing(ofResponder, counters, new Sealing.Environment(computations::add,
+        called = new SealingContext(ofResponder, counters,
+                new SealingContext.Environment(computations::add,
                 computations::add, () -> nowNs / 1_000_000 + calledSleptMs, () -> {},
                 warnings::add));
-        initiator = new Initiator(calling, route, new byte[] {42}, nowNs);
+        initiator = new SealedStreamInitiator(calling, route, new byte[] {42}, nowNs);
         respondAs(route);
     }
 
     /** Replaces the responder, as a new image of the stream does. */
     void respondAs(final HandshakeParties route) {
-        responder = new Responder(called, route, "127.0.0.1:7", nowNs);
+        responder = new SealedStreamResponder(called, route, "127.0.0.1:7", nowNs);
     }
 
     /** Runs both ends and their handshake threads for that long. */
@@ -118,6 +120,6 @@ final class StreamEnds {
 
     /** The id of the keys that the initiator seals with. */
     int keyId() {
-        return Envelope.keyIdOf(new UnsafeBuffer(seal("")), 0);
+        return SealedFrameHeader.keyIdOf(new UnsafeBuffer(seal("")), 0);
     }
 }

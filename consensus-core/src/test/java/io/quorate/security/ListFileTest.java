@@ -31,7 +31,7 @@ class ListFileTest {
 
     @Test
     void aFileIsNotTakenWhileItIsBeingWritten() throws IOException {
-        final CurrentKeyList current = new CurrentKeyList(write(KeyList.of(MEMBER, SHOP)));
+        final KeyListReloader current = new KeyListReloader(write(KeyList.of(MEMBER, SHOP)));
         write(MEMBER);
         current.read(false);
         assertTrue(current.list().contains(SHOP), "it was seen once");
@@ -44,7 +44,7 @@ class ListFileTest {
     @CsvSource({"'', has no member's key", "x25519:cut, line 1: this is no public key"})
     void aWrongFileIsRefusedOnceAndTheOldListStays(final String text, final String reason)
             throws IOException {
-        final CurrentKeyList current = new CurrentKeyList(write(KeyList.of(MEMBER, SHOP)));
+        final KeyListReloader current = new KeyListReloader(write(KeyList.of(MEMBER, SHOP)));
         write(text);
         for (int i = 0; i < 5; i++) {
             current.read(false);
@@ -60,7 +60,7 @@ class ListFileTest {
 
     @Test
     void aDeletedFileWithdrawsNoKey() throws IOException {
-        final CurrentKeyList current = new CurrentKeyList(write(KeyList.of(MEMBER, SHOP)));
+        final KeyListReloader current = new KeyListReloader(write(KeyList.of(MEMBER, SHOP)));
         Files.delete(directory.resolve("keys"));
         current.read(false);
 

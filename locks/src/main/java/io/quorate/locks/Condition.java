@@ -1,10 +1,10 @@
 package io.quorate.locks;
 
 import io.quorate.client.QuorateClient;
-import io.quorate.locks.protocol.Op;
-import io.quorate.locks.protocol.Request;
-import io.quorate.locks.protocol.Response;
-import io.quorate.locks.protocol.Status;
+import io.quorate.locks.protocol.CoordinatorRequest;
+import io.quorate.locks.protocol.CoordinatorResponse;
+import io.quorate.locks.protocol.Opcode;
+import io.quorate.locks.protocol.ResponseStatus;
 import io.quorate.typed.CommandWrapper;
 import java.util.concurrent.CompletableFuture;
 
@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 public record Condition(String lock, long token) implements CommandWrapper {
     /** Checks the name and the token. */
     public Condition {
-        Names.check("a lock's name", lock);
+        LockNameValidator.check("a lock's name", lock);
         if (token <= 0) {
             throw new IllegalArgumentException("a token is above 0, not " + token);
         }
@@ -37,7 +37,8 @@ public record Condition(String lock, long token) implements CommandWrapper {
 
     @Override
     public byte[] wrap(final byte[] command) {
-        return guard(Request.of(Op.GUARDED).withBody(command)).encode();
+        return guard(CoordinatorRequest.of(Opcode.GUARDED).withBody(command))
+                .encode();
     }
 
     /**
@@ -45,15 +46,15 @@ public record Condition(String lock, long token) implements CommandWrapper {
      */
     @Override
     public byte[] unwrap(final byte[] reply) {
-        return Store.bodyOf(check(Connection.decode(reply)));
+        return Store.bodyOf(check(CoordinatorConnection.decode(reply)));
     }
 
-    Request guard(final Request request) {
+    CoordinatorRequest guard(final CoordinatorRequest request) {
         return request.withName(lock).withNumber(token);
     }
 
-    Response check(final Response response) {
-        if (response.status() == Status.NOT_HELD) {
+    CoordinatorResponse check(final CoordinatorResponse response) {
+        if (response.status() == ResponseStatus.NOT_HELD) {
             throw new LockLostException("the write was refused: the lock '" + lock
                     + "' is no longer held with token " + token);
         }

@@ -1,14 +1,14 @@
 package io.quorate.locks;
 
 import io.quorate.kv.KeyValueStore;
-import io.quorate.locks.protocol.Request;
-import io.quorate.locks.protocol.Response;
-import io.quorate.locks.state.Checkpoints;
-import io.quorate.locks.state.Commands;
-import io.quorate.locks.state.OwnerMonitor;
-import io.quorate.locks.state.Queries;
-import io.quorate.locks.state.Snapshots;
-import io.quorate.locks.state.Tables;
+import io.quorate.locks.protocol.CoordinatorRequest;
+import io.quorate.locks.protocol.CoordinatorResponse;
+import io.quorate.locks.state.CoordinatorCheckpointer;
+import io.quorate.locks.state.CoordinatorCommandApplier;
+import io.quorate.locks.state.CoordinatorQueryHandler;
+import io.quorate.locks.state.CoordinatorSnapshotter;
+import io.quorate.locks.state.CoordinatorTables;
+import io.quorate.locks.state.SessionOwnerMonitor;
 import io.quorate.node.LaunchListener;
 import io.quorate.node.RaftNode;
 import io.quorate.port.CloseableStateMachine;
@@ -49,15 +49,16 @@ public final class Coordinator extends ForwardingStateMachine
             HistoryListener,
             LaunchListener,
             CloseableStateMachine {
-    private static final Response NOT_UPGRADED = Response.refused("the cluster is not upgraded;"
+    private static final CoordinatorResponse NOT_UPGRADED =
+            CoordinatorResponse.refused("the cluster is not upgraded;"
             + " run \"quorate client FILE upgrade\" once all members have this build");
 
     private final KeyValueStore ownStore;                // null if the service is the store
-    private final OwnerMonitor monitor = new OwnerMonitor();
-    private final Tables tables;
-    private final Commands commands;
-    private final Queries queries;
-    private final Snapshots snapshots;
+    private final SessionOwnerMonitor monitor = new SessionOwnerMonitor();
+    private final CoordinatorTables tables;
+    private final CoordinatorCommandApplier commands;
+    private final CoordinatorQueryHandler queries;
+    private final CoordinatorSnapshotter snapshots;
     private final TimedStateMachine timed;               // these are null if the service is none
     private final GrowingStateMachine growing;
     private final WaitingStateMachine waiting;
@@ -68,10 +69,11 @@ public final class Coordinator extends ForwardingStateMachine
     private Coordinator(final StateMachine service) {
         super(service);
         ownStore = service instanceof KeyValueStore ? null : new KeyValueStore();
-        tables = new Tables(ownStore == null ? (KeyValueStore) service : ownStore, monitor);
-        commands = new Commands(tables, service);
-        queries = new Queries(tables);
-        snapshots = new Snapshots(tables, service);
+        tables = new CoordinatorTables(ownStore == null ? (KeyValueStore) service : ownStore,
+                monitor);
+        commands = new CoordinatorCommandApplier(tables, service);
+        queries = new CoordinatorQueryHandler(tables);
+        snapshots = new CoordinatorSnapshotter(tables, service);
         timed = service.ability(TimedStateMachine.class);
         growing = service.ability(GrowingStateMachine.class);
         waiting = service.ability(WaitingStateMachine.class);
@@ -105,26 +107,27 @@ public final class Coordinator extends ForwardingStateMachine
     @Override
     public int apply(final long index, final DirectBuffer command, final int offset,
             final int length, final MutableDirectBuffer reply) {
-        if (!Request.isOne(command, offset, length) || index <= upgradeIndex) {
+        if (!CoordinatorRequest.isOne(command, offset, length) || index <= upgradeIndex) {
             return machine.apply(index, command, offset, length, reply);
         }
-        return commands.apply(index, Request.decode(command, offset, length), sender, reply);
+        return commands.apply(index, CoordinatorRequest.decode(command, offset, length), sender,
+                reply);
     }
 
     @Override
     public int query(final DirectBuffer query, final int offset, final int length,
             final MutableDirectBuffer reply) {
-        if (!Request.isOne(query, offset, length)) {
+        if (!CoordinatorRequest.isOne(query, offset, length)) {
             return machine.query(query, offset, length, reply);
         }
         return upgradeIndex == Long.MAX_VALUE ? NOT_UPGRADED.write(reply, 0)
-                : queries.answer(Request.decode(query, offset, length), reply);
+                : queries.answer(CoordinatorRequest.decode(query, offset, length), reply);
     }
 
     @Override
     public Wait waitOf(final DirectBuffer query, final int offset, final int length) {
-        if (Request.isOne(query, offset, length)) {
-            return queries.waitOf(Request.decode(query, offset, length));
+        if (CoordinatorRequest.isOne(query, offset, length)) {
+            return queries.waitOf(CoordinatorRequest.decode(query, offset, length));
         }
         return waiting == null ? null : waiting.waitOf(query, offset, length);
     }
@@ -197,16 +200,16 @@ public final class Coordinator extends ForwardingStateMachine
 
     @Override
     public long addedBytes(final DirectBuffer command, final int offset, final int length) {
-        if (Request.isOne(command, offset, length)) {
-            return commands.addedBytes(Request.decode(command, offset, length));
+        if (CoordinatorRequest.isOne(command, offset, length)) {
+            return commands.addedBytes(CoordinatorRequest.decode(command, offset, length));
         }
         return growing == null ? 0 : growing.addedBytes(command, offset, length);
     }
 
     @Override
     public long replacedBytes(final DirectBuffer command, final int offset, final int length) {
-        if (Request.isOne(command, offset, length)) {
-            return commands.replacedBytes(Request.decode(command, offset, length));
+        if (CoordinatorRequest.isOne(command, offset, length)) {
+            return commands.replacedBytes(CoordinatorRequest.decode(command, offset, length));
         }
         return growing == null ? 0 : growing.replacedBytes(command, offset, length);
     }
@@ -230,7 +233,8 @@ public final class Coordinator extends ForwardingStateMachine
     public <T> T ability(final Class<T> type) {
         final T found = super.ability(type);
         return type == PersistentStateMachine.class && found != null
-                ? type.cast(new Checkpoints((PersistentStateMachine) found, snapshots)) : found;
+                ? type.cast(new CoordinatorCheckpointer((PersistentStateMachine) found, snapshots))
+                : found;
     }
 
     @Override

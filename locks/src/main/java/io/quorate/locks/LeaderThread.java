@@ -4,20 +4,20 @@ import java.lang.System.Logger.Level;
 import java.util.concurrent.CompletableFuture;
 
 /** Runs a {@link Leader} on a new thread for each term, and ends its campaign. */
-final class LeaderThread implements Campaign.Callbacks {
-    private final Connection connection;
+final class LeaderThread implements LeadershipCampaign.Callbacks {
+    private final CoordinatorConnection connection;
     private final String name;
     private final Leader leader;
-    private final Campaign campaign;
+    private final LeadershipCampaign campaign;
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private Thread thread;                               // of the last term
     private boolean isClosing;
 
-    LeaderThread(final Lease lease, final String name, final Leader leader) {
+    LeaderThread(final SessionKeepAlive lease, final String name, final Leader leader) {
         this.name = name;
         this.leader = leader;
         connection = lease.connection;
-        campaign = new Campaign(lease, name, this);
+        campaign = new LeadershipCampaign(lease, name, this);
     }
 
     void compete() {
@@ -76,8 +76,8 @@ final class LeaderThread implements Campaign.Callbacks {
             last = thread;
         }
         if (!Thread.currentThread().equals(last)) {
-            Waits.forEnd(last);
-            Waits.forRelease(closed);
+            UninterruptibleWaits.forEnd(last);
+            UninterruptibleWaits.forRelease(closed);
         }
     }
 }

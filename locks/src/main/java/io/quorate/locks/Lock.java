@@ -4,10 +4,10 @@ import java.util.concurrent.CompletableFuture;
 
 /** A lock that a {@link Session} was granted. Any thread may call it. */
 public final class Lock implements AutoCloseable {
-    private final Claim claim;
-    private final Connection connection;
+    private final LockRequest claim;
+    private final CoordinatorConnection connection;
 
-    Lock(final Claim claim) {
+    Lock(final LockRequest claim) {
         this.claim = claim;
         connection = claim.lease.connection;
     }
@@ -60,7 +60,7 @@ public final class Lock implements AutoCloseable {
                 throw lost;
             }
         }
-        Waits.forRelease(released);
+        UninterruptibleWaits.forRelease(released);
     }
 
     private LockLostException lost() {

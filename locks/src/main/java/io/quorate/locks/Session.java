@@ -3,10 +3,10 @@ package io.quorate.locks;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.client.QuorateClient;
-import io.quorate.locks.protocol.Keys;
-import io.quorate.locks.protocol.Op;
-import io.quorate.locks.protocol.Response;
-import io.quorate.locks.protocol.Status;
+import io.quorate.locks.protocol.CoordinatorResponse;
+import io.quorate.locks.protocol.Opcode;
+import io.quorate.locks.protocol.ResponseStatus;
+import io.quorate.locks.protocol.WatchedKeys;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,15 +40,15 @@ import java.util.function.Consumer;
 public final class Session implements AutoCloseable {
     private static final long OPEN_SECONDS = 30;
 
-    private final Lease lease;
-    private final Connection connection;
+    private final SessionKeepAlive lease;
+    private final CoordinatorConnection connection;
     private final Store store;
-    private final OwnerListener listener;                // null if it does not listen
+    private final OwnerLivenessPort listener;                // null if it does not listen
     private final Set<LeaderThread> leaders = new LinkedHashSet<>();
     private final Set<Registration> readers = new LinkedHashSet<>();
     private boolean isClosed;
 
-    Session(final Lease lease, final Store store, final OwnerListener listener) {
+    Session(final SessionKeepAlive lease, final Store store, final OwnerLivenessPort listener) {
         this.lease = lease;
         this.store = store;
         this.listener = listener;
@@ -118,24 +118,26 @@ public final class Session implements AutoCloseable {
      * @throws IllegalStateException if the cluster refuses, as when its state is full
      */
     public Lock lock(final String name) throws InterruptedException {
-        return acquire(name, Op.LOCK, Long.MAX_VALUE).orElseThrow();
+        return acquire(name, Opcode.LOCK, Long.MAX_VALUE).orElseThrow();
     }
 
     /** Takes a lock if it is free. */
     public Optional<Lock> tryLock(final String name) throws InterruptedException {
-        return acquire(name, Op.TRY_LOCK, Long.MAX_VALUE);
+        return acquire(name, Opcode.TRY_LOCK, Long.MAX_VALUE);
     }
 
     /** Waits for a lock for at most {@code timeout}, including the round trip to the cluster. */
     public Optional<Lock> tryLock(final String name, final Duration timeout)
             throws InterruptedException {
         return timeout.isZero() ? tryLock(name)
-                : acquire(name, Op.LOCK, TimeUnit.NANOSECONDS.convert(timeout));
+                : acquire(name, Opcode.LOCK, TimeUnit.NANOSECONDS.convert(timeout));
     }
 
-    private Optional<Lock> acquire(final String name, final Op op, final long timeoutNs)
+    private Optional<Lock> acquire(final String name, final Opcode op,
+            final long timeoutNs)
             throws InterruptedException {
-        final Claim claim = new Claim(lease, Names.check("a lock's name", name));
+        final LockRequest claim = new LockRequest(lease,
+                LockNameValidator.check("a lock's name", name));
         final CountDownLatch decided = new CountDownLatch(1);
         synchronized (connection) {
             requireOpen();
@@ -152,7 +154,7 @@ public final class Session implements AutoCloseable {
         return lockOf(claim);
     }
 
-    private Optional<Lock> lockOf(final Claim claim) {
+    private Optional<Lock> lockOf(final LockRequest claim) {
         synchronized (connection) {
             if (claim.isHeld()) {
                 return Optional.of(new Lock(claim));
@@ -176,7 +178,7 @@ public final class Session implements AutoCloseable {
      */
     public Registration lead(final String name, final Leader leader) {
         final LeaderThread thread =
-                new LeaderThread(lease, Names.check("a lock's name", name), leader);
+                new LeaderThread(lease, LockNameValidator.check("a lock's name", name), leader);
         synchronized (connection) {
             requireOpen();
             leaders.add(thread);
@@ -196,8 +198,9 @@ public final class Session implements AutoCloseable {
      * calls may be missed.
      */
     public Registration observe(final String name, final Consumer<Optional<Holder>> observer) {
-        final Observation observation =
-                new Observation(connection, Names.check("a lock's name", name), observer);
+        final LockHolderWatch observation =
+                new LockHolderWatch(connection, LockNameValidator.check("a lock's name", name),
+                observer);
         return register(observation, observation::start);
     }
 
@@ -214,11 +217,12 @@ public final class Session implements AutoCloseable {
      * Starts with the current state if those changes are no longer known or {@code version} is 0.
      */
     public Registration watch(final String prefix, final long version, final Watcher watcher) {
-        return watch(new Keys(Names.checkLength("a prefix", prefix), true), version, watcher);
+        return watch(new WatchedKeys(LockNameValidator.checkLength("a prefix", prefix), true),
+                version, watcher);
     }
 
-    private Registration watch(final Keys keys, final long version, final Watcher watcher) {
-        final Watch watch = new Watch(connection, keys, version, watcher);
+    private Registration watch(final WatchedKeys keys, final long version, final Watcher watcher) {
+        final KeyChangePoller watch = new KeyChangePoller(connection, keys, version, watcher);
         return register(watch, watch::start);
     }
 
@@ -229,7 +233,8 @@ public final class Session implements AutoCloseable {
 
     /** As {@link #watch(String, long, Watcher)}, for one key. */
     public Registration watchKey(final String key, final long version, final Watcher watcher) {
-        return watch(new Keys(Names.check("a watched key", key), false), version, watcher);
+        return watch(new WatchedKeys(LockNameValidator.check("a watched key", key), false), version,
+                watcher);
     }
 
     private Registration register(final Registration reader, final Runnable start) {
@@ -259,10 +264,10 @@ public final class Session implements AutoCloseable {
         final long id;
         synchronized (connection) {
             requireOpen();
-            id = lease.request(Op.WRITE).session();
+            id = lease.request(Opcode.WRITE).session();
         }
-        final Response response = store.write(Store.putOf(key, value).withSession(id));
-        if (response.status() == Status.NO_SESSION) {
+        final CoordinatorResponse response = store.write(Store.putOf(key, value).withSession(id));
+        if (response.status() == ResponseStatus.NO_SESSION) {
             synchronized (connection) {
                 lease.onRefusal(response);
                 requireOpen();
@@ -299,7 +304,7 @@ public final class Session implements AutoCloseable {
         synchronized (connection) {
             lease.close(() -> closed.complete(null));
         }
-        Waits.forRelease(closed);
+        UninterruptibleWaits.forRelease(closed);
         if (listener != null) {
             listener.close();
         }

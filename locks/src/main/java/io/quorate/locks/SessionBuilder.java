@@ -1,9 +1,9 @@
 package io.quorate.locks;
 
 import io.quorate.client.QuorateClient;
-import io.quorate.locks.protocol.Op;
-import io.quorate.locks.protocol.Request;
-import io.quorate.locks.state.Commands;
+import io.quorate.locks.protocol.CoordinatorRequest;
+import io.quorate.locks.protocol.Opcode;
+import io.quorate.locks.state.CoordinatorCommandApplier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
@@ -23,7 +23,7 @@ public final class SessionBuilder {
 
     SessionBuilder(final QuorateClient client, final String owner) {
         this.client = client;
-        this.owner = Names.check("an owner's name", owner);
+        this.owner = LockNameValidator.check("an owner's name", owner);
     }
 
     /**
@@ -32,7 +32,8 @@ public final class SessionBuilder {
      */
     public SessionBuilder timeout(final Duration timeout) {
         timeoutMs = timeout.toMillis();
-        if (timeoutMs < Commands.TIMEOUT_MS_MIN || timeoutMs > Commands.TIMEOUT_MS_MAX) {
+        if (timeoutMs < CoordinatorCommandApplier.TIMEOUT_MS_MIN
+                || timeoutMs > CoordinatorCommandApplier.TIMEOUT_MS_MAX) {
             throw new IllegalArgumentException("a session's timeout must be 100 ms to a day, not "
                     + timeoutMs + " ms");
         }
@@ -91,26 +92,28 @@ public final class SessionBuilder {
     public Session open() {
         final Store store = Store.of(client);
         store.checkCoordinator();
-        final OwnerListener listener = isListening ? listen() : null;
-        Request opening = Request.of(Op.OPEN).withName(owner).withMs(timeoutMs);
+        final OwnerLivenessPort listener = isListening ? listen() : null;
+        CoordinatorRequest opening = CoordinatorRequest.of(Opcode.OPEN)
+                .withName(owner).withMs(timeoutMs);
         if (listener != null) {
-            opening = opening.withNumber(listener.id).withBody(OwnerListener
+            opening = opening.withNumber(listener.id).withBody(OwnerLivenessPort
                     .textOf(advertised == null ? listener.address : advertised)
                     .getBytes(StandardCharsets.UTF_8));
         }
-        return new Session(new Lease(new Connection(client, SystemScheduler.INSTANCE), opening),
-                store, listener).opened();
+        return new Session(new SessionKeepAlive(new CoordinatorConnection(client,
+                SystemScheduler.INSTANCE), opening), store, listener).opened();
     }
 
     /**
      * Opens the listener by which members monitor this process; returns null if no address was set
      * and the default one fails.
      */
-    private OwnerListener listen() {
+    private OwnerLivenessPort listen() {
         try {
-            return OwnerListener.open(new OwnerListener.Place(bound != null ? bound
-                    : new InetSocketAddress(OwnerListener.localAddressTo(
-                            Waits.forCall(client.members()).configuration().members().get(0)
+            return OwnerLivenessPort.open(new OwnerLivenessPort.Place(bound != null ? bound
+                    : new InetSocketAddress(OwnerLivenessPort.localAddressTo(
+                            UninterruptibleWaits.forCall(client.members()).configuration().members()
+                            .get(0)
                                     .address()), 0), isUnshared));
         } catch (final IOException e) {
             if (bound != null) {

@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.quorate.client.ClientException;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
-import io.quorate.locks.protocol.Op;
-import io.quorate.locks.protocol.Request;
-import io.quorate.locks.protocol.Response;
-import io.quorate.locks.protocol.Status;
+import io.quorate.locks.protocol.CoordinatorRequest;
+import io.quorate.locks.protocol.CoordinatorResponse;
+import io.quorate.locks.protocol.Opcode;
+import io.quorate.locks.protocol.ResponseStatus;
 import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
 import java.time.Duration;
@@ -46,7 +46,8 @@ public final class Store {
      */
     public Optional<byte[]> getBytes(final String key) {
         return Optional.ofNullable(KeyValue.value(
-                replyOf(read(Request.of(Op.READ).withBody(KeyValue.get(key))))));
+                replyOf(read(CoordinatorRequest.of(Opcode.READ)
+                .withBody(KeyValue.get(key))))));
     }
 
     /** Sets the value of a key, which does not expire. */
@@ -108,21 +109,23 @@ public final class Store {
      * Returns the current holder of the lock or leadership {@code name}; empty if there is none.
      */
     public Optional<Holder> holder(final String name) {
-        final Response response = read(Request.of(Op.HOLDER).withNumber(Observation.UNKNOWN)
-                .withName(Names.check("a lock's name", name)));
+        final CoordinatorResponse response = read(CoordinatorRequest.of(Opcode.HOLDER)
+                .withNumber(LockHolderWatch.UNKNOWN)
+                .withName(LockNameValidator.check("a lock's name", name)));
         bodyOf(response);
-        return Observation.holderOf(response);
+        return LockHolderWatch.holderOf(response);
     }
 
-    static Request putOf(final String key, final byte[] value) {
+    static CoordinatorRequest putOf(final String key, final byte[] value) {
         if (key.isEmpty()) {
             throw new IllegalArgumentException("a key must not be empty");
         }
-        return Request.of(Op.WRITE).withBody(KeyValue.put(key.getBytes(UTF_8), value));
+        return CoordinatorRequest.of(Opcode.WRITE)
+                .withBody(KeyValue.put(key.getBytes(UTF_8), value));
     }
 
-    private static Request deleteOf(final String key) {
-        return Request.of(Op.WRITE).withBody(KeyValue.delete(key));
+    private static CoordinatorRequest deleteOf(final String key) {
+        return CoordinatorRequest.of(Opcode.WRITE).withBody(KeyValue.delete(key));
     }
 
     /**
@@ -131,37 +134,39 @@ public final class Store {
      */
     void checkCoordinator() {
         if (!isChecked) {
-            bodyOf(read(Request.of(Op.CHECK)));
+            bodyOf(read(CoordinatorRequest.of(Opcode.CHECK)));
             isChecked = true;
         }
     }
 
-    private Response read(final Request query) {
+    private CoordinatorResponse read(final CoordinatorRequest query) {
         try {
-            return Connection.decode(
-                    Waits.forCall(client.read(ReadLevel.LINEARIZABLE, query.encode())).bytes());
+            return CoordinatorConnection.decode(
+                    UninterruptibleWaits.forCall(client.read(ReadLevel.LINEARIZABLE,
+                    query.encode())).bytes());
         } catch (final ClientException e) {
             if (e.outcome() == Outcome.UNSUPPORTED) {
-                throw new IllegalStateException(Connection.NO_COORDINATOR, e);
+                throw new IllegalStateException(CoordinatorConnection.NO_COORDINATOR, e);
             }
             throw e;
         }
     }
 
-    Response write(final Request command) {
+    CoordinatorResponse write(final CoordinatorRequest command) {
         checkCoordinator();
-        return Connection.decode(Waits.forCall(client.submit(command.encode())).bytes());
+        return CoordinatorConnection.decode(
+                UninterruptibleWaits.forCall(client.submit(command.encode())).bytes());
     }
 
-    static byte[] bodyOf(final Response response) {
-        if (response.status() != Status.OK) {
+    static byte[] bodyOf(final CoordinatorResponse response) {
+        if (response.status() != ResponseStatus.OK) {
             throw new IllegalStateException(response.text());
         }
         return response.body();
     }
 
     /** The store's own reply within a response. */
-    static byte[] replyOf(final Response response) {
+    static byte[] replyOf(final CoordinatorResponse response) {
         final byte[] reply = bodyOf(response);
         final KeyValue.Status status = KeyValue.status(reply);
         if (status != KeyValue.Status.OK && status != KeyValue.Status.NOT_FOUND) {

@@ -2,10 +2,10 @@ package io.quorate.locks;
 
 /** One period of leadership. Any thread may call it. */
 public final class Term {
-    private final Claim claim;
+    private final LockRequest claim;
     private final Condition condition;
 
-    Term(final Claim claim) {
+    Term(final LockRequest claim) {
         this.claim = claim;
         condition = new Condition(claim.name, claim.token());
     }

@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.management.ThreadMXBean;
 import io.quorate.kv.KeyValue;
 import io.quorate.kv.KeyValueStore;
+import io.quorate.locks.protocol.CoordinatorRequest;
+import io.quorate.locks.protocol.CoordinatorResponse;
 import io.quorate.locks.protocol.KeyChange;
-import io.quorate.locks.protocol.Op;
-import io.quorate.locks.protocol.Request;
-import io.quorate.locks.protocol.Response;
-import io.quorate.locks.protocol.Status;
+import io.quorate.locks.protocol.Opcode;
+import io.quorate.locks.protocol.ResponseStatus;
 import io.quorate.port.NodeState;
 import io.quorate.port.PersistentStateMachine;
 import io.quorate.port.SenderListener;
@@ -34,22 +34,27 @@ class CoordinatorTest {
     private final long anna = member.open("anna", 1_000);
     private final long bert = member.open("bert", 5_000);
 
-    private static Request put(final String key) {
-        return Request.of(Op.WRITE).withBody(KeyValue.put(key, "value"));
+    private static CoordinatorRequest put(final String key) {
+        return CoordinatorRequest.of(Opcode.WRITE)
+                .withBody(KeyValue.put(key, "value"));
     }
 
-    private static Request changes(final long version) {
-        return Request.of(Op.CHANGES).withName("*w/").withNumber(version);
+    private static CoordinatorRequest changes(final long version) {
+        return CoordinatorRequest.of(Opcode.CHANGES).withName("*w/")
+                .withNumber(version);
     }
 
     @Test
     void locksAreGrantedInOrderAndOnlyTheNextInLineIsWoken() {
         final long carl = member.open("carl", 5_000);
-        List.of(anna, carl, bert).forEach(session -> member.apply(Op.LOCK, session, 1, "l"));
-        final Object next = member.topicOf(Request.of(Op.TURN).withSession(carl).withNumber(1));
-        final Object later = member.topicOf(Request.of(Op.TURN).withSession(bert).withNumber(1));
+        List.of(anna, carl, bert)
+                .forEach(session -> member.apply(Opcode.LOCK, session, 1, "l"));
+        final Object next = member.topicOf(CoordinatorRequest.of(Opcode.TURN)
+                .withSession(carl).withNumber(1));
+        final Object later = member.topicOf(CoordinatorRequest.of(Opcode.TURN)
+                .withSession(bert).withNumber(1));
 
-        member.apply(Op.UNLOCK, anna, 1, "");
+        member.apply(Opcode.UNLOCK, anna, 1, "");
 
         assertEquals("carl", member.holder("l").text());
         assertTrue(member.woken.contains(next));
@@ -58,68 +63,75 @@ class CoordinatorTest {
 
     @Test
     void eachSessionEndsByItsOwnTimeoutCountedFromItsLastKeepAlive() {
-        member.apply(Op.LOCK, anna, 1, "l");
-        member.apply(Op.LOCK, bert, 1, "l");
+        member.apply(Opcode.LOCK, anna, 1, "l");
+        member.apply(Opcode.LOCK, bert, 1, "l");
         member.pass(999);
-        member.apply(Op.KEEP_ALIVE, anna, 0, "");
+        member.apply(Opcode.KEEP_ALIVE, anna, 0, "");
         member.pass(999);
         assertEquals("anna", member.holder("l").text());
 
         member.pass(1);
 
         assertEquals("bert", member.holder("l").text());
-        assertEquals(Status.NO_SESSION, member.apply(Op.KEEP_ALIVE, anna, 0, "").status());
+        assertEquals(ResponseStatus.NO_SESSION, member.apply(Opcode.KEEP_ALIVE, anna,
+                0, "").status());
     }
 
     @Test
     void aClaimThatArrivesAfterItsWithdrawalBlocksNobody() {
-        member.apply(Op.UNLOCK, anna, 1, "");
+        member.apply(Opcode.UNLOCK, anna, 1, "");
 
-        assertEquals(Status.NO_CLAIM, member.apply(Op.LOCK, anna, 1, "l").status());
+        assertEquals(ResponseStatus.NO_CLAIM, member.apply(Opcode.LOCK, anna, 1, "l")
+                .status());
         assertEquals(0, member.holder("l").number());
     }
 
     @Test
     void noOtherClientUsesOrEndsASessionAndOnlyAMemberReportsADeath() {
-        member.apply(Op.LOCK, anna, 1, "l");
-        assertEquals(Status.NO_SESSION, member.apply(Op.OWNER_DIED, anna, 0, "").status());
+        member.apply(Opcode.LOCK, anna, 1, "l");
+        assertEquals(ResponseStatus.NO_SESSION, member.apply(Opcode.OWNER_DIED, anna,
+                0, "").status());
         member.coordinator.onSender("other-key");
-        for (final Op op : List.of(Op.KEEP_ALIVE, Op.CLOSE, Op.OWNER_DIED, Op.LOCK, Op.UNLOCK)) {
-            assertEquals(Status.NO_SESSION, member.apply(op, anna, 1, "l").status());
+        for (final Opcode op : List.of(Opcode.KEEP_ALIVE, Opcode.CLOSE, Opcode.OWNER_DIED,
+                Opcode.LOCK, Opcode.UNLOCK)) {
+            assertEquals(ResponseStatus.NO_SESSION, member.apply(op, anna, 1, "l").status());
         }
-        assertEquals(Status.NO_SESSION, member.apply(put("key").withSession(anna)).status());
+        assertEquals(ResponseStatus.NO_SESSION, member.apply(put("key").withSession(anna))
+                .status());
         assertEquals("anna", member.holder("l").text());
 
         member.coordinator.onSender(SenderListener.MEMBER);
-        member.apply(Op.OWNER_DIED, anna, 0, "");
+        member.apply(Opcode.OWNER_DIED, anna, 0, "");
 
         assertEquals(0, member.holder("l").number());
     }
 
     @Test
     void aNewHistoryEndsSessionsAndVersionsAndGivesHigherTokensThanTheLostOne() {
-        member.apply(Op.WATCH, 0, 0, "*w/");
+        member.apply(Opcode.WATCH, 0, 0, "*w/");
         final Member restored = new Member(new KeyValueStore());
         restored.restore(Member.recordsOf(member.coordinator));
         member.apply(put("w/lost"));
-        final long lostVersion = member.apply(Op.WATCH, 0, 0, "*w/").number();
-        final long lostToken = member.apply(Op.LOCK, anna, 1, "l").number();
+        final long lostVersion = member.apply(Opcode.WATCH, 0, 0, "*w/").number();
+        final long lostToken = member.apply(Opcode.LOCK, anna, 1, "l").number();
 
         restored.coordinator.onNewHistory();
         restored.pass(1);
 
-        assertEquals(Status.NO_SESSION, restored.apply(Op.KEEP_ALIVE, anna, 0, "").status());
-        assertTrue(restored.apply(Op.LOCK, restored.open("new", 1_000), 1, "l")
+        assertEquals(ResponseStatus.NO_SESSION, restored.apply(Opcode.KEEP_ALIVE,
+                anna, 0, "").status());
+        assertTrue(restored.apply(Opcode.LOCK, restored.open("new", 1_000), 1, "l")
                 .number() > lostToken);
-        restored.apply(Op.WATCH, 0, 0, "*w/");
-        assertEquals(Status.UNKNOWN_VERSION, restored.query(changes(lostVersion)).status());
+        restored.apply(Opcode.WATCH, 0, 0, "*w/");
+        assertEquals(ResponseStatus.UNKNOWN_VERSION, restored.query(changes(lostVersion)).status());
     }
 
     @Test
     void aMemberThatIsBehindTheCallersVersionSaysSo() {
-        final long version = member.apply(Op.WATCH, 0, 0, "*w/").version();
+        final long version = member.apply(Opcode.WATCH, 0, 0, "*w/").version();
 
-        assertEquals(Status.BEHIND, member.query(changes(version).withSeen(version + 1)).status());
+        assertEquals(ResponseStatus.BEHIND, member.query(changes(version).withSeen(version + 1))
+                .status());
     }
 
     @Test
@@ -127,9 +139,9 @@ class CoordinatorTest {
         final Member before = new Member(new Ledger());
         final long first = before.open("first", 1_000);
         before.apply(Ledger.book(5));
-        before.apply(Op.LOCK, first, 1, "l");
-        before.apply(Op.LOCK, before.open("second", 9_000), 1, "l");
-        final long version = before.apply(Op.WATCH, 0, 0, "*w/").number();
+        before.apply(Opcode.LOCK, first, 1, "l");
+        before.apply(Opcode.LOCK, before.open("second", 9_000), 1, "l");
+        final long version = before.apply(Opcode.WATCH, 0, 0, "*w/").number();
         before.apply(put("w/session").withSession(first));
         before.apply(put("w/time").withMs(2_000));
         final Ledger ledger = new Ledger();
@@ -165,14 +177,15 @@ class CoordinatorTest {
         member.coordinator.onUpgrade(Long.MAX_VALUE);
 
         assertEquals(KeyValue.Status.MALFORMED, KeyValue.status(member.apply(put("k").encode())));
-        assertTrue(member.query(Request.of(Op.CHECK)).text().contains("upgrade"));
+        assertTrue(member.query(CoordinatorRequest.of(Opcode.CHECK)).text()
+                .contains("upgrade"));
     }
 
     @Test
     void aServiceWithADatabaseCommitsTheLocksWithIt() {
         final Database database = new Database();
         final Member before = new Member(database);
-        before.apply(Op.LOCK, before.open("anna", 1_000), 1, "l");
+        before.apply(Opcode.LOCK, before.open("anna", 1_000), 1, "l");
         before.coordinator.ability(PersistentStateMachine.class).onCheckpoint(1,
                 (target, offset) -> target.putStringWithoutLengthAscii(offset, "node"));
         final Member after = new Member(database);
@@ -198,7 +211,7 @@ class CoordinatorTest {
 
     @Test
     void aPlainPutOrGetAllocatesNothingWhileOtherKeysAreWatchedOrHaveLifetimes() {
-        member.apply(Op.WATCH, 0, 0, "*key/other");
+        member.apply(Opcode.WATCH, 0, 0, "*key/other");
         member.apply(put("brief").withSession(anna));
         final UnsafeBuffer put = new UnsafeBuffer(KeyValue.put("key/plain", "value"));
         final UnsafeBuffer get = new UnsafeBuffer(KeyValue.get("key/plain"));
@@ -223,14 +236,14 @@ class CoordinatorTest {
             final byte[] whole = put("w/key").withName("*w/").withSession(anna).withNumber(i % 3)
                     .withMs(500).encode();
             final byte[] bytes = Arrays.copyOf(whole, random.nextInt(45, whole.length + 1));
-            bytes[8] = (byte) random.nextInt(-1, Op.values().length + 1);
+            bytes[8] = (byte) random.nextInt(-1, Opcode.values().length + 1);
             bytes[random.nextInt(9, bytes.length)] = (byte) random.nextInt();
             final UnsafeBuffer request = new UnsafeBuffer(bytes);
             member.coordinator.addedBytes(request, 0, bytes.length);
             member.coordinator.replacedBytes(request, 0, bytes.length);
             member.coordinator.waitOf(request, 0, bytes.length);
             member.coordinator.query(request, 0, bytes.length, member.reply);
-            assertTrue(Response.decode(member.apply(bytes)).version() > 0);
+            assertTrue(CoordinatorResponse.decode(member.apply(bytes)).version() > 0);
         }
         final Member restored = new Member(new KeyValueStore());
         restored.restore(Member.recordsOf(member.coordinator));

@@ -1,8 +1,8 @@
 package io.quorate.locks;
 
-import io.quorate.locks.protocol.Op;
-import io.quorate.locks.protocol.Request;
-import io.quorate.locks.protocol.Response;
+import io.quorate.locks.protocol.CoordinatorRequest;
+import io.quorate.locks.protocol.CoordinatorResponse;
+import io.quorate.locks.protocol.Opcode;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -13,10 +13,11 @@ enum Hole {
     /** A grant is taken without a look at the clocks. */
     GRANT_AFTER_THE_LEASE(1, "a grant after the session's end is none") {
         @Override
-        Lease lease(final Connection connection, final Request opening) {
-            return new Lease(connection, opening) {
+        SessionKeepAlive lease(final CoordinatorConnection connection,
+                final CoordinatorRequest opening) {
+            return new SessionKeepAlive(connection, opening) {
                 @Override
-                Lease successor() {
+                SessionKeepAlive successor() {
                     return lease(connection, opening);
                 }
 
@@ -31,8 +32,8 @@ enum Hole {
     /** After a reconnect it competes again while its last callback still runs. */
     TWO_LEADERS_AFTER_A_RECONNECT(1, "a term begins when the last callback has returned") {
         @Override
-        Campaign.Callbacks callbacks(final Campaign.Callbacks real) {
-            return new Campaign.Callbacks() {
+        LeadershipCampaign.Callbacks callbacks(final LeadershipCampaign.Callbacks real) {
+            return new LeadershipCampaign.Callbacks() {
                 private Runnable onReturned;
 
                 @Override
@@ -59,10 +60,11 @@ enum Hole {
     /** It counts no time, and waits for the cluster to say that the session has ended. */
     LEADER_IS_NEVER_TOLD(1, "a leader is told that it is none") {
         @Override
-        Lease lease(final Connection connection, final Request opening) {
-            return new Lease(connection, opening) {
+        SessionKeepAlive lease(final CoordinatorConnection connection,
+                final CoordinatorRequest opening) {
+            return new SessionKeepAlive(connection, opening) {
                 @Override
-                Lease successor() {
+                SessionKeepAlive successor() {
                     return lease(connection, opening);
                 }
 
@@ -77,12 +79,13 @@ enum Hole {
     /** A release that gets no answer is not repeated, and its session lives on. */
     LEFTOVER_BLOCKS_ALL(16, "nothing that was given up blocks others") {
         @Override
-        Connection connection(final SimulatedProcess process) {
-            return new Connection(process.client, process) {
+        CoordinatorConnection connection(final SimulatedProcess process) {
+            return new CoordinatorConnection(process.client, process) {
                 @Override
-                void command(final Request request, final BooleanSupplier isWanted,
-                        final Consumer<Response> onResponse) {
-                    super.command(request, request.op() == Op.UNLOCK ? () -> false : isWanted,
+                void command(final CoordinatorRequest request, final BooleanSupplier isWanted,
+                        final Consumer<CoordinatorResponse> onResponse) {
+                    super.command(request, request.op() == Opcode.UNLOCK ? () -> false
+                            : isWanted,
                             onResponse);
                 }
             };
@@ -92,14 +95,14 @@ enum Hole {
     /** After a second without an answer, a watch goes on from the present version. */
     WATCH_MISSES_CHANGES(1, "a watcher's changes are the log's") {
         @Override
-        Connection connection(final SimulatedProcess process) {
-            return new Connection(process.client, process) {
+        CoordinatorConnection connection(final SimulatedProcess process) {
+            return new CoordinatorConnection(process.client, process) {
                 @Override
-                void query(final Request request, final BooleanSupplier isWanted,
-                        final Consumer<Response> onResponse) {
+                void query(final CoordinatorRequest request, final BooleanSupplier isWanted,
+                        final Consumer<CoordinatorResponse> onResponse) {
                     final long sentNs = process.nanoTime();
                     super.query(request, isWanted, response -> {
-                        if (request.op() == Op.CHANGES && request.ms() > 0
+                        if (request.op() == Opcode.CHANGES && request.ms() > 0
                                 && process.nanoTime() - sentNs > 1_000 * SimulatedWorld.MS) {
                             query(request.withNumber(response.number()), isWanted, onResponse);
                         } else {
@@ -122,18 +125,19 @@ enum Hole {
 
     private static boolean isCalledByClaim() {
         return StackWalker.getInstance().walk(frames -> frames.limit(5)
-                .anyMatch(frame -> frame.getClassName().equals(Claim.class.getName())));
+                .anyMatch(frame -> frame.getClassName().equals(LockRequest.class.getName())));
     }
 
-    Connection connection(final SimulatedProcess process) {
-        return new Connection(process.client, process);
+    CoordinatorConnection connection(final SimulatedProcess process) {
+        return new CoordinatorConnection(process.client, process);
     }
 
-    Lease lease(final Connection connection, final Request opening) {
-        return new Lease(connection, opening);
+    SessionKeepAlive lease(final CoordinatorConnection connection,
+            final CoordinatorRequest opening) {
+        return new SessionKeepAlive(connection, opening);
     }
 
-    Campaign.Callbacks callbacks(final Campaign.Callbacks real) {
+    LeadershipCampaign.Callbacks callbacks(final LeadershipCampaign.Callbacks real) {
         return real;
     }
 }

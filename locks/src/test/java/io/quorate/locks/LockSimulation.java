@@ -2,7 +2,7 @@ package io.quorate.locks;
 
 import static io.quorate.locks.SimulatedWorld.MS;
 
-import io.quorate.locks.protocol.Request;
+import io.quorate.locks.protocol.CoordinatorRequest;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -92,7 +92,7 @@ final class LockSimulation {
         final SimulatedOwner dead = owners.get(place);
         dead.process.kill();
         if (world.random.nextBoolean()) {                // or its host is gone, and tells nothing
-            for (final Request report : dead.deathReports()) {
+            for (final CoordinatorRequest report : dead.deathReports()) {
                 reporter.client.submit(report.encode(), reply -> {});
             }
         }

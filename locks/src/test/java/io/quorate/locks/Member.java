@@ -1,8 +1,8 @@
 package io.quorate.locks;
 
-import io.quorate.locks.protocol.Op;
-import io.quorate.locks.protocol.Request;
-import io.quorate.locks.protocol.Response;
+import io.quorate.locks.protocol.CoordinatorRequest;
+import io.quorate.locks.protocol.CoordinatorResponse;
+import io.quorate.locks.protocol.Opcode;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Timers;
@@ -46,32 +46,35 @@ final class Member implements Timers {
                 coordinator.apply(++index, new UnsafeBuffer(command), 0, command.length, reply));
     }
 
-    Response apply(final Request request) {
-        return Response.decode(apply(request.encode()));
+    CoordinatorResponse apply(final CoordinatorRequest request) {
+        return CoordinatorResponse.decode(apply(request.encode()));
     }
 
-    Response query(final Request request) {
+    CoordinatorResponse query(final CoordinatorRequest request) {
         final byte[] query = request.encode();
-        return Response.decode(Arrays.copyOf(reply.byteArray(),
+        return CoordinatorResponse.decode(Arrays.copyOf(reply.byteArray(),
                 coordinator.query(new UnsafeBuffer(query), 0, query.length, reply)));
     }
 
     /** The topic for which a query waits. */
-    Object topicOf(final Request request) {
+    Object topicOf(final CoordinatorRequest request) {
         final byte[] query = request.withMs(1).encode();
         return coordinator.waitOf(new UnsafeBuffer(query), 0, query.length).topic();
     }
 
     long open(final String owner, final long timeoutMs) {
-        return apply(Request.of(Op.OPEN).withName(owner).withMs(timeoutMs)).number();
+        return apply(CoordinatorRequest.of(Opcode.OPEN).withName(owner)
+                .withMs(timeoutMs)).number();
     }
 
-    Response apply(final Op op, final long session, final long number, final String name) {
-        return apply(Request.of(op).withSession(session).withNumber(number).withName(name));
+    CoordinatorResponse apply(final Opcode op, final long session, final long number,
+            final String name) {
+        return apply(CoordinatorRequest.of(op).withSession(session).withNumber(number)
+                .withName(name));
     }
 
-    Response holder(final String name) {
-        return query(Request.of(Op.HOLDER).withName(name));
+    CoordinatorResponse holder(final String name) {
+        return query(CoordinatorRequest.of(Opcode.HOLDER).withName(name));
     }
 
     static List<UnsafeBuffer> recordsOf(final StateMachine machine) {

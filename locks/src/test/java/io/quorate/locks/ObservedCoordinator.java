@@ -3,10 +3,10 @@ package io.quorate.locks;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.kv.KeyValue;
-import io.quorate.locks.protocol.Op;
-import io.quorate.locks.protocol.Request;
-import io.quorate.locks.protocol.Response;
-import io.quorate.locks.protocol.Status;
+import io.quorate.locks.protocol.CoordinatorRequest;
+import io.quorate.locks.protocol.CoordinatorResponse;
+import io.quorate.locks.protocol.Opcode;
+import io.quorate.locks.protocol.ResponseStatus;
 import io.quorate.port.BatchListener;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.SenderListener;
@@ -28,8 +28,9 @@ final class ObservedCoordinator extends ForwardingStateMachine implements BatchL
     @Override
     public int apply(final long index, final DirectBuffer command, final int offset,
             final int length, final MutableDirectBuffer reply) {
-        final Request request = Request.decode(command, offset, length);
-        if (request.op() == Op.OWNER_DIED) {             // the simulation sends it as a client
+        final CoordinatorRequest request = CoordinatorRequest.decode(command, offset, length);
+        // the simulation sends it as a client
+        if (request.op() == Opcode.OWNER_DIED) {
             ability(SenderListener.class).onSender(SenderListener.MEMBER);
         }
         final boolean isFirst = rules.isFirstApplyOf(index);
@@ -40,7 +41,8 @@ final class ObservedCoordinator extends ForwardingStateMachine implements BatchL
         if (isFirst) {
             final byte[] bytes = new byte[replied];
             reply.getBytes(0, bytes);
-            if (request.op() == Op.WRITE && Response.decode(bytes).status() == Status.OK) {
+            if (request.op() == Opcode.WRITE && CoordinatorResponse.decode(bytes)
+                    .status() == ResponseStatus.OK) {
                 final String keyAndValue = new String(request.body(), KeyValue.HEAD_LENGTH,
                         request.body().length - KeyValue.HEAD_LENGTH, UTF_8);
                 rules.onWritten(request.name(), request.number(), keyAndValue);
@@ -59,9 +61,11 @@ final class ObservedCoordinator extends ForwardingStateMachine implements BatchL
 
     private void showHolders() {
         for (final String name : LockRules.NAMES) {
-            final byte[] query = Request.of(Op.HOLDER).withName(name).encode();
+            final byte[] query = CoordinatorRequest.of(Opcode.HOLDER).withName(name)
+                    .encode();
             final int length = machine.query(new UnsafeBuffer(query), 0, query.length, answer);
-            final Response holder = Response.decode(Arrays.copyOf(answer.byteArray(), length));
+            final CoordinatorResponse holder =
+                    CoordinatorResponse.decode(Arrays.copyOf(answer.byteArray(), length));
             rules.onHolder(name, new Holder(holder.text(), holder.number()));
         }
     }

@@ -240,7 +240,8 @@ class SessionTest {
     void aClusterWithoutACoordinatorIsNamedAndGetsNoCommand() {
         try (LocalCluster plain = LocalCluster.launch(1, id -> new KeyValueMachine());
                 QuorateClient other = QuorateClient.of(plain)) {
-            assertEquals(Connection.NO_COORDINATOR, assertThrows(IllegalStateException.class,
+            assertEquals(CoordinatorConnection.NO_COORDINATOR,
+                    assertThrows(IllegalStateException.class,
                     () -> Session.open(other, "anna")).getMessage());
             assertThrows(IllegalStateException.class, () -> Store.of(other).put("key", "value"));
         }

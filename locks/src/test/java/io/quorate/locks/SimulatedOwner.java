@@ -4,8 +4,8 @@ import static io.quorate.locks.LockRules.LEADERSHIP;
 import static io.quorate.locks.LockRules.LOCK;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.quorate.locks.protocol.Op;
-import io.quorate.locks.protocol.Request;
+import io.quorate.locks.protocol.CoordinatorRequest;
+import io.quorate.locks.protocol.Opcode;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,14 +13,14 @@ import java.util.List;
  * One life of a service that competes to lead, and takes a lock again and again. It writes under
  * both conditions, also after it should have stopped, as code does that runs on after a pause.
  */
-final class SimulatedOwner implements Campaign.Callbacks {
+final class SimulatedOwner implements LeadershipCampaign.Callbacks {
     final SimulatedProcess process;
     private final SimulatedWorld world;
     private final LockRules rules;
     private final String name;
-    private final Connection connection;
-    private final List<Lease> leases = new ArrayList<>();
-    private Lease lease;
+    private final CoordinatorConnection connection;
+    private final List<SessionKeepAlive> leases = new ArrayList<>();
+    private SessionKeepAlive lease;
     private Term term;                                   // null unless its callback runs
     private Runnable onReturned;
     private boolean isInterrupted;
@@ -32,22 +32,23 @@ final class SimulatedOwner implements Campaign.Callbacks {
         rules = world.rules;
         process = new SimulatedProcess(world);
         connection = hole.connection(process);
-        lease = hole.lease(connection, Request.of(Op.OPEN).withName(name)
+        lease = hole.lease(connection, CoordinatorRequest.of(Opcode.OPEN)
+                .withName(name)
                 .withMs(world.random.nextInt(1_000, 4_000)));
         leases.add(lease);
         lease.open(() -> {
-            new Campaign(lease, LEADERSHIP, hole.callbacks(this)).start();
+            new LeadershipCampaign(lease, LEADERSHIP, hole.callbacks(this)).start();
             lock();
         });
     }
 
-    Connection connection() {
+    CoordinatorConnection connection() {
         return connection;
     }
 
     /** The reports of its death, for the sessions that it has used for the lock. */
-    List<Request> deathReports() {
-        return leases.stream().map(each -> each.request(Op.OWNER_DIED)).toList();
+    List<CoordinatorRequest> deathReports() {
+        return leases.stream().map(each -> each.request(Opcode.OWNER_DIED)).toList();
     }
 
     void step() {
@@ -66,8 +67,9 @@ final class SimulatedOwner implements Campaign.Callbacks {
             lease.open(this::lock);
             return;
         }
-        final Claim next = new Claim(lease, LOCK);
-        next.request(world.random.nextInt(5) == 0 ? Op.TRY_LOCK : Op.LOCK, () -> {
+        final LockRequest next = new LockRequest(lease, LOCK);
+        next.request(world.random.nextInt(5) == 0 ? Opcode.TRY_LOCK
+                : Opcode.LOCK, () -> {
             if (next.token() != 0) {
                 rules.onGranted(LOCK, name, next.token());
                 work(next, world.random.nextInt(6));
@@ -83,7 +85,7 @@ final class SimulatedOwner implements Campaign.Callbacks {
         });
     }
 
-    private void work(final Claim held, final int stepsLeft) {
+    private void work(final LockRequest held, final int stepsLeft) {
         if (held.isHeld()) {
             rules.onBelieved(LOCK, name, held.token());
         }

@@ -1,6 +1,6 @@
 package io.quorate.locks;
 
-import io.quorate.locks.protocol.Keys;
+import io.quorate.locks.protocol.WatchedKeys;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,10 +17,10 @@ final class SimulatedWatcher implements Watcher {
     }
 
     /** Goes on in a new process; or begins anew there, with the state. */
-    void startIn(final Connection connection, final boolean isAnew) {
+    void startIn(final CoordinatorConnection connection, final boolean isAnew) {
         version = isAnew ? 0 : version;
         mayGetState = version == 0;
-        new Watch(connection, new Keys("k/", true), version, this).start();
+        new KeyChangePoller(connection, new WatchedKeys("k/", true), version, this).start();
     }
 
     @Override

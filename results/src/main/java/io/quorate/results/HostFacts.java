@@ -27,7 +27,7 @@ final class HostFacts {
         final Map<String, String> host = new TreeMap<>();
         host.put("name", hostName());
         put(host, "boot_id", files.line("proc/sys/kernel/random/boot_id"));
-        host.put("hypervisor", Hypervisor.isSeen(files) ? "yes" : "none seen");
+        host.put("hypervisor", HypervisorDetector.isSeen(files) ? "yes" : "none seen");
         put(host, "product", files.line("sys/class/dmi/id/product_name"));
         put(host, "architecture", Optional.of(System.getProperty("os.arch")));
         return host;
@@ -112,7 +112,7 @@ final class HostFacts {
     }
 
     private String notExposed() {
-        return Hypervisor.isSeen(files) ? "not exposed (VM)" : "not exposed";
+        return HypervisorDetector.isSeen(files) ? "not exposed (VM)" : "not exposed";
     }
 
     private long logicalCount() {

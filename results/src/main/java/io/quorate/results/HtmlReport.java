@@ -50,7 +50,7 @@ public final class HtmlReport {
 
     /** Returns the figures that can be drawn without a browser. */
     public List<Plot> plots() {
-        return new Plots(runs).all();
+        return new RunPlotBuilder(runs).all();
     }
 
     private List<ReportChart> data() {

@@ -81,7 +81,7 @@ final class Json {
 
     /** Describes an I/O failure for the user, with a remedy if one is known. */
     static String reason(final IOException e) {
-        if (FullDisk.isCauseOf(e)) {
+        if (DiskFullErrors.isCauseOf(e)) {
             return "no space left on its disk; make room there and run the same again (compare:"
                     + " with --resume)";
         }

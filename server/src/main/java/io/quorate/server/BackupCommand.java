@@ -37,18 +37,19 @@ public final class BackupCommand extends Verb {
         @Option(names = "--json", description = "Prints the answer as one line of JSON.")
         private boolean isJson;
 
-        abstract void run(Backup backup, Output out);
+        abstract void run(Backup backup, CommandOutput out);
 
         @Override
         public final Integer call() {
-            final Output out = new Output(out(), spec.commandLine().getErr(), isJson);
+            final CommandOutput out = new CommandOutput(out(), spec.commandLine().getErr(), isJson);
             try {
                 run(Backup.at(file).reportingTo(new BackupText(out, System::nanoTime)), out);
                 out.endAsDone();
                 return ExitCode.OK;
             } catch (final ConfigException | BackupException e) {
-                final Failure failure =
-                        e instanceof ConfigException ? Failure.BAD_INPUT : Failure.FAILED;
+                final CommandFailureCode failure =
+                        e instanceof ConfigException ? CommandFailureCode.BAD_INPUT
+                        : CommandFailureCode.FAILED;
                 out.endAsFailed(failure, e.getMessage());
                 out.note("quorate: " + e.getMessage());
                 return failure.exitCode(isJson);
@@ -61,7 +62,7 @@ public final class BackupCommand extends Verb {
             header = "Reads a back-up whole, and tells what it holds.")
     static final class Check extends Action {
         @Override
-        void run(final Backup backup, final Output out) {
+        void run(final Backup backup, final CommandOutput out) {
             BackupText.print("whole", backup.check(), out);
         }
     }
@@ -85,7 +86,7 @@ public final class BackupCommand extends Verb {
         private String name;
 
         @Override
-        void run(final Backup backup, final Output out) {
+        void run(final Backup backup, final CommandOutput out) {
             final List<NodeConfig> members = files.stream().map(ClusterConfig::loadNode).toList();
             BackupText.print("restored", backup.restore(members, name), out);
             for (final NodeConfig member : members) {

@@ -30,7 +30,7 @@ final class BackupSaveCommand extends ClientVerb {
             customSynopsis = "quorate client FILE backup save OUT")
     static final class Parent extends ClientVerb {
         @Override
-        void run(final ClusterAccess cluster, final Output out) {
+        void run(final ClusterAccess cluster, final CommandOutput out) {
             throw new BadInputException("say \"backup save OUT\"; to check or restore one, run"
                     + " \"quorate backup\", which needs no running cluster");
         }
@@ -42,7 +42,7 @@ final class BackupSaveCommand extends ClientVerb {
     }
 
     @Override
-    void run(final ClusterAccess cluster, final Output out) {
+    void run(final ClusterAccess cluster, final CommandOutput out) {
         final Backup backup = Backup.at(file).withTimeout(cluster.timeout())
                 .reportingTo(new BackupText(out, System::nanoTime));
         try {
@@ -50,9 +50,9 @@ final class BackupSaveCommand extends ClientVerb {
                     ? cluster.ask(client -> CompletableFuture.completedFuture(backup.save(client)))
                     : saveShards(backup, cluster), out);
         } catch (final ClientException e) {
-            throw NotDoneException.of(e);
+            throw CommandFailedException.of(e);
         } catch (final BackupException e) {
-            throw new NotDoneException(Failure.FAILED, e.getMessage());
+            throw new CommandFailedException(CommandFailureCode.FAILED, e.getMessage());
         }
     }
 

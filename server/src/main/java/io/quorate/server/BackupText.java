@@ -10,11 +10,11 @@ import org.agrona.concurrent.NanoClock;
 final class BackupText implements BackupProgress {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
 
-    private final Output out;
+    private final CommandOutput out;
     private final NanoClock clock;
     private long printedNs;
 
-    BackupText(final Output out, final NanoClock clock) {
+    BackupText(final CommandOutput out, final NanoClock clock) {
         this.out = out;
         this.clock = clock;
         printedNs = clock.nanoTime();
@@ -33,7 +33,7 @@ final class BackupText implements BackupProgress {
     /**
      * Prints a back-up's time and a table of its shards, beginning with the word {@code verdict}.
      */
-    static void print(final String verdict, final BackupInfo info, final Output out) {
+    static void print(final String verdict, final BackupInfo info, final CommandOutput out) {
         out.print(verdict + ": the back-up of " + info.time().truncatedTo(ChronoUnit.SECONDS));
         out.set("time", info.time().toString());
         out.set("bytes", info.bytes());

@@ -15,7 +15,7 @@ import picocli.CommandLine.ScopeType;
     LockCommand.class, LeadCommand.class, WatchCommand.class,
     MembersCommand.class, TransferCommand.class, SnapshotCommand.class,
     BackupSaveCommand.Parent.class,
-    FoundCommand.class, UpgradeCommand.class, SkipCommand.class},
+    FoundClusterCommand.class, UpgradeCommand.class, SkipCommand.class},
         header = "Puts, gets, and looks after the members of a running cluster.",
         synopsisHeading = "%nUsage: ",
         customSynopsis = "quorate client FILE ACTION [WORD...] [--timeout TIME] [--json]",

@@ -24,10 +24,10 @@ abstract class ClientVerb implements Callable<Integer> {
     /**
      * Performs the action, and gives its result to {@code out} as text and as JSON.
      *
-     * @throws NotDoneException  if it was not done, or the answer is a no
+     * @throws CommandFailedException  if it was not done, or the answer is a no
      * @throws BadInputException if the words do not fit the cluster
      */
-    abstract void run(ClusterAccess cluster, Output out);
+    abstract void run(ClusterAccess cluster, CommandOutput out);
 
     /** Returns the timeout that applies if {@code --timeout} is not given. */
     Duration usualTimeout() {
@@ -43,15 +43,15 @@ abstract class ClientVerb implements Callable<Integer> {
     public final Integer call() {
         final ClientCommand client = client();
         final CommandLine line = spec.commandLine();
-        final Output out = new Output(line.getOut(), line.getErr(), client.isJson());
+        final CommandOutput out = new CommandOutput(line.getOut(), line.getErr(), client.isJson());
         try {
             run(client.cluster(usualTimeout()), out);
             out.endAsDone();
             return exitCodeWhenDone();
         } catch (final RuntimeException e) {
-            out.endAsFailed(Failure.of(e), e.getMessage());
+            out.endAsFailed(CommandFailureCode.of(e), e.getMessage());
             new CommandRunner(line.getOut(), line.getErr(), UnaryOperator.identity()).report(e);
-            return Failure.of(e).exitCode(client.hasDetailedExitCodes());
+            return CommandFailureCode.of(e).exitCode(client.hasDetailedExitCodes());
         }
     }
 

@@ -88,13 +88,14 @@ final class ClusterAccess {
      * @param action returns what was done
      * @throws IllegalStateException if a shard refuses; the message names it and those done before
      */
-    void eachShard(final Output out, final Function<ClusterAccess, String> action) {
+    void eachShard(final CommandOutput out, final Function<ClusterAccess, String> action) {
         for (int next = 0; next < shards(); next++) {
             try {
                 final String done = action.apply(shard(next));
                 out.print(shards() == 1 ? done : "shard " + next + ": " + done);
             } catch (final IllegalStateException e) {
-                throw shards() == 1 ? e : new NotDoneException(Failure.of(e), "shard " + next
+                throw shards() == 1 ? e : new CommandFailedException(CommandFailureCode.of(e),
+                        "shard " + next
                         + " of " + shards() + ": " + e.getMessage() + "; the shards before it are"
                         + " done, run the command again for the others");
             }
@@ -151,9 +152,10 @@ final class ClusterAccess {
             final Function<QuorateClient, CompletableFuture<T>> question) {
         try {
             return ask(connect(List.of(member)), question);
-        } catch (final NotDoneException e) {
-            throw e.failure() == Failure.NO_LEADER
-                    ? new NotDoneException(Failure.MEMBER_DOWN, e.getMessage()) : e;
+        } catch (final CommandFailedException e) {
+            throw e.failure() == CommandFailureCode.NO_LEADER
+                    ? new CommandFailedException(CommandFailureCode.MEMBER_DOWN, e.getMessage())
+                    : e;
         }
     }
 
@@ -181,7 +183,7 @@ final class ClusterAccess {
 
     private static RuntimeException inWords(final CompletionException failure) {
         return failure.getCause() instanceof ClientException refusal
-                ? NotDoneException.of(refusal) : failure;
+                ? CommandFailedException.of(refusal) : failure;
     }
 
     /**

@@ -16,7 +16,7 @@ record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
     }
 
     /** Prints the status as text or JSON, with notes on what an operator should look at. */
-    void print(final Output out) {
+    void print(final CommandOutput out) {
         if (shards == 1) {
             out.print(MemberTable.of(answers));
         } else {
@@ -51,7 +51,7 @@ record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
                         .thenComparing(copy -> copy.leaderId() == copy.id()));
     }
 
-    private static void noteLoading(final MemberShardStatuses answer, final Output out) {
+    private static void noteLoading(final MemberShardStatuses answer, final CommandOutput out) {
         SnapshotProgressText.words(answer.shards().stream().filter(Objects::nonNull)
                 .map(MemberStatus::loading).toList())
                 .ifPresent(words -> out.note("member " + answer.member().id() + " " + words));
@@ -69,7 +69,7 @@ record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
         final long leaderless =
                 IntStream.range(0, shards).filter(shard -> witness(shard).isEmpty()).count();
         if (leaderless > 0) {
-            throw new NotDoneException(Failure.NO_LEADER, "no leader is known"
+            throw new CommandFailedException(CommandFailureCode.NO_LEADER, "no leader is known"
                     + (shards == 1 ? "" : " for " + leaderless + " of " + shards + " shards")
                     + "; a majority of the voters must run and reach each other");
         }

@@ -17,9 +17,9 @@ import picocli.CommandLine.Command;
         Counts begin at 0 with each start of a member. A later build may add counters; a member of
         an old build tells none.
         """)
-final class CountersCommand extends InspectingVerb {
+final class CountersCommand extends MemberInspectionVerb {
     @Override
-    void run(final ClusterAccess cluster, final Output out) {
+    void run(final ClusterAccess cluster, final CommandOutput out) {
         final ParallelMemberQuery<Map<String,
                 Long>> question = ask(cluster, QuorateClient::counters);
         out.set("counters", question.answers().stream()

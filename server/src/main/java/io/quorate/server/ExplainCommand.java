@@ -24,9 +24,9 @@ import picocli.CommandLine.Command;
           its window is full        the network or that member is too slow for the load
           receives a snapshot       it was away for longer than the log reaches back
         """)
-final class ExplainCommand extends InspectingVerb {
+final class ExplainCommand extends MemberInspectionVerb {
     @Override
-    void run(final ClusterAccess cluster, final Output out) {
+    void run(final ClusterAccess cluster, final CommandOutput out) {
         final ParallelMemberQuery<Explanation> question = ask(cluster, QuorateClient::explain);
         out.set("explanations", question.answers().stream()
                 .map(said -> said.source().withAll(json(said.answer()))).toList());

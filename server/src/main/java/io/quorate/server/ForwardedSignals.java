@@ -17,12 +17,12 @@ final class ForwardedSignals implements AutoCloseable {
             Map.of("HUP", 1, "INT", 2, "USR1", 10, "TERM", 15);
     private static final int EXIT_CODE_BASE = 128;
 
-    private final GuardedCommand command;
+    private final LockGuardedProcess command;
     private final Thread waiting;
     private final Map<String, Object> formerHandlers = new HashMap<>();
     private volatile int exitCode = ExitCode.FAILED;
 
-    ForwardedSignals(final GuardedCommand command, final Thread waiting) {
+    ForwardedSignals(final LockGuardedProcess command, final Thread waiting) {
         this.command = command;
         this.waiting = waiting;
         SIGNALS.keySet().forEach(this::forward);

@@ -14,9 +14,9 @@ import picocli.CommandLine.Command;
         As lock, but it outlasts the loss of its session: the command is ended, and started again
         when this process leads again. It exits with the command's code once that ends by itself.
         """)
-final class LeadCommand extends HoldingVerb {
+final class LeadCommand extends LockHoldingVerb {
     @Override
-    int hold(final Session session, final GuardedCommand child, final Output out)
+    int hold(final Session session, final LockGuardedProcess child, final CommandOutput out)
             throws InterruptedException {
         final CompletableFuture<Integer> exitCode = new CompletableFuture<>();
         out.note("waiting to lead '" + name + "'");
@@ -32,7 +32,7 @@ final class LeadCommand extends HoldingVerb {
         }
     }
 
-    private void lead(final Term term, final GuardedCommand child, final Output out,
+    private void lead(final Term term, final LockGuardedProcess child, final CommandOutput out,
             final CompletableFuture<Integer> exitCode) {
         out.note("leading '" + name + "' with token " + term.token());
         try {

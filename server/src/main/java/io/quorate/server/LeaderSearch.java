@@ -107,7 +107,8 @@ final class LeaderSearch implements AutoCloseable {
             }
             LockSupport.parkNanos(PAUSE_NS);
         }
-        throw new NotDoneException(Failure.NO_LEADER, Outcome.NOT_LEADER + ": no leader was found"
+        throw new CommandFailedException(CommandFailureCode.NO_LEADER, Outcome.NOT_LEADER
+                + ": no leader was found"
                 + " in time, and nothing was done; " + asked.values().stream()
                         .map(LeaderSearch::words).collect(Collectors.joining("; "))
                 + ". A majority of the members must run: see \"status\"");

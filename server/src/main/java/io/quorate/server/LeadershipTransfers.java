@@ -17,10 +17,10 @@ final class LeadershipTransfers {
 
     private final ClusterAccess cluster;
     private final int id;
-    private final Output out;
+    private final CommandOutput out;
 
     /** @param id the member that is to lead; 0 for the best one */
-    LeadershipTransfers(final ClusterAccess cluster, final int id, final Output out) {
+    LeadershipTransfers(final ClusterAccess cluster, final int id, final CommandOutput out) {
         this.cluster = cluster;
         this.id = id;
         this.out = out;
@@ -53,7 +53,7 @@ final class LeadershipTransfers {
             return isMoved ? "handed over" + (id == 0 ? "" : " to member " + id)
                     : "member " + id + " leads already";
         } catch (final IllegalStateException e) {
-            throw new NotDoneException(Failure.of(e), e.getMessage() + remedy(e));
+            throw new CommandFailedException(CommandFailureCode.of(e), e.getMessage() + remedy(e));
         }
     }
 
@@ -66,8 +66,8 @@ final class LeadershipTransfers {
             return call.join();
         } catch (final CompletionException e) {
             if (e.getCause() instanceof ClientException failure) {
-                throw failure.outcome() != Outcome.REFUSED ? NotDoneException.of(failure)
-                        : new NotDoneException(NotDoneException.of(failure).failure(),
+                throw failure.outcome() != Outcome.REFUSED ? CommandFailedException.of(failure)
+                        : new CommandFailedException(CommandFailedException.of(failure).failure(),
                                 ASKED.matcher(failure.getMessage()).replaceFirst(""));
             }
             throw e;

@@ -38,7 +38,7 @@ final class ListCommand extends ClientVerb {
     private long limit = Long.MAX_VALUE;
 
     @Override
-    void run(final ClusterAccess cluster, final Output out) {
+    void run(final ClusterAccess cluster, final CommandOutput out) {
         if (limit < 1) {
             throw new BadInputException("--limit " + limit + " lists nothing; say 1 or more");
         }
@@ -54,7 +54,7 @@ final class ListCommand extends ClientVerb {
         }
     }
 
-    private void print(final List<QuorateClient> shards, final Output out) {
+    private void print(final List<QuorateClient> shards, final CommandOutput out) {
         final PriorityQueue<Cursor> next = new PriorityQueue<>((one, other) ->
                 Arrays.compareUnsigned(one.keys.peek(), other.keys.peek()));
         shards.stream().map(Cursor::new).filter(Cursor::hasKey).forEach(next::add);

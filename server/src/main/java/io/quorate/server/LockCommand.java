@@ -17,13 +17,13 @@ import picocli.CommandLine.Option;
         HUP and USR1 are passed on. If the lock is lost, the command and its children get TERM and
         soon KILL; if this process is killed, they are killed too.
         """)
-final class LockCommand extends HoldingVerb {
+final class LockCommand extends LockHoldingVerb {
     @Option(names = "--wait", paramLabel = "TIME",
             description = "Gives up after that time; 0s takes only a free lock.")
     private String wait;
 
     @Override
-    int hold(final Session session, final GuardedCommand child, final Output out)
+    int hold(final Session session, final LockGuardedProcess child, final CommandOutput out)
             throws InterruptedException {
         final CompletableFuture<String> lost = new CompletableFuture<>();
         session.onLost(lost::complete);
@@ -33,7 +33,8 @@ final class LockCommand extends HoldingVerb {
         }
     }
 
-    private Lock acquire(final Session session, final Output out) throws InterruptedException {
+    private Lock acquire(final Session session, final CommandOutput out)
+            throws InterruptedException {
         final Duration limit = wait == null ? null : Durations.parse(wait);
         final Optional<Lock> free = session.tryLock(name);
         if (free.isPresent()) {
@@ -43,8 +44,8 @@ final class LockCommand extends HoldingVerb {
             out.note("waiting for the lock '" + name + "'");
             return session.lock(name);
         }
-        return session.tryLock(name, limit).orElseThrow(() -> new NotDoneException(
-                Failure.NOT_LOCKED, "the lock '" + name + "' was not free within " + wait
+        return session.tryLock(name, limit).orElseThrow(() -> new CommandFailedException(
+                CommandFailureCode.NOT_LOCKED, "the lock '" + name + "' was not free within " + wait
                         + ", and the command was not run"));
     }
 }

@@ -8,9 +8,10 @@ import java.util.Locale;
 import picocli.CommandLine.Command;
 
 /** {@code quorate client FILE members}: prints the configuration. */
-@Command(name = "members", subcommands = {ChangeCommand.Add.class, ChangeCommand.Remove.class,
-    ChangeCommand.Move.class, ChangeCommand.Promote.class, ChangeCommand.Demote.class},
-        header = "Prints who the members are, or changes it.",
+@Command(name = "members", subcommands = {MembershipChangeCommand.Add.class,
+        MembershipChangeCommand.Remove.class,
+    MembershipChangeCommand.Move.class, MembershipChangeCommand.Promote.class,
+    MembershipChangeCommand.Demote.class}, header = "Prints who the members are, or changes it.",
         customSynopsis = "quorate client FILE members [add|remove|move|promote|demote ...]",
         commandListHeading = "%nChanges:%n",
         description = """
@@ -37,11 +38,11 @@ final class MembersCommand extends ClientVerb {
     }
 
     @Override
-    void run(final ClusterAccess cluster, final Output out) {
+    void run(final ClusterAccess cluster, final CommandOutput out) {
         print(cluster.membership(), out);
     }
 
-    static void print(final MembershipView view, final Output out) {
+    static void print(final MembershipView view, final CommandOutput out) {
         final Columns table = new Columns("member", "role", "priority", "address");
         for (final Configuration.Member member : view.configuration().members()) {
             final boolean isChanging = member.before() != member.after();

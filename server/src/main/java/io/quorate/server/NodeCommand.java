@@ -9,7 +9,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.Threading;
 import io.quorate.node.config.ConfigFileReader;
 import io.quorate.node.config.Settings;
-import io.quorate.node.health.ProcessNotes;
+import io.quorate.node.health.ProcessReportCollector;
 import io.quorate.port.StorageException;
 import io.quorate.port.TransportException;
 import io.quorate.server.monitoring.MonitoringServer;
@@ -88,7 +88,7 @@ public final class NodeCommand extends Verb {
         } catch (final ConfigException | StorageException e) {
             throw new BadInputException(e.getMessage(), e);
         }
-        ProcessNotes.keepSettings(PublicSettings.of(file));
+        ProcessReportCollector.keepSettings(RedactedSettings.of(file));
         final boolean isMemberThere = config.disk().holdsMember();
         introduce(config);
         final Optional<MonitoringServer> monitoring =

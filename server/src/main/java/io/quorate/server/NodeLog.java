@@ -1,6 +1,6 @@
 package io.quorate.server;
 
-import io.quorate.node.health.ProcessNotes;
+import io.quorate.node.health.ProcessReportCollector;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Instant;
@@ -70,7 +70,7 @@ final class NodeLog extends Handler {
             final String text) {
         final String line = TIME.format(time.atZone(zone)) + " " + level + " "
                 + text.stripTrailing().replace("\n", "\n    ");
-        ProcessNotes.keepLogLine(line);
+        ProcessReportCollector.keepLogLine(line);
         to.println(line);
         to.flush();
     }

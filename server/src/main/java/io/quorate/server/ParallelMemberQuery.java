@@ -58,8 +58,8 @@ final class ParallelMemberQuery<T> {
     private void await(final Said<CompletableFuture<T>> call) {
         try {
             answers.add(new Said<>(call.member, call.shard, ClusterAccess.join(call.answer)));
-        } catch (final NotDoneException e) {
-            if (e.failure() != Failure.NO_LEADER) {
+        } catch (final CommandFailedException e) {
+            if (e.failure() != CommandFailureCode.NO_LEADER) {
                 throw e;
             }
             silent.add(call.member.id());
@@ -82,8 +82,8 @@ final class ParallelMemberQuery<T> {
      * Creates the failure of a verb that needed an answer from the members {@code ids} and got
      * none.
      */
-    static NotDoneException silenceOf(final Collection<Integer> ids) {
-        return new NotDoneException(Failure.MEMBER_DOWN, "no answer from "
+    static CommandFailedException silenceOf(final Collection<Integer> ids) {
+        return new CommandFailedException(CommandFailureCode.MEMBER_DOWN, "no answer from "
                 + ids.stream().map(id -> "member " + id).collect(Collectors.joining(", "))
                 + "; look whether it runs, or give a longer --timeout");
     }

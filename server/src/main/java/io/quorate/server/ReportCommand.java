@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.client.QuorateClient;
 import io.quorate.node.ProcessReport;
-import io.quorate.node.health.ProcessNotes;
+import io.quorate.node.health.ProcessReportCollector;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.server.ParallelMemberQuery.Said;
 import java.io.IOException;
@@ -47,14 +47,15 @@ final class ReportCommand extends ClientVerb {
     }
 
     @Override
-    void run(final ClusterAccess cluster, final Output out) {
+    void run(final ClusterAccess cluster, final CommandOutput out) {
         requireReplaceable();
         final ClusterStatus status = ClusterStatus.of(cluster);
         final List<Peer> members = cluster.members(0).stream()
                 .filter(member -> !status.silent().contains(member.id())).toList();
         final List<Integer> shards = IntStream.range(0, cluster.shards()).boxed().toList();
         files.put("client.txt", Version.line() + "\n" + Instant.now() + "\n"
-                + ProcessNotes.report().platform() + "\n\n" + PublicSettings.of(client().file()));
+                + ProcessReportCollector.report().platform() + "\n\n"
+                + RedactedSettings.of(client().file()));
         files.put("status.txt", printed(status::print));
         files.put("explain.txt", ExplainCommand.text(
                 new ParallelMemberQuery<>(cluster, members, shards, QuorateClient::explain)
@@ -98,10 +99,10 @@ final class ReportCommand extends ClientVerb {
         files.put(folder + "log.txt", said.answer().log());
     }
 
-    private static String printed(final Consumer<Output> verb) {
+    private static String printed(final Consumer<CommandOutput> verb) {
         final StringWriter text = new StringWriter();
         final PrintWriter writer = new PrintWriter(text);
-        verb.accept(new Output(writer, writer, false));
+        verb.accept(new CommandOutput(writer, writer, false));
         return text.toString();
     }
 

@@ -23,7 +23,7 @@ final class ShardTable {
     }
 
     /** Prints the table and a summary, and the members' versions. */
-    void print(final Output out) {
+    void print(final CommandOutput out) {
         final Columns table = new Columns("shard", "health", "leader", "term", "committed", "keys",
                 "bytes", "copies");
         final Map<Integer, Integer> ledBy = new TreeMap<>();

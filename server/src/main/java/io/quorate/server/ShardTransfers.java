@@ -34,10 +34,10 @@ final class ShardTransfers {
      *
      * @throws IllegalStateException at the end, if some were not done, with a line for each reason
      */
-    void run(final Output out) {
+    void run(final CommandOutput out) {
         final Map<String, List<Integer>> refused = new LinkedHashMap<>();
         int next = 0;
-        Failure failure = Failure.FAILED;
+        CommandFailureCode failure = CommandFailureCode.FAILED;
         boolean goesOn = true;
         while (goesOn && next < shards) {
             final int shard = next++;
@@ -46,12 +46,12 @@ final class ShardTransfers {
             } catch (final IllegalStateException e) {
                 out.print("shard " + shard + ": not handed over");
                 refused.computeIfAbsent(e.getMessage(), reason -> new ArrayList<>()).add(shard);
-                failure = Failure.of(e);
+                failure = CommandFailureCode.of(e);
                 goesOn = !isHopeless.test(e.getMessage());
             }
         }
         if (!refused.isEmpty()) {
-            throw new NotDoneException(failure, describe(refused, shards - next));
+            throw new CommandFailedException(failure, describe(refused, shards - next));
         }
     }
 

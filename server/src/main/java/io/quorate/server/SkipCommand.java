@@ -31,7 +31,7 @@ final class SkipCommand extends ClientVerb {
     private boolean withTimers;
 
     @Override
-    void run(final ClusterAccess cluster, final Output out) {
+    void run(final ClusterAccess cluster, final CommandOutput out) {
         cluster.requireShard(shard);
         final Reply reply = cluster.shard(shard).askLeader((client, members) ->
                 withTimers ? client.skipWithTimers(entry) : client.skip(entry));

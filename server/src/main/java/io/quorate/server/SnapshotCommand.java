@@ -14,11 +14,11 @@ final class SnapshotCommand extends ClientVerb {
     private int id;
 
     @Override
-    void run(final ClusterAccess cluster, final Output out) {
+    void run(final ClusterAccess cluster, final CommandOutput out) {
         cluster.eachShard(out, shard -> snapshots(shard, out));
     }
 
-    private String snapshots(final ClusterAccess shard, final Output out) {
+    private String snapshots(final ClusterAccess shard, final CommandOutput out) {
         final StringJoiner done = new StringJoiner(System.lineSeparator());
         for (final Peer member : shard.members(id)) {
             final long asked = shard.askMember(member, QuorateClient::snapshot).index();

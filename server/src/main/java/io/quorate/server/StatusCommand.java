@@ -27,7 +27,7 @@ final class StatusCommand extends ClientVerb {
     }
 
     @Override
-    void run(final ClusterAccess cluster, final Output out) {
+    void run(final ClusterAccess cluster, final CommandOutput out) {
         final ClusterStatus status = ClusterStatus.of(cluster);
         status.print(out);
         if (cluster.hasKeys() && !status.silent().isEmpty()) {

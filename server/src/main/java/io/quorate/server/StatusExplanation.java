@@ -15,7 +15,8 @@ final class StatusExplanation {
      * Prints one member's explanation of the first shard with findings. Prints nothing if all
      * answering members report green health and no cloned member.
      */
-    static void print(final List<MemberShardStatuses> answers, final int shards, final Output out) {
+    static void print(final List<MemberShardStatuses> answers, final int shards,
+            final CommandOutput out) {
         IntStream.range(0, shards)
                 .filter(shard -> answers.stream().anyMatch(answer -> explains(answer, shard)))
                 .findFirst().ifPresent(shard -> out.note("\n"

@@ -25,7 +25,7 @@ abstract class StoreCommand extends ClientVerb {
     abstract CompletableFuture<Reply> send(QuorateClient client);
 
     @Override
-    final void run(final ClusterAccess cluster, final Output out) {
+    final void run(final ClusterAccess cluster, final CommandOutput out) {
         final byte[] reply = cluster.ofKey(key).ask(this::send).bytes();
         final String value = KeyValue.text(reply);
         out.set("key", key);
@@ -38,8 +38,10 @@ abstract class StoreCommand extends ClientVerb {
         switch (KeyValue.status(reply)) {
             case OK -> out.print(value == null ? "ok" : value);
             case NOT_FOUND ->
-                throw new NotDoneException(Failure.NO_SUCH_KEY, "there is no such key");
-            case MISMATCH -> throw new NotDoneException(Failure.MISMATCH, value == null
+                throw new CommandFailedException(CommandFailureCode.NO_SUCH_KEY,
+                "there is no such key");
+            case MISMATCH -> throw new CommandFailedException(CommandFailureCode.MISMATCH,
+                    value == null
                     ? "the value is another, or there is none" : "the value is " + value);
             case FULL -> throw new IllegalStateException("the store is FULL: until the cluster is"
                     + " upgraded it holds " + KeyValueStore.OLD_KEYS_MAX + " keys, each with its"

@@ -11,7 +11,7 @@ final class TransferCommand extends ClientVerb {
     private int id;
 
     @Override
-    void run(final ClusterAccess cluster, final Output out) {
+    void run(final ClusterAccess cluster, final CommandOutput out) {
         new LeadershipTransfers(cluster, id, out).run();
     }
 }

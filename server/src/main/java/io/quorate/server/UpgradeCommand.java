@@ -30,7 +30,7 @@ final class UpgradeCommand extends ClientVerb {
     }
 
     @Override
-    void run(final ClusterAccess cluster, final Output out) {
+    void run(final ClusterAccess cluster, final CommandOutput out) {
         // The clients of all shards use one media driver, which ends with the last of them.
         final QuorateClient keepsDriver = cluster.connect(cluster.members(0));
         try (keepsDriver) {

@@ -38,7 +38,7 @@ final class WatchCommand extends ClientVerb {
     private final CompletableFuture<String> failure = new CompletableFuture<>();    // null: done
 
     @Override
-    void run(final ClusterAccess cluster, final Output out) {
+    void run(final ClusterAccess cluster, final CommandOutput out) {
         if (linesLeft < 1) {
             throw new BadInputException("--limit " + linesLeft + " prints nothing; say 1 or more");
         }
@@ -56,10 +56,10 @@ final class WatchCommand extends ClientVerb {
                 session.watch(prefix, from, new Printer(out, shard, cluster.shards() > 1));
             }
             if (failure.join() != null) {
-                throw new NotDoneException(Failure.FAILED, failure.join());
+                throw new CommandFailedException(CommandFailureCode.FAILED, failure.join());
             }
         } catch (final ClientException e) {
-            throw NotDoneException.of(e);
+            throw CommandFailedException.of(e);
         } catch (final IllegalArgumentException e) {
             throw new BadInputException(e.getMessage(), e);
         } finally {
@@ -69,11 +69,11 @@ final class WatchCommand extends ClientVerb {
 
     /** Prints the changes of one shard. */
     private final class Printer implements Watcher {
-        private final Output out;
+        private final CommandOutput out;
         private final int shard;
         private final String lineStart;
 
-        Printer(final Output out, final int shard, final boolean hasShards) {
+        Printer(final CommandOutput out, final int shard, final boolean hasShards) {
             this.out = out;
             this.shard = shard;
             lineStart = hasShards ? "shard " + shard + " " : "";

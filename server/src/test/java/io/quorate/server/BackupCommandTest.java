@@ -84,7 +84,8 @@ class BackupCommandTest {
         final StringWriter err = new StringWriter();
         final CachedNanoClock clock = new CachedNanoClock();
         final BackupText text = new BackupText(
-                new Output(new PrintWriter(new StringWriter()), new PrintWriter(err), true), clock);
+                new CommandOutput(new PrintWriter(new StringWriter()), new PrintWriter(err), true),
+                clock);
 
         for (int second = 0; second < 12; second++) {
             clock.update(TimeUnit.SECONDS.toNanos(second));

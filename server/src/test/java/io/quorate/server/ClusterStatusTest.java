@@ -35,29 +35,32 @@ class ClusterStatusTest {
         return new MemberShardStatuses(new Peer(id, "host:" + id), List.of(), null, Map.of());
     }
 
-    private static Failure failureOf(final MemberShardStatuses... answers) {
-        return assertThrows(NotDoneException.class,
+    private static CommandFailureCode failureOf(final MemberShardStatuses... answers) {
+        return assertThrows(CommandFailedException.class,
                 new ClusterStatus(1, List.of(answers))::requireLeadersAndMembers).failure();
     }
 
     @Test
     void membersThatAllAnswerAndKnowNoLeaderAreAFailure() {
-        final Failure failure = failureOf(member(1, 0, Loading.NONE), member(2, 0, Loading.NONE));
+        final CommandFailureCode failure = failureOf(member(1, 0, Loading.NONE),
+                member(2, 0, Loading.NONE));
 
         assertEquals(List.of(1, 5), List.of(failure.exitCode(false), failure.exitCode(true)));
     }
 
     @Test
     void aMemberThatIsDownCountsOnlyWhileThereIsALeader() {
-        assertEquals(Failure.MEMBER_DOWN, failureOf(member(1, 1, Loading.NONE), down(2)));
-        assertEquals(Failure.NO_LEADER, failureOf(member(1, 0, Loading.NONE), down(2)));
+        assertEquals(CommandFailureCode.MEMBER_DOWN,
+                failureOf(member(1, 1, Loading.NONE), down(2)));
+        assertEquals(CommandFailureCode.NO_LEADER, failureOf(member(1, 0, Loading.NONE), down(2)));
     }
 
     @Test
     void theProgressOfSnapshotsIsToldInWordsAndInJson() {
         final StringWriter out = new StringWriter();
         final StringWriter err = new StringWriter();
-        final Output json = new Output(new PrintWriter(out), new PrintWriter(err), true);
+        final CommandOutput json = new CommandOutput(new PrintWriter(out), new PrintWriter(err),
+                true);
 
         new ClusterStatus(1, List.of(member(1, 1, Loading.NONE),
                 member(2, 1, new Loading(800 * MIB, 344 * MIB, 0)),

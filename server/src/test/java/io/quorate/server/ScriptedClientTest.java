@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.Quorate;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
-import io.quorate.node.health.ProcessNotes;
+import io.quorate.node.health.ProcessReportCollector;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -135,8 +135,8 @@ class ScriptedClientTest {
     @Test
     void aReportHasEachMemberThatAnswersAndNoSecret() throws IOException {
         final Path zip = directory.resolve("report.zip");
-        ProcessNotes.keepLogLine("x".repeat(20_000));
-        ProcessNotes.keepLogLine("the newest line");
+        ProcessReportCollector.keepLogLine("x".repeat(20_000));
+        ProcessReportCollector.keepLogLine("the newest line");
 
         assertEquals(0, client("report " + zip).code());
 
@@ -147,7 +147,7 @@ class ScriptedClientTest {
             assertTrue(read(report, "member-2/platform.txt").contains("processors"));
             assertEquals("the newest line\n", read(report, "member-2/log.txt"));
         }
-        assertTrue(PublicSettings.of(withSecret()).endsWith("secret-key = (left out)\n"));
+        assertTrue(RedactedSettings.of(withSecret()).endsWith("secret-key = (left out)\n"));
         assertEquals(2, client("report " + cluster.file()).code());
     }
 

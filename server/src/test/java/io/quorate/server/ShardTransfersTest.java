@@ -22,7 +22,8 @@ class ShardTransfersTest {
             }
             return DONE;
         }, DOWN::equals);
-        final Output text = new Output(new PrintWriter(out), new PrintWriter(out), false);
+        final CommandOutput text = new CommandOutput(new PrintWriter(out), new PrintWriter(out),
+                false);
         return assertThrows(IllegalStateException.class, () -> transfers.run(text))
                 .getMessage().lines().map(String::strip).toList();
     }

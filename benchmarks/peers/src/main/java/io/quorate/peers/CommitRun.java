@@ -1,8 +1,8 @@
 package io.quorate.peers;
 
 import io.quorate.benchmarks.load.ClosedLoop;
+import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.benchmarks.load.LatencyLoop;
-import io.quorate.benchmarks.load.Params;
 import io.quorate.benchmarks.rig.SafetyViolation;
 import io.quorate.results.RunPart;
 import java.util.HashMap;
@@ -29,7 +29,7 @@ final class CommitRun {
     private final PeerConfig config;
     private final ForkPlan plan;
     private final RunPart part;
-    private final WarmUp warmUp;
+    private final JitWarmUpMonitor warmUp;
     private long answered;
     private double othersShare;
 
@@ -41,12 +41,12 @@ final class CommitRun {
         this.config = config;
         this.plan = plan;
         this.part = part;
-        warmUp = new WarmUp(peer, Math.max(plan.warmUpNs(), kind.warmUpNs()));
+        warmUp = new JitWarmUpMonitor(peer, Math.max(plan.warmUpNs(), kind.warmUpNs()));
     }
 
     /** Warms up and measures one payload and window; no command is outstanding afterwards. */
     CommitMeasurement measure(final int payload, final int window) {
-        final ClosedLoop loop = new ClosedLoop(new PeerTarget(peer), window, payload);
+        final ClosedLoop loop = new ClosedLoop(new PeerLoadTarget(peer), window, payload);
         if (answered > 0) {
             warmUp.resume(plan.warmUpNs());
         }
@@ -83,7 +83,8 @@ final class CommitRun {
                 break;
             }
             final LatencyLoop loop =
-                    new LatencyLoop(PeerTarget.ofOpenLoop(peer), rate, config.window(), payload);
+                    new LatencyLoop(PeerLoadTarget.ofOpenLoop(peer), rate, config.window(),
+                    payload);
             run(loop, plan.warmUpNs());
             run(loop, plan.measureNs());
             answered += loop.offered();
@@ -111,7 +112,7 @@ final class CommitRun {
 
     /** Measures the processor time of an idle node, as a share of one processor. */
     double idleShare() {
-        final WarmUp afterLoad = new WarmUp(peer, REST_NS);
+        final JitWarmUpMonitor afterLoad = new JitWarmUpMonitor(peer, REST_NS);
         while (!afterLoad.isOver()) {
             LockSupport.parkNanos(LOOK_NS);
         }
@@ -146,7 +147,7 @@ final class CommitRun {
         if (kind.hasLayouts()) {
             params.put("layout", layout);
         }
-        part.record(Params.name(log, params), "", latency);
+        part.record(JmhParamsConverter.name(log, params), "", latency);
     }
 
     /**

@@ -26,13 +26,13 @@ final class FailoverTable {
         final TextTable table = new TextTable().left("failover").left("setting")
                 .right("heartbeat ms").right("timeout ms").right("n").right("min ms")
                 .right("p50 ms").right("max ms").right("x quorate");
-        for (final TimingChoice setting : TimingChoice.values()) {
+        for (final ElectionTimingPreset setting : ElectionTimingPreset.values()) {
             results.keySet().forEach(kind -> table.row(row(kind, setting)));
         }
         return table;
     }
 
-    private List<Object> row(final PeerKind kind, final TimingChoice setting) {
+    private List<Object> row(final PeerKind kind, final ElectionTimingPreset setting) {
         final ElectionTiming timing = setting.timing(kind);
         final List<Object> cells = new ArrayList<>(List.of(kind.label(), setting.label(),
                 timing.heartbeatMs(), timing.electionTimeoutMs()));
@@ -57,19 +57,19 @@ final class FailoverTable {
      * Returns a system's median failover time in nanoseconds, with the mean of each fork; empty if
      * there are too few failovers.
      */
-    Optional<ForkFigure> figure(final PeerKind kind, final TimingChoice setting) {
+    Optional<MedianOverForks> figure(final PeerKind kind, final ElectionTimingPreset setting) {
         final double[] ns = failoversNs(kind, setting);
         final OptionalDouble median =
                 ns.length == 0 ? OptionalDouble.empty() : Quantiles.of(ns).at(0.5).value();
         return median.isEmpty() ? Optional.empty()
-                : Optional.of(new ForkFigure(median.getAsDouble(), results.get(kind).stream()
+                : Optional.of(new MedianOverForks(median.getAsDouble(), results.get(kind).stream()
                         .map(fork -> fork.failoversNs(setting)).filter(fork -> !fork.isEmpty())
                         .map(fork -> fork.stream().mapToLong(Long::longValue).average()
                                 .orElseThrow()).toList()));
     }
 
     /** The failover times of all forks; none if any fork had an error. */
-    private double[] failoversNs(final PeerKind kind, final TimingChoice setting) {
+    private double[] failoversNs(final PeerKind kind, final ElectionTimingPreset setting) {
         final List<ForkResult> forks = results.getOrDefault(kind, List.of());
         return forks.stream().anyMatch(fork -> !fork.failoverError(setting).isEmpty())
                 ? new double[0]
@@ -79,7 +79,8 @@ final class FailoverTable {
 
     /** Returns the distinct errors that explain a system's missing failover times. */
     List<String> errors(final PeerKind kind) {
-        return Stream.of(TimingChoice.values()).flatMap(setting -> results.get(kind).stream()
+        return Stream.of(ElectionTimingPreset.values())
+                .flatMap(setting -> results.get(kind).stream()
                 .map(fork -> fork.failoverError(setting)).filter(error -> !error.isEmpty())
                 .map(error -> "ERROR in failovers, " + setting.label() + ": " + error))
                 .distinct().toList();

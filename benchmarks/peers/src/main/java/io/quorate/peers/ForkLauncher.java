@@ -1,6 +1,6 @@
 package io.quorate.peers;
 
-import io.quorate.benchmarks.cli.Jmh;
+import io.quorate.benchmarks.cli.JmhLauncher;
 import io.quorate.benchmarks.process.OrphanGuard;
 import java.io.BufferedReader;
 import java.io.File;
@@ -35,12 +35,12 @@ final class ForkLauncher {
     ForkResult run(final PeerKind kind, final ForkPlan plan, final Runnable onStep) {
         final List<String> words = new ArrayList<>();
         words.add(String.join(File.separator, System.getProperty("java.home"), "bin", "java"));
-        words.addAll(Jmh.flags());
+        words.addAll(JmhLauncher.flags());
         words.addAll(HEAP);
         words.add(POOL);
         words.addAll(recording);
         words.addAll(external.flags());
-        words.addAll(List.of("-cp", external.classPath(), Fork.class.getName(),
+        words.addAll(List.of("-cp", external.classPath(), MeasurementForkMain.class.getName(),
                 kind.label()));
         words.addAll(plan.arguments());
         try {

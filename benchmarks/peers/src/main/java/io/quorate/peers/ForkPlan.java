@@ -11,9 +11,9 @@ import java.util.stream.Stream;
  * @param durability what an acknowledged command survives
  * @param payloads   bytes of a command
  * @param windows    commands outstanding
- * @param warmUpNs   of each window at least, in nanoseconds; see {@link WarmUp}
+ * @param warmUpNs   of each window at least, in nanoseconds; see {@link JitWarmUpMonitor}
  * @param measureNs  of each window, in nanoseconds
- * @param trials     failovers at each {@link TimingChoice}; 0 for none
+ * @param trials     failovers at each {@link ElectionTimingPreset}; 0 for none
  * @param seed       decides when leaders are killed
  * @param rates      commands a second of the open loops that follow the closed ones; may be none
  */
@@ -82,8 +82,8 @@ record ForkPlan(Durability durability, List<Integer> payloads, List<Integer> win
         return payloads.size() * kind.layouts().size() * windows.size() + SETTINGS * trials;
     }
 
-    private static final int SETTINGS = TimingChoice.values().length;
+    private static final int SETTINGS = ElectionTimingPreset.values().length;
     private static final double START_SECONDS = 3;
-    private static final double WARM_UP_SECONDS = 7;     // as a rule; see WarmUp
+    private static final double WARM_UP_SECONDS = 7;     // as a rule; see JitWarmUpMonitor
     private static final double TRIAL_SECONDS = 3;
 }

@@ -13,8 +13,10 @@ final class ForkResult {
     private static final int KEPT = 30;
 
     private final List<CommitMeasurement> commits = new ArrayList<>();
-    private final Map<TimingChoice, List<Long>> failoversNs = new EnumMap<>(TimingChoice.class);
-    private final Map<TimingChoice, String> failoverErrors = new EnumMap<>(TimingChoice.class);
+    private final Map<ElectionTimingPreset, List<Long>> failoversNs =
+            new EnumMap<>(ElectionTimingPreset.class);
+    private final Map<ElectionTimingPreset, String> failoverErrors =
+            new EnumMap<>(ElectionTimingPreset.class);
     private final List<Double> othersShares = new ArrayList<>();
     private final Map<String, List<Double>> idleShares = new TreeMap<>();    // by layout
     private final List<String> told = new ArrayList<>();
@@ -46,7 +48,7 @@ final class ForkResult {
 
     /** Reads a line of the fork's output; returns whether it reports a finished step. */
     boolean onLine(final String line) {
-        if (!line.startsWith(Fork.MARK)) {
+        if (!line.startsWith(MeasurementForkMain.MARK)) {
             talk.add(line);
             if (talk.size() > KEPT) {
                 talk.remove(0);
@@ -54,36 +56,36 @@ final class ForkResult {
             return false;
         }
         told.add(line);
-        final String what = line.substring(Fork.MARK.length());
-        if (what.startsWith(Fork.OTHERS)) {
-            othersShares.add(Double.valueOf(what.substring(Fork.OTHERS.length())));
+        final String what = line.substring(MeasurementForkMain.MARK.length());
+        if (what.startsWith(MeasurementForkMain.OTHERS)) {
+            othersShares.add(Double.valueOf(what.substring(MeasurementForkMain.OTHERS.length())));
             return false;
         }
-        if (what.startsWith(Fork.IDLE)) {
+        if (what.startsWith(MeasurementForkMain.IDLE)) {
             final String[] words = what.split(" ", 3);
             idleShares.computeIfAbsent(words[1], layout -> new ArrayList<>())
                     .add(Double.valueOf(words[2]));
             return false;
         }
-        if (what.startsWith(Fork.COMMITS)) {
-            commits.add(CommitMeasurement.of(what.substring(Fork.COMMITS.length())));
-        } else if (what.startsWith(Fork.FAILOVER)) {
+        if (what.startsWith(MeasurementForkMain.COMMITS)) {
+            commits.add(CommitMeasurement.of(what.substring(MeasurementForkMain.COMMITS.length())));
+        } else if (what.startsWith(MeasurementForkMain.FAILOVER)) {
             final String[] words = what.split(" ", 3);
-            failoversNs.computeIfAbsent(TimingChoice.ofLabel(words[1]), setting ->
+            failoversNs.computeIfAbsent(ElectionTimingPreset.ofLabel(words[1]), setting ->
                     new ArrayList<>())
                     .add(Long.parseLong(words[2]));
         } else {
-            onError(what.substring(Fork.ERROR.length()));
+            onError(what.substring(MeasurementForkMain.ERROR.length()));
         }
         return true;
     }
 
     private void onError(final String what) {
         final String[] words = what.split(" ", 3);
-        if (what.startsWith(Fork.COMMITS)) {
+        if (what.startsWith(MeasurementForkMain.COMMITS)) {
             commitErrors.put(words[1], words[2]);
         } else {
-            failoverErrors.put(TimingChoice.ofLabel(words[1]), words[2]);
+            failoverErrors.put(ElectionTimingPreset.ofLabel(words[1]), words[2]);
         }
     }
 
@@ -92,7 +94,7 @@ final class ForkResult {
         if (code != 0 && !hasError()) {
             deathError = "its JVM ended with " + code + ": "
                     + (talk.isEmpty() ? "it said nothing" : talk.get(talk.size() - 1));
-            for (final TimingChoice setting : TimingChoice.values()) {
+            for (final ElectionTimingPreset setting : ElectionTimingPreset.values()) {
                 failoverErrors.put(setting, deathError);
             }
         }
@@ -107,7 +109,7 @@ final class ForkResult {
         return commits;
     }
 
-    List<Long> failoversNs(final TimingChoice setting) {
+    List<Long> failoversNs(final ElectionTimingPreset setting) {
         return failoversNs.getOrDefault(setting, List.of());
     }
 
@@ -117,7 +119,7 @@ final class ForkResult {
     }
 
     /** Returns why a setting has no failover results; empty if there was no error. */
-    String failoverError(final TimingChoice setting) {
+    String failoverError(final ElectionTimingPreset setting) {
         return failoverErrors.getOrDefault(setting, "");
     }
 }

@@ -1,8 +1,8 @@
 package io.quorate.peers;
 
-import io.quorate.peers.CommitFigures.Cell;
+import io.quorate.peers.CommitResultsByPeer.Cell;
 import io.quorate.results.FigureFormat;
-import io.quorate.results.PerformanceBar;
+import io.quorate.results.PerformanceTarget;
 import io.quorate.results.Quantiles;
 import io.quorate.results.TextTable;
 import java.util.ArrayList;
@@ -21,13 +21,13 @@ final class PeerTables {
 
     private final ForkPlan plan;
     private final Map<PeerKind, List<ForkResult>> results;
-    private final CommitFigures figures;
+    private final CommitResultsByPeer figures;
     private final FailoverTable failovers;
 
     PeerTables(final ForkPlan plan, final Map<PeerKind, List<ForkResult>> results) {
         this.plan = plan;
         this.results = results;
-        figures = new CommitFigures(plan, results);
+        figures = new CommitResultsByPeer(plan, results);
         failovers = new FailoverTable(results);
     }
 
@@ -44,10 +44,11 @@ final class PeerTables {
 
     /** Formats all tables, followed by the reasons for any missing results. */
     String text() {
-        final TextTable bars = PerformanceBar.table(new BarsAgainstPeers(plan, figures, failovers)
+        final TextTable bars =
+                PerformanceTarget.table(new PeerPerformanceGoals(plan, figures, failovers)
                 .held());
         if (isOfGroups()) {
-            return "\n" + new GroupTable(plan, results, figures).table() + notes();
+            return "\n" + new MultiGroupResultTable(plan, results, figures).table() + notes();
         }
         return "\n" + commits() + (plan.trials() == 0 ? "" : "\n" + failovers.table())
                 + (bars.isEmpty() ? "" : "\n" + bars) + notes();
@@ -84,9 +85,11 @@ final class PeerTables {
         cells.addAll(rate(forks));
         cells.add(share(kind, payload, window));
         cells.addAll(latency(forks));
-        cells.add(FigureFormat.of(CommitFigures.median(forks, CommitMeasurement::bytesPerOp)));
         cells.add(
-                FigureFormat.of(CommitFigures.median(forks, CommitMeasurement::cpuNsPerOp) / 1e3));
+                FigureFormat.of(CommitResultsByPeer.median(forks, CommitMeasurement::bytesPerOp)));
+        cells.add(
+                FigureFormat.of(CommitResultsByPeer.median(forks,
+                CommitMeasurement::cpuNsPerOp) / 1e3));
         if (kind.hasLayouts()) {
             cells.add(fastest.layout());
         }
@@ -97,14 +100,15 @@ final class PeerTables {
     private static List<String> rate(final List<CommitMeasurement> forks) {
         final double[] rates = forks.stream().mapToDouble(CommitMeasurement::perSecond).sorted()
                 .toArray();
-        final double rate = CommitFigures.median(forks, CommitMeasurement::perSecond);
+        final double rate = CommitResultsByPeer.median(forks, CommitMeasurement::perSecond);
         return List.of(FigureFormat.of(rate), rates.length == 1 ? NONE
                 : FigureFormat.percent((rates[rates.length - 1] - rates[0]) / 2 / rate));
     }
 
     private static List<String> latency(final List<CommitMeasurement> forks) {
-        return List.of(FigureFormat.of(CommitFigures.median(forks, CommitMeasurement::p50Ns) / 1e3),
-                FigureFormat.of(CommitFigures.median(forks, CommitMeasurement::p99Ns) / 1e3));
+        return List.of(
+                FigureFormat.of(CommitResultsByPeer.median(forks, CommitMeasurement::p50Ns) / 1e3),
+                FigureFormat.of(CommitResultsByPeer.median(forks, CommitMeasurement::p99Ns) / 1e3));
     }
 
     private String share(final PeerKind kind, final int payload, final int window) {
@@ -184,7 +188,7 @@ final class PeerTables {
                 + (cell.kind().hasLayouts()
                         ? ", \"layout\": \"" + cell.layout() + "\"" : "")
                 + "},\n   \"primaryMetric\": {\"score\": "
-                + CommitFigures.median(forks, CommitMeasurement::perSecond)
+                + CommitResultsByPeer.median(forks, CommitMeasurement::perSecond)
                 + ", \"scoreUnit\": \"ops/s\", \"rawData\": [" + rates + "]},\n"
                 + "   \"secondaryMetrics\": {}}";
     }

@@ -4,8 +4,8 @@ import io.quorate.benchmarks.cli.RunRecorder;
 import io.quorate.peers.locks.LocksCommand;
 import io.quorate.port.Durability;
 import io.quorate.results.Plot;
-import io.quorate.results.Plots;
 import io.quorate.results.RecordedRun;
+import io.quorate.results.RunPlotBuilder;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
@@ -122,20 +122,20 @@ public final class PeersCommand extends Verb {
     @Override
     public Integer call() {
         final ExternalPeers external = external();
-        final List<ComparisonContender> sides = levels().stream()
-                .map(level -> new ComparisonContender(kinds(external.kinds()), plan(level), forks,
+        final List<PeerComparisonPlan> sides = levels().stream()
+                .map(level -> new PeerComparisonPlan(kinds(external.kinds()), plan(level), forks,
                         external))
                 .toList();
         sides.forEach(side -> out().println(side.describe()));
         out().flush();
         int exitCode = ExitCode.OK;
-        for (final ComparisonContender side : sides) {
+        for (final PeerComparisonPlan side : sides) {
             exitCode = Math.max(exitCode, measure(side));
         }
         return exitCode;
     }
 
-    private int measure(final ComparisonContender side) {
+    private int measure(final PeerComparisonPlan side) {
         final List<String> words = commandLine(side.plan().durability());
         try (PeersRun run = isResumed ? PeersRun.resume(words, side)
                 : PeersRun.begin(words, side)) {
@@ -202,7 +202,7 @@ public final class PeersCommand extends Verb {
     }
 
     private void printLatencyByLoad(final Path folder) {
-        final List<Plot> plots = new Plots(List.of(RecordedRun.open(folder))).byLoad();
+        final List<Plot> plots = new RunPlotBuilder(List.of(RecordedRun.open(folder))).byLoad();
         if (plots.isEmpty()) {
             out().println("no latency by load: no peer has kept up with two of the rates");
         }

@@ -1,7 +1,7 @@
 package io.quorate.peers;
 
 import io.quorate.benchmarks.cli.AbbaOrder;
-import io.quorate.benchmarks.cli.Jmh;
+import io.quorate.benchmarks.cli.JmhLauncher;
 import io.quorate.benchmarks.cli.ProgressLine;
 import io.quorate.benchmarks.cli.RunRecorder;
 import io.quorate.results.InterruptedRun;
@@ -31,26 +31,27 @@ final class PeersRun implements AutoCloseable {
     private static final String FORKS = "forks";         // what each fork told that ended well
     private static final long SEED = 42;
 
-    private final ComparisonContender side;
+    private final PeerComparisonPlan side;
     private final RunRecorder recording;
     private final RunFolder folder;
 
-    private PeersRun(final ComparisonContender side, final RunRecorder recording) {
+    private PeersRun(final PeerComparisonPlan side, final RunRecorder recording) {
         this.side = side;
         this.recording = recording;
         folder = recording.folder();
     }
 
     /** Begins a run, and its folder. */
-    static PeersRun begin(final List<String> commandLine, final ComparisonContender side) {
+    static PeersRun begin(final List<String> commandLine, final PeerComparisonPlan side) {
         return new PeersRun(side, RunRecorder.begin(
-                new RunPlan(NAME, commandLine, settings(side), SEED, Jmh.flags()), "", VERSIONS));
+                new RunPlan(NAME, commandLine, settings(side), SEED, JmhLauncher.flags()), "",
+                VERSIONS));
     }
 
     /**
      * Resumes the newest unfinished run of that command line; successful forks are not run again.
      */
-    static PeersRun resume(final List<String> commandLine, final ComparisonContender side) {
+    static PeersRun resume(final List<String> commandLine, final PeerComparisonPlan side) {
         final InterruptedRun run = RunRecorder.interrupted(NAME, commandLine);
         return new PeersRun(side, new RunRecorder(run.resume(newest(run.path().resolve(FORKS)))));
     }
@@ -72,7 +73,7 @@ final class PeersRun implements AutoCloseable {
         }
     }
 
-    private static Map<String, String> settings(final ComparisonContender side) {
+    private static Map<String, String> settings(final PeerComparisonPlan side) {
         return Map.of("durability", side.plan().durability().label(),
                 "nodes", Integer.toString(Peer.NODES),
                 "peers", side.able().stream().map(PeerKind::label)

@@ -3,7 +3,7 @@ package io.quorate.peers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.benchmarks.load.ClosedLoop;
-import io.quorate.benchmarks.process.DataDirectory;
+import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.port.Durability;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -21,10 +21,11 @@ class GroupedPeerTest {
     void allGroupsAnswerAndApplyEachCommandOnce(final String label, final String groups) {
         final PeerKind kind = PeerKind.GROUPED.stream()
                 .filter(each -> each.label().equals(label)).findFirst().orElseThrow();
-        try (DataDirectory directory = DataDirectory.in(DataDirectory.parent(""), "groups");
+        try (TempDataDirectory directory = TempDataDirectory.in(TempDataDirectory.parent(""),
+                "groups");
                 Peer peer = kind.start(PeerConfig.ofLoad(Durability.PAGE_CACHE, 32, 16,
                         directory.path()), groups)) {
-            final ClosedLoop loop = new ClosedLoop(new PeerTarget(peer), 16, 32);
+            final ClosedLoop loop = new ClosedLoop(new PeerLoadTarget(peer), 16, 32);
             loop.complete(COMMANDS);
             loop.drain();
 

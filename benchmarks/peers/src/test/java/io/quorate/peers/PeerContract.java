@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.benchmarks.process.DataDirectory;
+import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.port.Durability;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
@@ -34,7 +34,8 @@ abstract class PeerContract {
     void threeNodesAnswerInOrderAndGoOnWithoutTheirLeader() {
         final Durability durability = kind.easiest();
         assumeTrue(kind.hindrance(durability).isEmpty(), kind.hindrance(durability));
-        try (DataDirectory directory = DataDirectory.in(DataDirectory.parent(""), "contract");
+        try (TempDataDirectory directory = TempDataDirectory.in(TempDataDirectory.parent(""),
+                "contract");
                 Peer peer = kind.start(PeerConfig.ofFailover(durability, CALM,
                         directory.path()))) {
             answersInOrder(peer);

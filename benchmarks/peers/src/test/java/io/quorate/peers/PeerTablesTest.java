@@ -32,7 +32,8 @@ class PeerTablesTest {
     @Test
     void aPeerWithAnErrorInOneForkHasNoNumberAtAll() {
         final ForkResult bad = fork(PeerKind.AERON_CLUSTER, 300_000);
-        bad.onLine(Fork.MARK + Fork.ERROR + Fork.COMMITS + "threads lost: 5 commands");
+        bad.onLine(MeasurementForkMain.MARK + MeasurementForkMain.ERROR
+                + MeasurementForkMain.COMMITS + "threads lost: 5 commands");
         results.put(PeerKind.AERON_CLUSTER, List.of(fork(PeerKind.AERON_CLUSTER, 250_000), bad));
 
         assertTrue(row("aeron-cluster").endsWith("ERROR"), tables().text());
@@ -59,10 +60,10 @@ class PeerTablesTest {
         results.put(PeerKind.QUORATE, List.of(failovers(100, 100, 100), failovers(100, 100)));
         results.put(PeerKind.AERON_CLUSTER,
                 List.of(failovers(1_000, 1_000, 1_000), failovers(1_000, 1_000)));
-        results.put(PeerKind.ETCD, List.of(failovers(TimingChoice.COMMON, 500, 500, 500),
-                failovers(TimingChoice.COMMON, 500, 500),
-                failovers(TimingChoice.LOWEST, 15, 15, 15),
-                failovers(TimingChoice.LOWEST, 15, 15)));
+        results.put(PeerKind.ETCD, List.of(failovers(ElectionTimingPreset.COMMON, 500, 500, 500),
+                failovers(ElectionTimingPreset.COMMON, 500, 500),
+                failovers(ElectionTimingPreset.LOWEST, 15, 15, 15),
+                failovers(ElectionTimingPreset.LOWEST, 15, 15)));
 
         final String text = tables().text().replaceAll(" +", " ");
         assertTrue(text.contains("failover by the best peer's, common <= 0.500 0.200"
@@ -74,7 +75,8 @@ class PeerTablesTest {
     @Test
     void anErrorAtOneSettingLeavesTheOther() {
         final ForkResult fork = failovers(1_000);
-        fork.onLine(Fork.MARK + Fork.ERROR + Fork.FAILOVER + "lowest waited 60 s in vain");
+        fork.onLine(MeasurementForkMain.MARK + MeasurementForkMain.ERROR
+                + MeasurementForkMain.FAILOVER + "lowest waited 60 s in vain");
         results.put(PeerKind.AERON_CLUSTER, List.of(fork));
 
         final String text = tables().text().replaceAll(" +", " ");
@@ -140,12 +142,12 @@ class PeerTablesTest {
     @Test
     void theNoiseOfABusyMachineIsToldInWords() {
         final ForkResult fork = fork(PeerKind.QUORATE, 300_000);
-        fork.onLine(Fork.MARK + Fork.OTHERS + "0.02");
+        fork.onLine(MeasurementForkMain.MARK + MeasurementForkMain.OTHERS + "0.02");
         results.put(PeerKind.QUORATE, List.of(fork));
         assertTrue(tables().text().contains(
                 "noise: other work took less than 5 % of the processors\n"), tables().text());
 
-        fork.onLine(Fork.MARK + Fork.OTHERS + "0.4");
+        fork.onLine(MeasurementForkMain.MARK + MeasurementForkMain.OTHERS + "0.4");
         assertTrue(tables().text().contains("noise: other work took 2 % of the processors at the"
                 + " median and up to 40 %: "), tables().text());
     }
@@ -170,7 +172,7 @@ class PeerTablesTest {
         fork.onExit(3);
 
         assertEquals("its JVM ended with 3: Out of memory", fork.commitError("any"));
-        for (final TimingChoice setting : TimingChoice.values()) {
+        for (final ElectionTimingPreset setting : ElectionTimingPreset.values()) {
             assertEquals(fork.commitError("any"), fork.failoverError(setting));
         }
     }
@@ -181,7 +183,7 @@ class PeerTablesTest {
 
     private static ForkResult fork(final String layout, final double perSecond) {
         final ForkResult fork = new ForkResult();
-        fork.onLine(Fork.MARK + Fork.COMMITS
+        fork.onLine(MeasurementForkMain.MARK + MeasurementForkMain.COMMITS
                 + new CommitMeasurement(layout, 32, 64, perSecond, 50_000, 90_000, 0.5, 1_000)
                         .words());
         return fork;
@@ -189,17 +191,19 @@ class PeerTablesTest {
 
     /** So many milliseconds at the common setting, a tenth at the lowest. */
     private static ForkResult failovers(final long... ms) {
-        final ForkResult fork = failovers(TimingChoice.COMMON, ms);
+        final ForkResult fork = failovers(ElectionTimingPreset.COMMON, ms);
         for (final long each : ms) {
-            fork.onLine(Fork.MARK + Fork.FAILOVER + "lowest " + each * 100_000);
+            fork.onLine(MeasurementForkMain.MARK + MeasurementForkMain.FAILOVER + "lowest "
+                    + each * 100_000);
         }
         return fork;
     }
 
-    private static ForkResult failovers(final TimingChoice setting, final long... ms) {
+    private static ForkResult failovers(final ElectionTimingPreset setting, final long... ms) {
         final ForkResult fork = new ForkResult();
         for (final long each : ms) {
-            fork.onLine(Fork.MARK + Fork.FAILOVER + setting.label() + " " + each * 1_000_000);
+            fork.onLine(MeasurementForkMain.MARK + MeasurementForkMain.FAILOVER + setting.label()
+                    + " " + each * 1_000_000);
         }
         return fork;
     }

@@ -112,11 +112,11 @@ public final class BenchmarkRun implements AutoCloseable {
      * format's {@code endRun} is not called, as there may be more to run.
      */
     public Collection<RunResult> run(final Options options, final OutputFormat format) {
-        final FailedBenchmarks tally = new FailedBenchmarks(format);
+        final BenchmarkFailureCounter tally = new BenchmarkFailureCounter(format);
         final Path json = folder.nextJmhFile();
         try {
             warmUp(options, tally.format());
-            final Options all = Jmh.withFlags(options, folder.jvmArgs()).warmupForks(0)
+            final Options all = JmhLauncher.withFlags(options, folder.jvmArgs()).warmupForks(0)
                     .addProfiler(LatencyProfiler.class)
                     .addProfiler(NoiseProfiler.class)
                     .resultFormat(ResultFormatType.JSON)
@@ -131,9 +131,9 @@ public final class BenchmarkRun implements AutoCloseable {
             }
             return results;
         } catch (final NoBenchmarksException e) {
-            throw Jmh.noBenchmark(options.getIncludes(), e);
+            throw JmhLauncher.noBenchmark(options.getIncludes(), e);
         } catch (final RunnerException e) {
-            throw Jmh.failed(e);
+            throw JmhLauncher.failed(e);
         }
     }
 
@@ -142,7 +142,7 @@ public final class BenchmarkRun implements AutoCloseable {
             throws RunnerException {
         final int forks = options.getWarmupForkCount().orElse(0);
         if (forks > 0) {
-            new Runner(Jmh.withFlags(options, List.of(ProfileFiles.WARM_UP_FLAG))
+            new Runner(JmhLauncher.withFlags(options, List.of(ProfileFiles.WARM_UP_FLAG))
                     .warmupForks(0).forks(forks).build(),
                     format).run();
         }

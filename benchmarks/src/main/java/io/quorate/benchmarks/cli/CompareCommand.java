@@ -217,24 +217,24 @@ final class CompareCommand extends Verb {
     }
 
     /** Gives each side a name of its own, for its folder. */
-    private List<Preset> named() {
-        final List<Preset> named = new ArrayList<>();
+    private List<ParameterPreset> named() {
+        final List<ParameterPreset> named = new ArrayList<>();
         for (int i = 0; i < sides.size(); i++) {
-            final Preset preset = builds.isEmpty() ? Preset.of(sides.get(i))
-                    : new Preset(builds.get(i).name(), paramsOfBuilds());
+            final ParameterPreset preset = builds.isEmpty() ? ParameterPreset.of(sides.get(i))
+                    : new ParameterPreset(builds.get(i).name(), paramsOfBuilds());
             preset.single();
             final long before = named.stream()
                     .filter(other -> other.params().equals(preset.params())
                             && other.name().startsWith(preset.name())).count();
             named.add(before == 0 ? preset
-                    : new Preset(preset.name() + "." + (before + 1), preset.params()));
+                    : new ParameterPreset(preset.name() + "." + (before + 1), preset.params()));
         }
         return named;
     }
 
     private SortedMap<String, List<String>> paramsOfBuilds() {
         return config == null && stages.hasBenchmark() ? new TreeMap<>()
-                : Preset.of(config == null ? "raft-default" : config).params();
+                : ParameterPreset.of(config == null ? "raft-default" : config).params();
     }
 
     private Comparison.Options options() {

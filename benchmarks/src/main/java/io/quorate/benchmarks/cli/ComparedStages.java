@@ -59,12 +59,12 @@ record ComparedStages(String benchmark, Map<String, List<String>> typed, Iterati
      *
      * @throws BadInputException for a parameter that none of the benchmarks has
      */
-    List<JmhStage> of(final Preset side) {
+    List<JmhStage> of(final ParameterPreset side) {
         final Set<BenchmarkListEntry> chosen = BenchmarkCatalogue.matching(
                 benchmark == null ? List.of(FAILOVER, COMMITS) : List.of(benchmark),
                 List.of(REMOTE));
         if (chosen.isEmpty()) {
-            throw Jmh.noBenchmark(List.of(benchmark), null);
+            throw JmhLauncher.noBenchmark(List.of(benchmark), null);
         }
         BenchmarkCatalogue.requireKnown(chosen, typed.keySet());
         final Map<String, List<String>> params = new TreeMap<>(side.params());

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.benchmarks.endure.Endurance;
+import io.quorate.benchmarks.endure.EnduranceRun;
 import io.quorate.benchmarks.process.DirectoryTree;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
@@ -75,7 +75,7 @@ final class EndureCommand extends Verb {
                 + storage + "'");
         final Path files = files();
         say("members' files and logs: " + files + "; seed " + seed);
-        final boolean isGood = new Endurance(new Endurance.Plan(Duration.ofMinutes(minutes),
+        final boolean isGood = new EnduranceRun(new EnduranceRun.Plan(Duration.ofMinutes(minutes),
                 strikes, seed, storage, electionTimeout, Duration.ofSeconds(recoverySeconds),
                 files), this::say).run();
         if (!isGood) {

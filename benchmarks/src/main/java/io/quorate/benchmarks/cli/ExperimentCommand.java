@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.quorate.results.HtmlReport;
 import io.quorate.results.Plot;
-import io.quorate.results.Plots;
+import io.quorate.results.RunPlotBuilder;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
@@ -67,7 +67,7 @@ final class ExperimentCommand extends Verb {
         final StagedRun run = new StagedRun(stages());
         out().println(run.stages().size() + " forks in turns, about " + run.seconds() + " s.");
         out().flush();
-        final Path folder = run.record(Plots.EXPERIMENT,
+        final Path folder = run.record(RunPlotBuilder.EXPERIMENT,
                 typed().stream().filter(word -> !word.equals(RESUME)).toList(), isResumed);
         final HtmlReport report = HtmlReport.of(List.of(folder));
         report.write(report.place());

@@ -43,7 +43,7 @@ final class ForkJvm {
         return new ForkJvm(
                 options.getJvm().orElse(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString()),
-                typed, Stream.concat(Jmh.flags().stream(), typed.stream()).toList());
+                typed, Stream.concat(JmhLauncher.flags().stream(), typed.stream()).toList());
     }
 
     /** Returns the JVM flags of every fork: Quorate's, then those from the command line. */

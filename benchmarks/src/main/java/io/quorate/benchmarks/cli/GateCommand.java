@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.benchmarks.virtual.VirtualCommits;
+import io.quorate.benchmarks.virtual.CommitCostMeter;
 import io.quorate.results.Comparison;
 import io.quorate.results.ComparisonSummary;
 import io.quorate.results.ComparisonTable;
@@ -75,7 +75,7 @@ final class GateCommand extends Verb {
             return exact(baselineOr("exact.properties"));
         }
         if (isDeployed) {
-            return new DeployedGate(out(), baselineOr("deployed.properties")).run(isUpdate);
+            return new DeployedCostGate(out(), baselineOr("deployed.properties")).run(isUpdate);
         }
         if (baseline == null || candidate == null) {
             throw new BadInputException("gate needs --exact, --deployed, or --baseline RUN and a"
@@ -100,10 +100,11 @@ final class GateCommand extends Verb {
 
     private int exact(final Path file) {
         try {
-            final Map<String, Long> before = isUpdate ? Map.of() : CountsFile.read(file);
-            final SortedMap<String, Long> counts = VirtualCommits.count();
+            final Map<String, Long> before = isUpdate ? Map.of() : BaselineCountsFile.read(file);
+            final SortedMap<String, Long> counts = CommitCostMeter.count();
             if (isUpdate) {
-                CountsFile.write(file, "What the protocol costs, counted in virtual time: quorate"
+                BaselineCountsFile.write(file,
+                        "What the protocol costs, counted in virtual time: quorate"
                         + " gate --exact", counts);
                 out().println(counts.size() + " numbers kept in " + file);
                 out().flush();

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.benchmarks.process.DataDirectory;
+import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.results.Environment;
 import io.quorate.results.Git;
 import io.quorate.results.InterruptedRun;
@@ -34,7 +34,7 @@ final class InterleavedRun {
     record Plan(int forks, long seed, Duration budget, ComparedStages stages) {
     }
 
-    private final List<Preset> sides;
+    private final List<ParameterPreset> sides;
     private final List<ComparedBuild> builds;            // of each side; none if all are this one
     private final RunFolder[] folders;                   // of other builds
     private final List<List<JmhStage>> stages;
@@ -43,8 +43,8 @@ final class InterleavedRun {
     private final int[] ended;                           // stages of each side, before a --resume
 
     /** A run of configurations of this build, or of other builds if there is one for each side. */
-    InterleavedRun(final List<Preset> sides, final List<ComparedBuild> builds, final Plan plan,
-            final List<String> commandLine) {
+    InterleavedRun(final List<ParameterPreset> sides, final List<ComparedBuild> builds,
+            final Plan plan, final List<String> commandLine) {
         this.sides = sides;
         this.builds = builds;
         folders = new RunFolder[sides.size()];
@@ -88,8 +88,8 @@ final class InterleavedRun {
         final SortedMap<String, String> settings = BenchmarkCatalogue.common(params(side));
         folders[side] = RunFolder.create(RunRecorder.results(),
                 new RunPlan(sides.get(side).name(), commandLine, settings, plan.seed(),
-                        Jmh.flags()),
-                Environment.capture(DataDirectory.parent(settings.getOrDefault("dir", ""))),
+                        JmhLauncher.flags()),
+                Environment.capture(TempDataDirectory.parent(settings.getOrDefault("dir", ""))),
                 builds.get(side).git());
         return new BenchmarkRun(folders[side]);
     }

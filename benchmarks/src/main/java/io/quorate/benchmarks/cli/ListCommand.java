@@ -23,7 +23,7 @@ final class ListCommand extends Verb {
     public Integer call() {
         final var found = BenchmarkCatalogue.matching(patterns, List.of());
         if (found.isEmpty()) {
-            throw Jmh.noBenchmark(patterns, null);
+            throw JmhLauncher.noBenchmark(patterns, null);
         }
         found.forEach(benchmark -> print(benchmark, out()));
         return ExitCode.OK;

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.benchmarks.load.Params;
+import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.results.Series;
 import java.util.HashMap;
 import java.util.List;
@@ -44,7 +44,8 @@ final class PerformanceBars {
         boolean isOf(final String ofTitle, final Map<String, String> recorded) {
             return ofTitle.equals(title) && params.entrySet().stream().allMatch(param ->
                     param.getValue().equals(recorded.getOrDefault(param.getKey(),
-                    Params.ADDED_LATER.getOrDefault(param.getKey(), param.getValue()))));
+                    JmhParamsConverter.ADDED_LATER.getOrDefault(param.getKey(),
+                    param.getValue()))));
         }
     }
 

@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.results.AtomicFileWriter;
-import io.quorate.results.PublicCopy;
 import io.quorate.results.RecordedRun;
+import io.quorate.results.RedactedRunCopy;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
@@ -57,7 +57,7 @@ final class PublishCommand extends Verb {
                 throw new BadInputException(to + " is there already; nothing recorded is written"
                         + " over");
             }
-            PublicCopy.copy(finished, to, home);
+            RedactedRunCopy.copy(finished, to, home);
             out().println("recorded " + to);
         }
         for (final Map.Entry<Path, String> page : pages(home).entrySet()) {

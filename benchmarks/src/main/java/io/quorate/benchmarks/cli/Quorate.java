@@ -108,7 +108,7 @@ public final class Quorate {
         }
         try {
             refuseUnknown(first);
-            return Jmh.run(arguments);
+            return JmhLauncher.run(arguments);
         } catch (final Exception e) {
             return runner.report(e);
         }

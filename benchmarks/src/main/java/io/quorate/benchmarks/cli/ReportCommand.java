@@ -56,7 +56,7 @@ final class ReportCommand extends Verb {
         report.plots().forEach(plot ->
                 out().println("picture " + plot.writeSvg(place.toAbsolutePath().getParent())));
         if (pictures != null) {
-            ChartPictures.take(place, chosen(report.ids()), pictures)
+            ChartImageExporter.take(place, chosen(report.ids()), pictures)
                     .forEach(picture -> out().println("picture " + picture));
         }
         out().flush();

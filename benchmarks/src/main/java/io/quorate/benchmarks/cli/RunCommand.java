@@ -2,7 +2,7 @@ package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.CommitThroughputBenchmark;
 import io.quorate.benchmarks.FloorBenchmark;
-import io.quorate.benchmarks.profile.FlameGraphs;
+import io.quorate.benchmarks.profile.AsyncProfilerSetup;
 import io.quorate.benchmarks.profile.FlameProfiler;
 import io.quorate.benchmarks.profile.JfrProfiler;
 import io.quorate.benchmarks.profile.ProfileFiles;
@@ -95,10 +95,10 @@ final class RunCommand extends Verb {
             all.addAll(List.of("-e", "^(?!" + REMOTE + ")", "-p", "cluster=" + cluster));
         }
         if (config == null && cluster == null && isForBars(arguments)) {
-            config = Preset.BARS;
+            config = ParameterPreset.BARS;
         }
         if (config != null) {
-            all.addAll(configured(Preset.of(config)));
+            all.addAll(configured(ParameterPreset.of(config)));
         }
         final List<String> timeouts = timeoutsThatFit(all);
         if (!timeouts.isEmpty()) {
@@ -108,9 +108,9 @@ final class RunCommand extends Verb {
             all.addAll(timeouts);
         }
         final String[] forJmh = all.toArray(String[]::new);
-        final CommandLineOptions typed = Jmh.parse(forJmh);
-        if (Jmh.isQuestion(typed)) {
-            return Jmh.run(forJmh);
+        final CommandLineOptions typed = JmhLauncher.parse(forJmh);
+        if (JmhLauncher.isQuestion(typed)) {
+            return JmhLauncher.run(forJmh);
         }
         final Set<BenchmarkListEntry> chosen =
                 BenchmarkCatalogue.matching(typed.getIncludes(), typed.getExcludes());
@@ -126,7 +126,7 @@ final class RunCommand extends Verb {
                     format(typed));
             run.finish();
             new RunSummary(run.path()).print(out());
-            FlameGraphs.in(flames).forEach(flame -> out().println("flame graph " + flame));
+            AsyncProfilerSetup.in(flames).forEach(flame -> out().println("flame graph " + flame));
             ProfileFiles.in(JfrProfiler.in(run.path()), "jfr")
                     .forEach(file -> out().println("flight recording " + file));
             out().flush();
@@ -157,8 +157,9 @@ final class RunCommand extends Verb {
                 flameGraphs().options(flames)).build();
     }
 
-    private static FlameGraphs flameGraphs() {
-        return FlameGraphs.ofThisHost().orElseThrow(() -> new BadInputException("--flame does not"
+    private static AsyncProfilerSetup flameGraphs() {
+        return AsyncProfilerSetup.ofThisHost()
+                .orElseThrow(() -> new BadInputException("--flame does not"
                 + " work on this host: async-profiler has no library for it, or may not sample;"
                 + " \"quorate doctor\" lists what works"));
     }
@@ -167,7 +168,7 @@ final class RunCommand extends Verb {
      * Returns whether the arguments select the commit and floor benchmarks, and set no parameters.
      */
     static boolean isForBars(final List<String> arguments) {
-        final CommandLineOptions typed = Jmh.parse(arguments.toArray(String[]::new));
+        final CommandLineOptions typed = JmhLauncher.parse(arguments.toArray(String[]::new));
         return !typed.getIncludes().isEmpty() && paramNames(arguments).isEmpty()
                 && BenchmarkCatalogue.matching(typed.getIncludes(), typed.getExcludes()).stream()
                         .map(BenchmarkListEntry::getUserClassQName).collect(Collectors.toSet())
@@ -178,8 +179,8 @@ final class RunCommand extends Verb {
      * Converts a preset to {@code -p} options. Omits parameters that are on the command line, or
      * that no selected benchmark has.
      */
-    private List<String> configured(final Preset preset) {
-        final CommandLineOptions typed = Jmh.parse(arguments.toArray(String[]::new));
+    private List<String> configured(final ParameterPreset preset) {
+        final CommandLineOptions typed = JmhLauncher.parse(arguments.toArray(String[]::new));
         final Set<String> known = new TreeSet<>();
         BenchmarkCatalogue.matching(typed.getIncludes(), typed.getExcludes())
                 .forEach(each -> known.addAll(BenchmarkCatalogue.defaults(each).keySet()));
@@ -199,7 +200,7 @@ final class RunCommand extends Verb {
      * heartbeat varies.
      */
     static List<String> timeoutsThatFit(final List<String> words) {
-        final CommandLineOptions typed = Jmh.parse(words.toArray(String[]::new));
+        final CommandLineOptions typed = JmhLauncher.parse(words.toArray(String[]::new));
         final long heartbeatMs = typed.getParameter("heartbeatMs").orElse(List.of()).stream()
                 .filter(value -> value.matches("\\d{1,8}")).mapToLong(Long::parseLong).max()
                 .orElse(0);
@@ -250,7 +251,7 @@ final class RunCommand extends Verb {
             return new BadInputException(String.join(" or ", includes) + " drives a cluster that"
                     + " runs elsewhere; name one by --cluster FILE");
         }
-        return Jmh.noBenchmark(includes, null);
+        return JmhLauncher.noBenchmark(includes, null);
     }
 
     /** The names of the parameters that were typed, as {@code -p NAME=VALUES}. */

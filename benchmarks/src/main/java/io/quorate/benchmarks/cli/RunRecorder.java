@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.benchmarks.process.DataDirectory;
+import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.results.Environment;
 import io.quorate.results.InterruptedRun;
 import io.quorate.results.RunFolder;
@@ -44,7 +44,7 @@ public final class RunRecorder implements AutoCloseable {
     /** Creates the folder of a new run; {@code jvm} holds facts about the JVM of the forks. */
     static RunRecorder begin(final RunPlan plan, final String dir, final String versions,
             final Map<String, String> jvm) {
-        final Environment here = Environment.capture(DataDirectory.parent(dir), read(versions));
+        final Environment here = Environment.capture(TempDataDirectory.parent(dir), read(versions));
         final Map<String, Map<String, String>> sections = new LinkedHashMap<>(here.sections());
         if (!jvm.isEmpty()) {
             sections.put("jvm", jvm);

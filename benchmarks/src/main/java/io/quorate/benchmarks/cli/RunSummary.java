@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.benchmarks.load.Params;
+import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.results.DisplayUnit;
 import io.quorate.results.ElectionModel;
 import io.quorate.results.FigureFormat;
@@ -8,7 +8,7 @@ import io.quorate.results.Histograms;
 import io.quorate.results.Measure;
 import io.quorate.results.Metric;
 import io.quorate.results.NoiseTable;
-import io.quorate.results.PerformanceBar;
+import io.quorate.results.PerformanceTarget;
 import io.quorate.results.Quantile;
 import io.quorate.results.RecordedRun;
 import io.quorate.results.Series;
@@ -243,7 +243,8 @@ final class RunSummary {
     }
 
     private TextTable bars() {
-        return PerformanceBar.table(new BarResults(run.series(), this::latencies).held());
+        return PerformanceTarget.table(new PerformanceBarEvaluator(run.series(), this::latencies)
+                .held());
     }
 
     private List<Series> rates() {
@@ -291,13 +292,15 @@ final class RunSummary {
         final String prefix = HISTOGRAMS.get(series.title());
         return prefix == null ? Optional.empty() : run.series().stream()
                 .filter(other -> other.benchmark().equals(prefix) && other.metric().name()
-                        .equals("latency") && Params.recordedNames(prefix, series.params())
-                                .contains(Params.name(prefix, other.params()))).findFirst();
+                        .equals("latency")
+                        && JmhParamsConverter.recordedNames(prefix, series.params())
+                                .contains(JmhParamsConverter.name(prefix, other.params())))
+                                .findFirst();
     }
 
     private Optional<Histogram> latency(final Series series) {
         final String prefix = HISTOGRAMS.get(series.title());
-        return Params.recordedNames(prefix, series.params()).stream()
+        return JmhParamsConverter.recordedNames(prefix, series.params()).stream()
                 .map(name -> run.path().resolve("hist").resolve(name + ".hlog"))
                 .filter(log -> prefix != null && Files.exists(log)).findFirst().map(log -> {
                     final Histogram sum = new Histogram(3);

@@ -5,10 +5,10 @@ import io.quorate.benchmarks.remote.ExternalFaultInjector;
 import io.quorate.benchmarks.scenario.FailoverTimesReport;
 import io.quorate.benchmarks.scenario.MemberJvmOptions;
 import io.quorate.benchmarks.scenario.Scenario;
-import io.quorate.benchmarks.scenario.ScenarioClusters;
+import io.quorate.benchmarks.scenario.ScenarioClusterFactory;
+import io.quorate.benchmarks.scenario.ScenarioFinder;
 import io.quorate.benchmarks.scenario.ScenarioOutcome;
 import io.quorate.benchmarks.scenario.ScenarioRun;
-import io.quorate.benchmarks.scenario.Scenarios;
 import io.quorate.results.RunFolder;
 import io.quorate.results.RunPart;
 import io.quorate.results.Trial;
@@ -125,9 +125,9 @@ final class ScenarioCommand extends Verb {
             throw new BadInputException("scenario needs a name or a file; \"quorate scenario"
                     + " --list\" lists those that come with it");
         }
-        final Scenario scenario = Scenarios.of(word);
+        final Scenario scenario = ScenarioFinder.of(word);
         if (isShown) {
-            out().print(Scenarios.text(scenario.name()));
+            out().print(ScenarioFinder.text(scenario.name()));
             out().flush();
             return ExitCode.OK;
         }
@@ -135,8 +135,9 @@ final class ScenarioCommand extends Verb {
     }
 
     private void list() {
-        for (final String name : Scenarios.NAMES) {
-            out().println(String.format(Locale.ROOT, "%-34s %s", name, Scenarios.of(name).title()));
+        for (final String name : ScenarioFinder.NAMES) {
+            out().println(String.format(Locale.ROOT, "%-34s %s", name, ScenarioFinder.of(name)
+                    .title()));
         }
         out().flush();
     }
@@ -161,12 +162,12 @@ final class ScenarioCommand extends Verb {
     private ClusterUnderTest target(final Scenario scenario) {
         if (where.cluster != null) {
             final RemoteCluster cluster = RemoteCluster.of(where.cluster);
-            return ScenarioClusters.remote(scenario, cluster,
+            return ScenarioClusterFactory.remote(scenario, cluster,
                     injector == null ? null : new ExternalFaultInjector(injector));
         }
-        return where.isVirtual ? ScenarioClusters.virtual(scenario, seed)
-                : where.isOnProcesses ? ScenarioClusters.processes(scenario)
-                : ScenarioClusters.inProcess(scenario, seed);
+        return where.isVirtual ? ScenarioClusterFactory.virtual(scenario, seed)
+                : where.isOnProcesses ? ScenarioClusterFactory.processes(scenario)
+                : ScenarioClusterFactory.inProcess(scenario, seed);
     }
 
     /** Records the runs in {@code results/runs/}, each as a trial, with the printed text. */

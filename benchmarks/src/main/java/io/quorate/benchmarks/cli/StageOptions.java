@@ -66,7 +66,7 @@ final class StageOptions {
 
     /** Parses a duration in JMH's syntax into seconds; null for null. */
     private static Double seconds(final String typed) {
-        return typed == null ? null : Jmh.parse("-r", typed).getMeasurementTime().get()
+        return typed == null ? null : JmhLauncher.parse("-r", typed).getMeasurementTime().get()
                 .convertTo(TimeUnit.MILLISECONDS) / 1e3;
     }
 }

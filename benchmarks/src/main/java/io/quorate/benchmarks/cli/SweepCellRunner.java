@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.virtual.ElectionStatistics;
-import io.quorate.benchmarks.virtual.VirtualSettings;
+import io.quorate.benchmarks.virtual.VirtualClusterSettings;
 import io.quorate.results.NeedlessElections;
 import io.quorate.results.PauseSample;
 import io.quorate.results.Quantile;
@@ -49,9 +49,9 @@ record SweepCellRunner(boolean isSimulated, int elections, long seed, PauseSampl
      * Returns the simulator's settings for a point. Under load the leader sends a message for each
      * command, if commands are more frequent than heartbeats.
      */
-    private VirtualSettings settings(final SweepGrid.Point point) {
-        return VirtualSettings.of(point.nodes(), point.timeoutMinMs(), point.timeoutMaxMs(),
-                VirtualSettings.Wire.of(DELAY_MS)).heartbeatMs(point.model().heartbeat())
+    private VirtualClusterSettings settings(final SweepGrid.Point point) {
+        return VirtualClusterSettings.of(point.nodes(), point.timeoutMinMs(), point.timeoutMaxMs(),
+                VirtualClusterSettings.Wire.of(DELAY_MS)).heartbeatMs(point.model().heartbeat())
                 .seed(seed);
     }
 

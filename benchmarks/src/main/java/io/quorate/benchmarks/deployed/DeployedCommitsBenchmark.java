@@ -2,8 +2,8 @@ package io.quorate.benchmarks.deployed;
 
 import io.quorate.benchmarks.AnswersQuestion;
 import io.quorate.benchmarks.process.ProcessCluster;
-import io.quorate.benchmarks.process.ProcessPlan;
-import io.quorate.benchmarks.remote.ClusterCommits;
+import io.quorate.benchmarks.process.ProcessClusterPlan;
+import io.quorate.benchmarks.remote.CommitBenchmarkBase;
 import io.quorate.server.RemoteCluster;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Warmup;
@@ -20,7 +20,7 @@ import org.openjdk.jmh.annotations.Warmup;
  */
 @AnswersQuestion("How many commands a second do members commit that are processes of this host?")
 @Warmup(iterations = 15, time = 2)
-public class DeployedCommitsBenchmark extends ClusterCommits {
+public class DeployedCommitsBenchmark extends CommitBenchmarkBase {
     @Param({"3"})
     public int nodes;
 
@@ -36,7 +36,7 @@ public class DeployedCommitsBenchmark extends ClusterCommits {
 
     @Override
     protected RemoteCluster open() {
-        cluster = new ProcessCluster(ProcessPlan.ofExamples(nodes).security(security));
+        cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(nodes).security(security));
         cluster.awaitLeader();
         return cluster.remote();
     }

@@ -1,9 +1,9 @@
 package io.quorate.benchmarks.deployed;
 
 import io.quorate.benchmarks.AnswersQuestion;
-import io.quorate.benchmarks.load.Params;
+import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.benchmarks.process.ProcessCluster;
-import io.quorate.benchmarks.process.ProcessPlan;
+import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.benchmarks.trial.FailoverTrial;
 import io.quorate.benchmarks.trial.TrialRunner;
 import java.util.Comparator;
@@ -71,11 +71,11 @@ public class DeployedFailoverBenchmark {
             throw new IllegalArgumentException("touchedMib must be " + MIB_MIN + " or more, not "
                     + touchedMib);
         }
-        cluster = new ProcessCluster(ProcessPlan.ofExamples(nodes).security(security)
+        cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(nodes).security(security)
                 .touchedHeap((long) touchedMib << 20));
         cluster.awaitLeader();
         kills = new KillTrial(cluster, seed);
-        trials = new TrialRunner(kills, params.getBenchmark(), Params.of(params), seed);
+        trials = new TrialRunner(kills, params.getBenchmark(), JmhParamsConverter.of(params), seed);
     }
 
     @Setup(Level.Invocation)

@@ -4,7 +4,7 @@ import io.quorate.CompilerThreads;
 import io.quorate.benchmarks.load.ClientTarget;
 import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
-import io.quorate.benchmarks.trial.Experiment;
+import io.quorate.benchmarks.trial.RepeatableTrial;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.NodeCounter;
@@ -23,7 +23,7 @@ import java.util.concurrent.locks.LockSupport;
  * that is committed by another leader. The phases are from the counters that members publish; all
  * processes of a host have one monotonic clock.
  */
-final class KillTrial implements Experiment, AutoCloseable {
+final class KillTrial implements RepeatableTrial, AutoCloseable {
     private static final byte[] WRITE = KeyValue.put("key", "value");
     private static final int HEARTBEAT_MS = 50;
     private static final int WRITES = 250;

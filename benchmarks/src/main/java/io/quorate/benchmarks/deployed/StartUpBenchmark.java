@@ -2,7 +2,7 @@ package io.quorate.benchmarks.deployed;
 
 import io.quorate.benchmarks.AnswersQuestion;
 import io.quorate.benchmarks.process.ProcessCluster;
-import io.quorate.benchmarks.process.ProcessPlan;
+import io.quorate.benchmarks.process.ProcessClusterPlan;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -58,7 +58,7 @@ public class StartUpBenchmark {
 
     @Benchmark
     public void firstPut() throws IOException, InterruptedException {
-        cluster = new ProcessCluster(ProcessPlan.ofExamples(MEMBERS).launcher(launcher));
+        cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(MEMBERS).launcher(launcher));
         run("client", cluster.remote().file().toString(), "--timeout", "60s", "put", "key", "1");
     }
 

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.doctor;
 
-import io.quorate.ThreadEnd;
+import io.quorate.ThreadJoiner;
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.LeaderTarget;
@@ -72,7 +72,7 @@ final class BusyCluster implements AutoCloseable {
     @Override
     public void close() {
         isOver = true;
-        ThreadEnd.awaitEnd(client);
+        ThreadJoiner.awaitEnd(client);
         rig.close();
         if (failure != null) {
             throw failure;

@@ -48,7 +48,7 @@ public record HostReport(List<Finding> findings, RecommendedTimeouts prescriptio
             loaded = TimerJitterProbe.take(6 * shareNs);
         }
         progress.accept("syncing " + directory + " for " + seconds(shareNs) + " s");
-        final Histogram syncNs = SyncProbe.measure(directory, shareNs);
+        final Histogram syncNs = FsyncLatencyProbe.measure(directory, shareNs);
         final List<Finding> findings = new ArrayList<>(time(idle, loaded));
         findings.add(new Finding("longest commit under load, us",
                 Long.toString(busy.longestCommitNs() / 1000), ""));
@@ -59,7 +59,7 @@ public record HostReport(List<Finding> findings, RecommendedTimeouts prescriptio
         noise.forEach((what, percent) -> findings.add(new Finding(
                 what.replace('_', ' ').replace(" percent", ", %"),
                 String.format(Locale.ROOT, "%.2f", percent), advice(what, percent))));
-        findings.addAll(new HostFindings(Environment.capture(directory).sections()).all());
+        findings.addAll(new HostSettingsChecker(Environment.capture(directory).sections()).all());
         return new HostReport(List.copyOf(findings),
                 RecommendedTimeouts.of(Math.max(loaded.hiccupNs(), busy.longestCommitNs())));
     }

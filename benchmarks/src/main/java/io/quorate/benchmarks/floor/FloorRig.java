@@ -7,7 +7,7 @@ import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.quorate.benchmarks.load.LoadTarget;
-import io.quorate.benchmarks.process.DataDirectory;
+import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.benchmarks.rig.DriverThreading;
 import io.quorate.node.FreePorts;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ public final class FloorRig implements LoadTarget, AutoCloseable {
     private static final int CYCLES_BETWEEN_KEEPALIVES = 64;
     private static final long CONNECT_NS = TimeUnit.SECONDS.toNanos(10);
 
-    private final DataDirectory directory;
+    private final TempDataDirectory directory;
     private final MediaDriver driver;
     private final AgentInvoker invoker;                 // null: it has a thread of its own
     private final Aeron aeron;
@@ -67,7 +67,7 @@ public final class FloorRig implements LoadTarget, AutoCloseable {
                     + " not " + legs);
         }
         final List<String> channels = channels(transport);
-        directory = DataDirectory.in(parent, "floor");
+        directory = TempDataDirectory.in(parent, "floor");
         driver = MediaDriver.launchEmbedded(driverContext()
                 .threadingMode(thread == DriverThreading.OWN ? ThreadingMode.SHARED
                         : ThreadingMode.INVOKER));

@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.history;
 
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.InjectedFaults;
 import io.quorate.benchmarks.rig.RigConfig;
+import io.quorate.benchmarks.rig.RigFaultInjector;
 import io.quorate.kv.KeyValueMachine;
 import io.quorate.port.StateMachine;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ public final class HistoryRun {
     private final HistoryWorkload workload;
     private final boolean isFaulty;
     private final long seed;
-    private final InjectedFaults injected = customizer();
+    private final RigFaultInjector injected = customizer();
     private Map<String, Integer> struck = Map.of();
 
     /** A run of that many operations, with or without faults. */
@@ -51,8 +51,8 @@ public final class HistoryRun {
         return workload.lines();
     }
 
-    private static InjectedFaults customizer() {
-        return new InjectedFaults(MEMBERS) {
+    private static RigFaultInjector customizer() {
+        return new RigFaultInjector(MEMBERS) {
             @Override
             public StateMachine machine(final int member, final StateMachine usual) {
                 return new KeyValueMachine(MAX_ENTRIES, ENTRY_BYTES);
@@ -76,7 +76,8 @@ public final class HistoryRun {
         for (int number = 0; number < CLIENTS; number++) {
             clients.add(new HistoryClient(number, rig, workload, seeds.nextLong()));
         }
-        final FaultCycle faults = new FaultCycle(rig, injected, seeds.nextLong());
+        final CyclingFaultInjector faults = new CyclingFaultInjector(rig, injected,
+                seeds.nextLong());
         long tellNs = System.nanoTime() + TELL_NS;
         while (!workload.isDone()) {
             final long nowNs = System.nanoTime();

@@ -6,7 +6,7 @@ import org.openjdk.jmh.infra.IterationParams;
 /** A closed loop whose latencies are recorded, those of each iteration by themselves. */
 public final class RecordedLoop implements AutoCloseable {
     private final ClosedLoop loop;
-    private final LoopRecorder recorder;
+    private final IterationLatencyRecorder recorder;
 
     /**
      * A loop with nothing outstanding.
@@ -19,7 +19,7 @@ public final class RecordedLoop implements AutoCloseable {
             final LoadTarget target,
             final int window, final int payload) {
         loop = new ClosedLoop(target, window, payload);
-        recorder = new LoopRecorder(histogram, params);
+        recorder = new IterationLatencyRecorder(histogram, params);
     }
 
     /** Begins an iteration. */

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.micro;
 
 import io.quorate.benchmarks.AnswersQuestion;
-import io.quorate.benchmarks.process.DataDirectory;
+import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.node.Adapters;
 import io.quorate.port.Durability;
 import io.quorate.port.LogStorage;
@@ -41,7 +41,7 @@ public class LogBenchmark extends MicroBenchmark {
     @Param({"64"})
     public int batch;
 
-    private DataDirectory directory;
+    private TempDataDirectory directory;
     private Storage disk;
     private LogStorage log;
     private UnsafeBuffer command;
@@ -56,7 +56,7 @@ public class LogBenchmark extends MicroBenchmark {
         if (batch < 1 || ENTRIES % batch != 0) {
             throw new IllegalArgumentException("batch must divide " + ENTRIES + ", not " + batch);
         }
-        directory = DataDirectory.in(DataDirectory.parent(""), "log");
+        directory = TempDataDirectory.in(TempDataDirectory.parent(""), "log");
         disk = Adapters.storage(storage).open(StorageFactory.Settings.of(directory.path(), 1, 1,
                 "memory".equals(storage) ? Durability.MEMORY : Durability.PAGE_CACHE, true));
         log = disk.log();

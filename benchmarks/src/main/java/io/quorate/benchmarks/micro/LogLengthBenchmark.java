@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.micro;
 
 import io.quorate.benchmarks.AnswersQuestion;
-import io.quorate.benchmarks.process.DataDirectory;
+import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.port.Storage;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -42,14 +42,14 @@ public class LogLengthBenchmark extends MicroBenchmark {
     @Param({""})
     public String dir;
 
-    private DataDirectory directory;
+    private TempDataDirectory directory;
     private Storage opened;
     private LogFiller filler;
 
     /** Fills the log, with at least enough entries to warm up the code. */
     @Setup(Level.Trial)
     public void fill() {
-        directory = DataDirectory.in(DataDirectory.parent(dir), "length");
+        directory = TempDataDirectory.in(TempDataDirectory.parent(dir), "length");
         opened = LogFiller.open(storage, directory.path().resolve("member-1"));
         filler = new LogFiller(opened.log(), payload);
         filler.fill(entries);

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.micro;
 
 import io.quorate.benchmarks.AnswersQuestion;
-import io.quorate.benchmarks.process.DataDirectory;
+import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.node.Adapters;
 import io.quorate.port.Durability;
 import io.quorate.port.LogStorage;
@@ -40,14 +40,14 @@ public class LogSyncBenchmark extends MicroBenchmark {
     @Param({""})
     public String dir;
 
-    private DataDirectory directory;
+    private TempDataDirectory directory;
     private Storage disk;
     private LogStorage log;
     private LogFiller filler;
 
     @Setup(Level.Trial)
     public void open() {
-        directory = DataDirectory.in(DataDirectory.parent(dir), "sync");
+        directory = TempDataDirectory.in(TempDataDirectory.parent(dir), "sync");
         disk = Adapters.storage(storage).open(StorageFactory.Settings.of(directory.path(), 1, 1,
                 Durability.FSYNC, true));
         log = disk.log();

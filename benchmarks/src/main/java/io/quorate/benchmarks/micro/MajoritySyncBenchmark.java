@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.micro;
 
 import io.quorate.benchmarks.AnswersQuestion;
-import io.quorate.benchmarks.process.DataDirectory;
+import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.node.Adapters;
 import io.quorate.port.Durability;
 import io.quorate.port.LogStorage;
@@ -48,7 +48,8 @@ public class MajoritySyncBenchmark extends MicroBenchmark {
     @Setup(Level.Trial)
     public void open() {
         for (int i = 0; i < LOGS; i++) {
-            final DataDirectory directory = DataDirectory.in(DataDirectory.parent(dir), "syncs");
+            final TempDataDirectory directory = TempDataDirectory.in(TempDataDirectory.parent(dir),
+                    "syncs");
             opened.add(0, directory);
             final Storage disk = Adapters.storage(storage).open(StorageFactory.Settings.of(
                     directory.path(), 1, 1, Durability.FSYNC, true));

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.micro;
 
 import io.quorate.benchmarks.AnswersQuestion;
-import io.quorate.benchmarks.process.DataDirectory;
+import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.node.Adapters;
 import io.quorate.port.Durability;
 import io.quorate.port.Storage;
@@ -63,7 +63,7 @@ public class OpeningBenchmark extends MicroBenchmark {
     @Param({""})
     public String dir;
 
-    private DataDirectory directory;
+    private TempDataDirectory directory;
     private Path member;
     private boolean isKilled;
     private Storage opened;
@@ -71,7 +71,7 @@ public class OpeningBenchmark extends MicroBenchmark {
 
     @Setup(Level.Trial)
     public void begin(final BenchmarkParams params) {
-        directory = DataDirectory.in(DataDirectory.parent(dir), "opening");
+        directory = TempDataDirectory.in(TempDataDirectory.parent(dir), "opening");
         member = directory.path().resolve("member-1");
         isKilled = params.getBenchmark().endsWith(".afterKill");
     }

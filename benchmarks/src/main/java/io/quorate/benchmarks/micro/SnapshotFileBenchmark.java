@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.micro;
 
 import io.quorate.benchmarks.AnswersQuestion;
-import io.quorate.benchmarks.process.DataDirectory;
+import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.node.Adapters;
 import io.quorate.port.Durability;
 import io.quorate.port.Snapshot;
@@ -46,14 +46,14 @@ public class SnapshotFileBenchmark extends MicroBenchmark {
     private final UnsafeBuffer record = new UnsafeBuffer(new byte[RECORD_BYTES]);
     private final SnapshotBuilder builder = new SnapshotBuilder();
     private final DirectBuffer configuration = Configuration.EMPTY.encode();
-    private DataDirectory directory;
+    private TempDataDirectory directory;
     private Storage disk;
     private UnsafeBuffer copied;
     private long lastIndex;
 
     @Setup(Level.Trial)
     public void open() {
-        directory = DataDirectory.in(DataDirectory.parent(""), "snapshot");
+        directory = TempDataDirectory.in(TempDataDirectory.parent(""), "snapshot");
         disk = Adapters.storage(storage).open(StorageFactory.Settings.of(directory.path(), CLUSTER,
                 1, "memory".equals(storage) ? Durability.MEMORY : Durability.FSYNC, true));
         copied = new UnsafeBuffer(ByteBuffer.allocateDirect(SLICE_BYTES));

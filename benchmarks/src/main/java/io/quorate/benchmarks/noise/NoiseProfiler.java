@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.noise;
 
-import io.quorate.benchmarks.load.Params;
+import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.results.Disturbance;
 import io.quorate.results.IterationNoise;
 import io.quorate.results.NoiseMeter;
@@ -53,7 +53,8 @@ public final class NoiseProfiler implements InternalProfiler {
             final IterationParams iteration, final IterationResult result) {
         if (start != null) {
             final Disturbance disturbance = NoiseMeter.ofThisJvm().since(start);
-            part.record(IterationNoise.of(benchmark.getBenchmark(), Params.of(benchmark),
+            part.record(IterationNoise.of(benchmark.getBenchmark(),
+                    JmhParamsConverter.of(benchmark),
                     iterations++, iteration.getType() == IterationType.WARMUP, latestLog,
                     disturbance));
         }

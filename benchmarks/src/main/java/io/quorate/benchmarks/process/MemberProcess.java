@@ -18,7 +18,7 @@ public final class MemberProcess extends ChildProcess {
     private final FakedWallClock clock;                  // null where it is the host's
 
     /** A member that has not started; {@link #configure} it first. */
-    MemberProcess(final int id, final Path parent, final ProcessPlan plan,
+    MemberProcess(final int id, final Path parent, final ProcessClusterPlan plan,
             final List<String> flags) {
         super("member " + id, plan.command(flags, beside(parent, id, ".properties")),
                 beside(parent, id, ".log"));

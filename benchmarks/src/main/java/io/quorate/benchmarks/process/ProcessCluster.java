@@ -37,9 +37,9 @@ public final class ProcessCluster implements ClusterUnderTest {
     private static final long IDLE_NS = TimeUnit.MICROSECONDS.toNanos(200);
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
-    private final ProcessPlan plan;
+    private final ProcessClusterPlan plan;
     private final List<Integer> ports;
-    private final DataDirectory temporary;               // null if the plan names a directory
+    private final TempDataDirectory temporary;               // null if the plan names a directory
     private final List<MemberProcess> members = new ArrayList<>();
     private RemoteCluster remote;
     private Relay relay;                                 // null where members meet directly
@@ -51,11 +51,11 @@ public final class ProcessCluster implements ClusterUnderTest {
      *
      * @throws BadInputException if the settings are wrong, or this host can't have a relay
      */
-    public ProcessCluster(final ProcessPlan plan) {
+    public ProcessCluster(final ProcessClusterPlan plan) {
         this.plan = plan;
         ports = FreePorts.find(plan.members());
         temporary = plan.directory() != null ? null
-                : DataDirectory.in(DataDirectory.parent(""), "processes");
+                : TempDataDirectory.in(TempDataDirectory.parent(""), "processes");
         try {
             start(temporary == null ? plan.directory() : temporary.path());
         } catch (final RuntimeException e) {
@@ -265,7 +265,7 @@ public final class ProcessCluster implements ClusterUnderTest {
 
     /** Removes and re-adds a voter that has lost its disk, as docs/OPERATIONS.md describes. */
     private void addAgain(final int id) {
-        final MembershipChanges changes = new MembershipChanges(this);
+        final MembershipChanger changes = new MembershipChanger(this);
         changes.make("member " + id + " is removed", change -> change.remove(id));
         member(id).configure(plan.memberFile(id, "join", this::addressForMembers));
         member(id).start();

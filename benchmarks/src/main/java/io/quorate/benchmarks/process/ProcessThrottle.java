@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.process;
 
-import io.quorate.ThreadEnd;
+import io.quorate.ThreadJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -58,7 +58,7 @@ final class ProcessThrottle implements AutoCloseable {
             turns.start();
         } else if (byNs == 0 && turns != null) {
             LockSupport.unpark(turns);
-            ThreadEnd.awaitEnd(turns);
+            ThreadJoiner.awaitEnd(turns);
             turns = null;
             requireWorks();
             rest(false);
@@ -103,7 +103,7 @@ final class ProcessThrottle implements AutoCloseable {
         slownessNs = 0;
         if (turns != null) {
             LockSupport.unpark(turns);
-            ThreadEnd.awaitEnd(turns);
+            ThreadJoiner.awaitEnd(turns);
             turns = null;
         }
         signals.close();

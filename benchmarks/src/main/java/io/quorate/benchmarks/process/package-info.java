@@ -3,7 +3,7 @@
  * end with the JVM that made them, also if that is killed.
  *
  * <pre>
- *   ProcessPlan ─► ProcessCluster ─► MemberProcess, a ChildProcess for each member
+ *   ProcessClusterPlan ─► ProcessCluster ─► MemberProcess, a ChildProcess for each member
  * </pre>
  */
 package io.quorate.benchmarks.process;

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.profile;
 
-import io.quorate.benchmarks.load.Params;
+import io.quorate.benchmarks.load.JmhParamsConverter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ public final class FlameProfiler implements InternalProfiler {
     /**
      * Made by JMH in each fork.
      *
-     * @param options what {@link FlameGraphs#options} says
+     * @param options what {@link AsyncProfilerSetup#options} says
      * @throws IOException if the directory can't be made
      */
     public FlameProfiler(final String options) throws IOException {
@@ -73,7 +73,8 @@ public final class FlameProfiler implements InternalProfiler {
 
     /** The title, without commas, which separate async-profiler's options. */
     private static String title(final BenchmarkParams benchmark) {
-        return Params.name(ProfileFiles.shortName(benchmark), Params.of(benchmark))
+        return JmhParamsConverter.name(ProfileFiles.shortName(benchmark),
+                JmhParamsConverter.of(benchmark))
                 .replace(',', '.');
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.relay;
 
-import io.quorate.ThreadEnd;
+import io.quorate.ThreadJoiner;
 import io.quorate.benchmarks.rig.LossyLinks;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -177,6 +177,6 @@ public final class Relay implements AutoCloseable {
     public void close() {
         isClosed = true;
         selector.wakeup();
-        ThreadEnd.awaitEnd(thread);
+        ThreadJoiner.awaitEnd(thread);
     }
 }

@@ -14,7 +14,7 @@ import org.openjdk.jmh.annotations.Param;
  */
 @AnswersQuestion(
         "How many commands a second does a cluster elsewhere commit, and how long does each take?")
-public class RemoteCommitsBenchmark extends ClusterCommits {
+public class RemoteCommitsBenchmark extends CommitBenchmarkBase {
     @Param({""})
     public String cluster;
 

@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.remote;
 
 import io.quorate.benchmarks.AnswersQuestion;
+import io.quorate.benchmarks.load.IterationLatencyRecorder;
 import io.quorate.benchmarks.load.LatencyLoop;
-import io.quorate.benchmarks.load.LoopRecorder;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -50,14 +50,14 @@ public class RemoteLatencyBenchmark {
 
     private PutTarget target;
     private LatencyLoop client;
-    private LoopRecorder recorder;
+    private IterationLatencyRecorder recorder;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
         target = new PutTarget(ClusterFileParam.read(cluster), WINDOW, payload);
         target.watchClock();
         client = new LatencyLoop(target, rate, WINDOW, payload);
-        recorder = new LoopRecorder("remote-open", params);
+        recorder = new IterationLatencyRecorder("remote-open", params);
     }
 
     @Setup(Level.Iteration)

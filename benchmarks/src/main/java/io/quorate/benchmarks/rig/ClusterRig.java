@@ -31,7 +31,7 @@ import org.agrona.concurrent.SystemNanoClock;
  * Log entries that all members have applied are purged while the cluster runs. One thread calls
  * everything here.
  */
-public final class ClusterRig extends RigMembers implements ClusterUnderTest {
+public final class ClusterRig extends RigMembersView implements ClusterUnderTest {
     private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final int CYCLES_BETWEEN_CHECKS = 64;
 
@@ -235,7 +235,7 @@ public final class ClusterRig extends RigMembers implements ClusterUnderTest {
 
     /**
      * Injects a fault into a member. Faults that a member survives need a rig that was launched
-     * with {@link InjectedFaults}.
+     * with {@link RigFaultInjector}.
      */
     @Override
     public void strike(final int id, final Fault fault, final FaultStrength by, final long forNs) {

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.rig;
 
-import io.quorate.benchmarks.process.DataDirectory;
+import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.detector.Detection;
 import io.quorate.detector.DetectorKind;
 import io.quorate.detector.DetectorSettings;
@@ -90,7 +90,7 @@ public record RigConfig(int nodes, int observers, int heartbeatMs, int electionT
                 threading(params.getOrDefault("threading", "inline")),
                 number(params, "payload", 32),
                 number(params, "window", 1),
-                DataDirectory.parent(params.getOrDefault("dir", "")),
+                TempDataDirectory.parent(params.getOrDefault("dir", "")),
                 number(params, "seed", 42),
                 detection(params),
                 CrashDetection.ofLabel(params.getOrDefault("evidence", "timeout")),

@@ -50,7 +50,7 @@ public interface RigCustomizer {
 
     /** Injects a fault that a member survives. */
     default void inject(final int member, final Fault fault, final FaultStrength by) {
-        throw fault.impossibleIn("a rig without InjectedFaults");
+        throw fault.impossibleIn("a rig without RigFaultInjector");
     }
 
     /** Ends an injected fault that the member survived. */

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.rig;
 
 import io.quorate.Idle;
-import io.quorate.benchmarks.process.DataDirectory;
+import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
 import io.quorate.liveness.TcpLiveness;
@@ -42,7 +42,7 @@ final class RigResources implements AutoCloseable {
     private final RigConfig config;
     private final int segmentBytes;
     private final long clusterId;
-    private final DataDirectory directory;
+    private final TempDataDirectory directory;
     private final StorageFactory storages;
     private final TransportFactory transports;
     private final AeronDriver driver;
@@ -62,7 +62,7 @@ final class RigResources implements AutoCloseable {
         segmentBytes = hasSnapshots ? SHORT_SEGMENT_BYTES : SEGMENT_BYTES;
         this.clusterId = clusterId;
         storages = Adapters.storage(config.storage());
-        directory = DataDirectory.in(config.parent(), "cluster");
+        directory = TempDataDirectory.in(config.parent(), "cluster");
         driver = driver();
         transports = driver == null ? Adapters.transport(config.transport())
                 : new AeronTransportFactory(driver);

@@ -28,7 +28,7 @@ final class ActiveFaults {
     }
 
     /** Injects a fault into all its targets. All are resolved before the first is hit. */
-    void strike(final Step.Strike strike) {
+    void strike(final ScenarioStep.Strike strike) {
         final List<Integer> found = strike.targets().stream().map(this::find).toList();
         for (int i = 0; i < found.size(); i++) {
             final int member = found.get(i);
@@ -46,19 +46,20 @@ final class ActiveFaults {
     }
 
     /** The length of the fault: until a later step ends it, or beyond the end of the scenario. */
-    private long durationNs(final Step.Strike strike, final String target) {
+    private long durationNs(final ScenarioStep.Strike strike, final String target) {
         if (strike.forNs() > 0) {
             return strike.forNs();
         }
         return scenario.steps().stream()
-                .filter(step -> step.atNs() >= strike.atNs() && step instanceof Step.Mend mend
+                .filter(step -> step.atNs() >= strike.atNs()
+                && step instanceof ScenarioStep.Mend mend
                         && (mend.target().equals(target) || mend.target().equals("all")))
                 .mapToLong(step -> step.atNs() - strike.atNs()).findFirst()
                 .orElse(2 * scenario.lengthNs());
     }
 
     /** Whether each target of the step can be resolved to a member now. */
-    boolean areThere(final Step.Strike strike) {
+    boolean areThere(final ScenarioStep.Strike strike) {
         return strike.targets().stream().allMatch(target -> whoIs(target) != 0);
     }
 

@@ -93,7 +93,7 @@ final class ExpectationCheck {
         }
     }
 
-    private void shards(final ShardImpact shards, final ShardLimits limits) {
+    private void shards(final ShardImpact shards, final ShardImpactLimits limits) {
         if (limits.touched() >= 0) {
             add(shards.touched().size() == limits.touched(), "a struck member led "
                     + shards.touched().size() + " shards, expected " + limits.touched());

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.scenario;
 
-import io.quorate.benchmarks.rig.InjectedFaults;
+import io.quorate.benchmarks.rig.RigFaultInjector;
 import io.quorate.kv.KeyValueMachine;
 import io.quorate.node.HealthLimits;
 import io.quorate.node.IngressConfig;
@@ -11,7 +11,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /** Gives the members of a rig the scenario's settings and a key-value store. */
-final class KeyValueCustomizer extends InjectedFaults {
+final class KeyValueCustomizer extends RigFaultInjector {
     private final NodeConfig config;
     private final LoadPlan load;
 

@@ -23,7 +23,7 @@ import java.util.TreeMap;
  */
 public record Scenario(String name, String title, int nodes, int observers,
         MemberJvmOptions jvm, Map<String, String> settings, LoadPlan load, long lengthNs,
-        List<Step> steps, ScenarioExpectations expected) {
+        List<ScenarioStep> steps, ScenarioExpectations expected) {
     static final long CLUSTER_ID = 7;
 
     /** Keeps copies. */
@@ -45,13 +45,13 @@ public record Scenario(String name, String title, int nodes, int observers,
     /** Whether a step injects a fault into links. */
     boolean strikesLinks() {
         return steps.stream().anyMatch(step ->
-                step instanceof Step.Strike strike && strike.fault().strikesLinks());
+                step instanceof ScenarioStep.Strike strike && strike.fault().strikesLinks());
     }
 
     /** Whether a step injects that fault. */
     boolean strikes(final Fault fault) {
         return steps.stream().anyMatch(step ->
-                step instanceof Step.Strike strike && strike.fault() == fault);
+                step instanceof ScenarioStep.Strike strike && strike.fault() == fault);
     }
 
     /** The configuration of a member, with a placeholder directory and addresses. */

@@ -19,13 +19,13 @@ import io.quorate.node.ClusterHealth;
 public record ScenarioExpectations(ClusterHealth end, ClusterHealth worst, int electionsMin,
         int electionsMax,
         long longestGapNsMax, String refusedBy, long latencyNsMax, boolean isServedInEnd,
-        ShardLimits ofShards) {
+        ShardImpactLimits ofShards) {
     /** The limits of a cluster without shards. */
     public ScenarioExpectations(final ClusterHealth end, final ClusterHealth worst,
             final int electionsMin,
             final int electionsMax, final long longestGapNsMax, final String refusedBy,
             final long latencyNsMax, final boolean isServedInEnd) {
         this(end, worst, electionsMin, electionsMax, longestGapNsMax, refusedBy, latencyNsMax,
-                isServedInEnd, ShardLimits.NONE);
+                isServedInEnd, ShardImpactLimits.NONE);
     }
 }

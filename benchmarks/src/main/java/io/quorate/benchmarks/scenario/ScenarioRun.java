@@ -111,19 +111,19 @@ public final class ScenarioRun {
      * Whether the step's targets exist now; the leader may just have been lost, as after a pause of
      * the host.
      */
-    private boolean isPossible(final Step step) {
-        return !(step instanceof Step.Strike strike) || faults.areThere(strike);
+    private boolean isPossible(final ScenarioStep step) {
+        return !(step instanceof ScenarioStep.Strike strike) || faults.areThere(strike);
     }
 
-    private void take(final Step step) {
-        if (step instanceof Step.Mend mend) {
+    private void take(final ScenarioStep step) {
+        if (step instanceof ScenarioStep.Mend mend) {
             faults.mend(mend.target());
             return;
         }
         faultNs = faultNs == 0 ? cluster.nowNs() : faultNs;
-        if (step instanceof Step.Strike strike) {
+        if (step instanceof ScenarioStep.Strike strike) {
             faults.strike(strike);
-        } else if (step instanceof Step.Rate rate) {
+        } else if (step instanceof ScenarioStep.Rate rate) {
             traffic.loop().rate(rate.perSecond());
             timeLine.note(String.format(Locale.ROOT, "load of %,d writes/s", rate.perSecond()));
         }

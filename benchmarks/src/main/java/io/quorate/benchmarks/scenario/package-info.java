@@ -2,7 +2,7 @@
  * Runs a scenario file: injects its faults into a cluster and checks what it expects.
  *
  * <pre>
- *   ScenarioFile ─► Scenario ─► ScenarioRun
+ *   ScenarioFileParser ─► Scenario ─► ScenarioRun
  *                                ├──► ClusterUnderTest   of any kind
  *                                ├──► OpenLoopWriter    writes at a fixed rate, and their answers
  *                                ├──► ClusterEventLog   changes of role and of health

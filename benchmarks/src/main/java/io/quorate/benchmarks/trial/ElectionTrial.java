@@ -13,7 +13,7 @@ import java.util.List;
  * the new leader's first message. That is t5 - t0, the metric of the Raft thesis. The time until
  * the first entry of the term is committed (t6) is recorded apart.
  */
-public final class ElectionTrial implements Experiment {
+public final class ElectionTrial implements RepeatableTrial {
     /** What causes the election. */
     public enum Cause {
         /** The leader crashes in an idle cluster. */

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * Measures one failover at a time: a fault is injected into the leader under an open-loop load, and
  * the time ends when a request issued after the fault is committed in a later term.
  */
-public final class FailoverTrial implements Experiment {
+public final class FailoverTrial implements RepeatableTrial {
     private final ClusterRig rig;
     private final Fault fault;
     private final FaultStrength strength;

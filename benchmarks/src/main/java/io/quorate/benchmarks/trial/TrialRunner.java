@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs the steps of an {@link Experiment} and records each trial in the run's folder. A trial that
- * throws is recorded as failed, without a time, and its error is passed on to JMH.
+ * Runs the steps of an {@link RepeatableTrial} and records each trial in the run's folder. A trial
+ * that throws is recorded as failed, without a time, and its error is passed on to JMH.
  */
 public final class TrialRunner implements AutoCloseable {
     private final RunPart part = RunPart.ofThisJvm();
-    private final Experiment experiment;
+    private final RepeatableTrial experiment;
     private final String benchmark;
     private final Map<String, String> params;
     private final long seed;
@@ -29,7 +29,7 @@ public final class TrialRunner implements AutoCloseable {
      * @param params    its JMH parameters
      * @param seed      the seed of the trials' random choices, for the record
      */
-    public TrialRunner(final Experiment experiment, final String benchmark,
+    public TrialRunner(final RepeatableTrial experiment, final String benchmark,
             final Map<String, String> params, final long seed) {
         this.experiment = experiment;
         this.benchmark = benchmark;

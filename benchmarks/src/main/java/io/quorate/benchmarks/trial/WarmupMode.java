@@ -42,7 +42,7 @@ public enum WarmupMode {
     }
 
     /** Warms up a cluster with this mode's commits and trials. */
-    public void warm(final ClusterRig rig, final Experiment experiment) {
+    public void warm(final ClusterRig rig, final RepeatableTrial experiment) {
         if (this != NONE) {
             commit(rig);
         }

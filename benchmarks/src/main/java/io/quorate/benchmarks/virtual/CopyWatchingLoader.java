@@ -12,8 +12,9 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * Loads Quorate and Agrona once more, with a call of {@link Copies#onCopy} in the method by which
- * all of Agrona's buffers copy. So the product counts nothing itself, and no copy can be forgotten.
+ * Loads Quorate and Agrona once more, with a call of {@link CommandCopyCounter#onCopy} in the
+ * method by which all of Agrona's buffers copy. So the product counts nothing itself, and no copy
+ * can be forgotten.
  */
 final class CopyWatchingLoader extends ClassLoader {
     private static final String UNSAFE = "org.agrona.UnsafeApi";
@@ -26,12 +27,14 @@ final class CopyWatchingLoader extends ClassLoader {
         super(CopyWatchingLoader.class.getClassLoader());
     }
 
-    /** Loads a {@link Copies} in a class loader that reports every memory copy to it. */
+    /**
+     * Loads a {@link CommandCopyCounter} in a class loader that reports every memory copy to it.
+     */
     @SuppressWarnings("unchecked")
     static IntFunction<Map<String, Long>> copies() {
         try {
             return (IntFunction<Map<String, Long>>) new CopyWatchingLoader()
-                    .loadClass(Copies.class.getName()).getConstructor().newInstance();
+                    .loadClass(CommandCopyCounter.class.getName()).getConstructor().newInstance();
         } catch (final ReflectiveOperationException e) {
             throw new IllegalStateException("cannot load the classes that count copies", e);
         }
@@ -77,7 +80,7 @@ final class CopyWatchingLoader extends ClassLoader {
         return writer.toByteArray();
     }
 
-    /** Begins a method with the call of {@link Copies#onCopy}. */
+    /** Begins a method with the call of {@link CommandCopyCounter#onCopy}. */
     private static final class CallingFirst extends MethodVisitor {
         CallingFirst(final MethodVisitor method) {
             super(Opcodes.ASM9, method);
@@ -89,8 +92,8 @@ final class CopyWatchingLoader extends ClassLoader {
             visitVarInsn(Opcodes.ALOAD, BASE);
             visitVarInsn(Opcodes.LLOAD, OFFSET);
             visitVarInsn(Opcodes.LLOAD, BYTES);
-            visitMethodInsn(Opcodes.INVOKESTATIC, Type.getInternalName(Copies.class), "onCopy",
-                    "(Ljava/lang/Object;JJ)V", false);
+            visitMethodInsn(Opcodes.INVOKESTATIC, Type.getInternalName(CommandCopyCounter.class),
+                    "onCopy", "(Ljava/lang/Object;JJ)V", false);
         }
     }
 }

@@ -20,13 +20,14 @@ public record ElectionStatistics(int n, double median, double mean, double p90, 
     private static final double NANOS_PER_MILLI = 1e6;
 
     /** Runs that many elections in virtual time, and summarizes them. */
-    public static ElectionStatistics of(final VirtualSettings settings, final int elections) {
-        return of(VirtualElections.run(settings, elections));
+    public static ElectionStatistics of(final VirtualClusterSettings settings,
+            final int elections) {
+        return of(VirtualElectionRunner.run(settings, elections));
     }
 
     /** Summarizes these elections. */
-    public static ElectionStatistics of(final List<VirtualTrial> trials) {
-        return of(millis(trials, VirtualTrial::electionNs),
+    public static ElectionStatistics of(final List<VirtualElectionResult> trials) {
+        return of(millis(trials, VirtualElectionResult::electionNs),
                 trials.stream().filter(trial -> trial.rounds() == 1).count()
                         / (double) trials.size());
     }
@@ -47,8 +48,8 @@ public record ElectionStatistics(int n, double median, double mean, double p90, 
     }
 
     /** One measured time of each trial, in milliseconds. */
-    public static double[] millis(final List<VirtualTrial> trials,
-            final ToLongFunction<VirtualTrial> time) {
+    public static double[] millis(final List<VirtualElectionResult> trials,
+            final ToLongFunction<VirtualElectionResult> time) {
         return trials.stream().mapToDouble(trial -> time.applyAsLong(trial) / NANOS_PER_MILLI)
                 .toArray();
     }

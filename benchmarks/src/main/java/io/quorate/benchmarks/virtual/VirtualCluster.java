@@ -39,7 +39,7 @@ public final class VirtualCluster implements ExactTiming {
     /** What members accept from clients. */
     public static final IngressConfig INGRESS = new IngressConfig(64, 0, 4096);
 
-    private final VirtualSettings settings;
+    private final VirtualClusterSettings settings;
     private final SplittableRandom random;
     private final ScriptedCluster cluster;
     private final SimulationContext sim;
@@ -49,12 +49,12 @@ public final class VirtualCluster implements ExactTiming {
     private long sent;
     private long sentBytes;
 
-    public VirtualCluster(final VirtualSettings settings) {
+    public VirtualCluster(final VirtualClusterSettings settings) {
         this(settings, 0);
     }
 
     /** The same, on disks that take so long to sync; 0 for logs in memory. */
-    public VirtualCluster(final VirtualSettings settings, final long syncNs) {
+    public VirtualCluster(final VirtualClusterSettings settings, final long syncNs) {
         this(settings, 0, () -> (index, command, offset, length, reply) -> 0, syncNs, INGRESS);
     }
 
@@ -64,12 +64,12 @@ public final class VirtualCluster implements ExactTiming {
      * @param spares   how many members are there to join later
      * @param machines makes the state machine of each life of a member
      */
-    public VirtualCluster(final VirtualSettings settings, final int spares,
+    public VirtualCluster(final VirtualClusterSettings settings, final int spares,
             final Supplier<StateMachine> machines, final IngressConfig ingress) {
         this(settings, spares, machines, 0, ingress);
     }
 
-    private VirtualCluster(final VirtualSettings settings, final int spares,
+    private VirtualCluster(final VirtualClusterSettings settings, final int spares,
             final Supplier<StateMachine> machines, final long syncNs,
             final IngressConfig ingress) {
         this.settings = settings;
@@ -104,7 +104,7 @@ public final class VirtualCluster implements ExactTiming {
         return Math.round(PPM * settings.wire().drift() * (id - middle) / middle);
     }
 
-    public VirtualSettings settings() {
+    public VirtualClusterSettings settings() {
         return settings;
     }
 
@@ -185,7 +185,7 @@ public final class VirtualCluster implements ExactTiming {
             final boolean isBulk) {
         sent++;
         sentBytes += length;
-        final VirtualSettings.Wire wire = settings.wire();
+        final VirtualClusterSettings.Wire wire = settings.wire();
         if (isBulk && isBulkCut[to] || wire.loss() > 0 && random.nextDouble() < wire.loss()) {
             return LOST;
         }

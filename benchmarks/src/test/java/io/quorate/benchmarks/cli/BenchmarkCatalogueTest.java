@@ -39,7 +39,7 @@ class BenchmarkCatalogueTest {
                 BenchmarkCatalogue.matching(List.of("Failover"), List.of()).iterator().next();
 
         final Map<String, List<String>> params =
-                BenchmarkCatalogue.params(failover, Jmh.parse("-p", "heartbeatMs=5,7"));
+                BenchmarkCatalogue.params(failover, JmhLauncher.parse("-p", "heartbeatMs=5,7"));
 
         assertEquals(List.of("5", "7"), params.get("heartbeatMs"));
         assertEquals(List.of("3"), params.get("nodes"));

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ForkJvmTest {
     private static ForkJvm of(final String... typed) {
-        return ForkJvm.of(Jmh.parse(typed));
+        return ForkJvm.of(JmhLauncher.parse(typed));
     }
 
     @Test

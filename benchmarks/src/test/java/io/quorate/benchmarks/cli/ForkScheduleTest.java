@@ -17,7 +17,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 
 class ForkScheduleTest {
     private static List<Options> forks(final String... typed) {
-        final Options options = Jmh.parse(typed);
+        final Options options = JmhLauncher.parse(typed);
         return ForkSchedule.of(options, chosen(options));
     }
 
@@ -66,7 +66,7 @@ class ForkScheduleTest {
 
     @Test
     void withoutForksThereIsNothingToDealOut() {
-        final Options typed = Jmh.parse("CommitThroughput", "-f", "0", "-p", "window=1,64");
+        final Options typed = JmhLauncher.parse("CommitThroughput", "-f", "0", "-p", "window=1,64");
 
         assertEquals(List.of(typed), ForkSchedule.of(typed, chosen(typed)));
     }

@@ -37,7 +37,7 @@ class ProgressLineTest {
 
     @Test
     void aBenchmarkThatBeginsAndDoesNotEndHasFailed() {
-        final FailedBenchmarks tally = new FailedBenchmarks(progress);
+        final BenchmarkFailureCounter tally = new BenchmarkFailureCounter(progress);
         final OutputFormat format = tally.format();
 
         format.startBenchmark(null);

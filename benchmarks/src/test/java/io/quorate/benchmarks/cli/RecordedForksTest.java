@@ -129,7 +129,7 @@ class RecordedForksTest {
     void anInterruptedRunGoesOnAfterItsLastWholeFork() throws IOException {
         final List<String> words = words("-f", "2").toList();
         final CommandLineOptions typed =
-                Jmh.parse(words.stream().skip(1).toArray(String[]::new));
+                JmhLauncher.parse(words.stream().skip(1).toArray(String[]::new));
         final Set<BenchmarkListEntry> chosen =
                 BenchmarkCatalogue.matching(typed.getIncludes(), typed.getExcludes());
         final List<String> recorded = new ArrayList<>(List.of("run", "--name", "run"));

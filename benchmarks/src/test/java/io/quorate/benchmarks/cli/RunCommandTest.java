@@ -27,7 +27,8 @@ class RunCommandTest {
 
     @Test
     void everyBarOfCommitsThatTouchNoDiskHasItsFiguresThere() {
-        final Map<String, List<String>> params = new HashMap<>(Preset.of(Preset.BARS).params());
+        final Map<String, List<String>> params =
+                new HashMap<>(ParameterPreset.of(ParameterPreset.BARS).params());
         params.putAll(Map.of("payload", List.of("32"), "transport", List.of("aeron-udp"),
                 "durability", List.of("page-cache"), "driver", List.of("auto"),
                 "threading", List.of("inline")));

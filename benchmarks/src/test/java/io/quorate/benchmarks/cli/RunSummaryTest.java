@@ -3,7 +3,7 @@ package io.quorate.benchmarks.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.benchmarks.load.Params;
+import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.results.Environment;
 import io.quorate.results.Measure;
 import io.quorate.results.RunFolder;
@@ -239,7 +239,7 @@ class RunSummaryTest {
         final Histogram latency = new Histogram(3);
         latency.recordValueWithCount(nanos, 1000);
         try (RunPart part = RunPart.ofThisJvm()) {
-            part.record(Params.name(name, params), "", latency);
+            part.record(JmhParamsConverter.name(name, params), "", latency);
         }
     }
 

@@ -2,7 +2,7 @@ package io.quorate.benchmarks.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.quorate.benchmarks.scenario.Scenarios;
+import io.quorate.benchmarks.scenario.ScenarioFinder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -28,18 +28,20 @@ class SavedFilesTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void aScenarioMeansTheSameInAnyUnicodeEncoding(final String charset) throws IOException {
-        assertEquals(Scenarios.of("leader-lost"),
-                Scenarios.of(save("leader-lost", Scenarios.text("leader-lost"), charset)));
+        assertEquals(ScenarioFinder.of("leader-lost"),
+                ScenarioFinder.of(save("leader-lost", ScenarioFinder.text("leader-lost"),
+                charset)));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void aPresetMeansTheSameInAnyUnicodeEncoding(final String charset) throws IOException {
         final String text;
-        try (InputStream in = Preset.class.getResourceAsStream(
+        try (InputStream in = ParameterPreset.class.getResourceAsStream(
                 "/io/quorate/benchmarks/presets/raft-fast.toml")) {
             text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
-        assertEquals(Preset.of("raft-fast"), Preset.of(save("raft-fast", text, charset)));
+        assertEquals(ParameterPreset.of("raft-fast"),
+                ParameterPreset.of(save("raft-fast", text, charset)));
     }
 }

@@ -16,7 +16,7 @@ class StageOptionsTest {
     private static List<JmhStage> stages(final String words) {
         final StageOptions options = new StageOptions();
         new CommandLine(options).parseArgs(words.split(" ", -1));
-        return options.stages(List.of("nodes=3", "nodes=5")).of(Preset.of("nodes=5"));
+        return options.stages(List.of("nodes=3", "nodes=5")).of(ParameterPreset.of("nodes=5"));
     }
 
     @Test

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.benchmarks.virtual.VirtualElections;
-import io.quorate.benchmarks.virtual.VirtualSettings;
+import io.quorate.benchmarks.virtual.VirtualClusterSettings;
+import io.quorate.benchmarks.virtual.VirtualElectionRunner;
 import io.quorate.results.ElectionModel;
 import io.quorate.results.PauseSample;
 import io.quorate.server.ExitCode;
@@ -130,9 +130,9 @@ class TuneCommandTest {
     @Tag("long")
     void virtualTimeHasAsManyNeedlessElectionsAsTheModel(final long pauseMs) {
         final int seconds = 4000;
-        final VirtualSettings settings = VirtualSettings.of(3, 50, 100,
-                VirtualSettings.Wire.of(0.05)).heartbeatMs(10);
-        final int counted = new VirtualElections(settings).falseElections(
+        final VirtualClusterSettings settings = VirtualClusterSettings.of(3, 50, 100,
+                VirtualClusterSettings.Wire.of(0.05)).heartbeatMs(10);
+        final int counted = new VirtualElectionRunner(settings).falseElections(
                 new long[] {TimeUnit.MILLISECONDS.toNanos(pauseMs)}, 0.1, seconds);
         final double expected = 0.1 * seconds
                 * new ElectionModel(3, 2, 50, 100, 10, 0.05, 0).deposed((double) pauseMs);

@@ -64,7 +64,7 @@ class HostReportTest {
 
     @Test
     void whatIsScarceIsAdvisedOnAndWhatIsUnknownIsNot() {
-        final List<Finding> findings = new HostFindings(Map.of(
+        final List<Finding> findings = new HostSettingsChecker(Map.of(
                 "cpu", Map.of("available_to_jvm", "2", "governor", "powersave"),
                 "network", Map.of("rmem_max_bytes", "212992", "wmem_max_bytes", "4194304"),
                 "log_directory", Map.of("file_system", "tmpfs"))).all();

@@ -9,7 +9,7 @@ import io.aeron.ExclusivePublication;
 import io.quorate.benchmarks.process.ChildProcess;
 import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
-import io.quorate.benchmarks.process.ProcessPlan;
+import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.NodeConfig;
@@ -18,8 +18,8 @@ import io.quorate.node.Outcome;
 import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.sealing.HandshakeParties;
-import io.quorate.sealing.Initiator;
-import io.quorate.sealing.Sealing;
+import io.quorate.sealing.SealedStreamInitiator;
+import io.quorate.sealing.SealingContext;
 import io.quorate.security.Keyring;
 import io.quorate.transport.aeron.MemberStreams;
 import io.quorate.wire.RequestVote;
@@ -57,7 +57,8 @@ class OutsidersTest {
 
     @BeforeEach
     void start() {
-        cluster = closedLater(new ProcessCluster(ProcessPlan.ofExamples(3).security("required")
+        cluster = closedLater(new ProcessCluster(ProcessClusterPlan.ofExamples(3)
+                .security("required")
                 .set("election-timeout", "5s..6s").timeout(Duration.ofMinutes(1))));
         outsider = closedLater(new PlainAeronClient(cluster));
         leader = cluster.awaitLeader();
@@ -156,8 +157,8 @@ class OutsidersTest {
         final int session = MemberStreams.newestSession();
         final ExclusivePublication stream =
                 outsider.open(leaderId, MemberStreams.ofClients(CLUSTER, leaderId), session);
-        final Initiator foreign = new Initiator(
-                new Sealing(clientKeys(), new TransportCounters(), () -> {}, warning -> {}),
+        final SealedStreamInitiator foreign = new SealedStreamInitiator(
+                new SealingContext(clientKeys(), new TransportCounters(), () -> {}, warning -> {}),
                 new HandshakeParties(CLUSTER + 1, HandshakeParties.CLIENT, leaderId, 0, session),
                 new byte[0], System.nanoTime());
 

@@ -28,7 +28,7 @@ class OrphanGuardTest {
         public static void main(final String[] arguments) throws IOException {
             final Process member = new ProcessBuilder("sleep", "120").start();
             final OrphanGuard guard = OrphanGuard.killing(member);
-            final DataDirectory files = DataDirectory.in(Path.of(arguments[0]), "test");
+            final TempDataDirectory files = TempDataDirectory.in(Path.of(arguments[0]), "test");
             System.out.println(member.pid() + " " + files.path());
             System.in.read();
             guard.close();

@@ -19,7 +19,7 @@ class InProcessScenarioTest {
     /** How late anybody was served is measured in virtual time: here the host may stand still. */
     @Test
     void overloadTripsABreakerAndDeposesNobody() {
-        final Scenario scenario = ScenarioFile.parse("overload", "overload", """
+        final Scenario scenario = ScenarioFileParser.parse("overload", "overload", """
                 version = 1
                 length = "4s"
                 [cluster]
@@ -39,7 +39,7 @@ class InProcessScenarioTest {
                 elections-max = 0
                 refused-by = "in-flight"
                 """);
-        try (ClusterUnderTest target = ScenarioClusters.inProcess(scenario, 1)) {
+        try (ClusterUnderTest target = ScenarioClusterFactory.inProcess(scenario, 1)) {
             final ScenarioOutcome outcome = new ScenarioRun(scenario, target).run();
 
             assertTrue(outcome.isGood(), String.join("\n", outcome.lines()));
@@ -52,7 +52,7 @@ class InProcessScenarioTest {
     @ValueSource(strings = {"crash", "pause", "partition", "one-way", "disk-stall", "slow-node",
         "clock-step", "transfer", "lossy-link"})
     void noFaultOfALeaderCostsAnAcknowledgedWrite(final String fault) {
-        final Scenario scenario = ScenarioFile.parse(fault, fault, """
+        final Scenario scenario = ScenarioFileParser.parse(fault, fault, """
                 version = 1
                 length = "6s"
                 [cluster]
@@ -68,7 +68,7 @@ class InProcessScenarioTest {
                 for = "2500ms"
                 """.formatted(fault));
 
-        try (ClusterUnderTest target = ScenarioClusters.inProcess(scenario, 1)) {
+        try (ClusterUnderTest target = ScenarioClusterFactory.inProcess(scenario, 1)) {
             final ScenarioOutcome outcome = new ScenarioRun(scenario, target).run();
 
             assertTrue(outcome.isGood(), String.join("\n", outcome.lines()));

@@ -14,14 +14,14 @@ import org.junit.jupiter.api.Test;
 class OpenLoopWriterTest {
     private static final int WRITES = 10;
 
-    private final Scenario scenario = ScenarioFile.parse("lost", "lost", "version = 1\n");
+    private final Scenario scenario = ScenarioFileParser.parse("lost", "lost", "version = 1\n");
 
     /** Each was sent again by a client that was closed, until the stack was full. */
     @Test
     void readsThatNobodyAnswersEndWithTheirClient() {
         final List<Throwable> thrown = new ArrayList<>();
         Thread.currentThread().setUncaughtExceptionHandler((thread, error) -> thrown.add(error));
-        try (ClusterUnderTest cluster = ScenarioClusters.virtual(scenario, 1);
+        try (ClusterUnderTest cluster = ScenarioClusterFactory.virtual(scenario, 1);
                 OpenLoopWriter writer = new OpenLoopWriter(cluster, scenario)) {
             while (!writer.warmUp()) {
                 cluster.turn(writer.step() == 0);

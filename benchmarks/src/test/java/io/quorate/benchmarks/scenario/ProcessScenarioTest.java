@@ -100,14 +100,14 @@ class ProcessScenarioTest {
 
     private static ScenarioOutcome assertGood(final String timeouts, final String link,
             final String fault) {
-        final ScenarioOutcome outcome = assertGood(ScenarioFile.parse("struck", "struck",
+        final ScenarioOutcome outcome = assertGood(ScenarioFileParser.parse("struck", "struck",
                 STRUCK.formatted(timeouts, link, fault)));
         assertTrue(outcome.failoverNs() > 0);
         return outcome;
     }
 
     private static ScenarioOutcome assertGood(final Scenario scenario) {
-        try (ClusterUnderTest target = ScenarioClusters.processes(scenario)) {
+        try (ClusterUnderTest target = ScenarioClusterFactory.processes(scenario)) {
             final ScenarioOutcome outcome = new ScenarioRun(scenario, target).run();
 
             assertTrue(outcome.isGood(), String.join("\n", outcome.lines()));
@@ -119,7 +119,7 @@ class ProcessScenarioTest {
     @Test
     @Tag("long")
     void aLeaderHandsOverWhenAskedAfterAStandbyHasBeenSlow() {
-        final Scenario scenario = ScenarioFile.parse("asked", "asked", """
+        final Scenario scenario = ScenarioFileParser.parse("asked", "asked", """
                 version = 1
                 length = "9s"
                 %s
@@ -144,7 +144,7 @@ class ProcessScenarioTest {
     @Test
     @Tag("long")
     void theLoadGoesOnUntilAMemberThatWasStartedAgainIsBack() {
-        assertGood(ScenarioFile.parse("late", "late", """
+        assertGood(ScenarioFileParser.parse("late", "late", """
                 version = 1
                 length = "2s"
                 %s
@@ -166,7 +166,7 @@ class ProcessScenarioTest {
     @Tag("long")
     void aWallClockThatIsSetByMinutesEndsNoProcess() {
         assumeTrue(FakedWallClock.library() != null, "libfaketime is not there");
-        assertGood(ScenarioFile.parse("set", "set", """
+        assertGood(ScenarioFileParser.parse("set", "set", """
                 version = 1
                 length = "4s"
                 %s
@@ -185,7 +185,8 @@ class ProcessScenarioTest {
     @Test
     void nothingIsStartedAgainOnceTheMembersWereEnded() {
         final Set<ProcessHandle> before = children();
-        final ClusterUnderTest target = ScenarioClusters.processes(ScenarioFile.parse("struck",
+        final ClusterUnderTest target =
+                ScenarioClusterFactory.processes(ScenarioFileParser.parse("struck",
                 "struck", STRUCK.formatted(SHORT, "none", "fault = \"kill9\"")));
         target.close();
 
@@ -197,11 +198,11 @@ class ProcessScenarioTest {
     @Test
     void whatCannotBeDoneToAProcessIsRefusedBeforeAnyIsStarted() {
         final Set<ProcessHandle> before = children();
-        final Scenario scenario = ScenarioFile.parse("stall", "stall",
+        final Scenario scenario = ScenarioFileParser.parse("stall", "stall",
                 STRUCK.formatted(SHORT, "none", "fault = \"disk-stall\""));
 
         final String message = assertThrows(BadInputException.class,
-                () -> ScenarioClusters.processes(scenario)).getMessage();
+                () -> ScenarioClusterFactory.processes(scenario)).getMessage();
 
         assertTrue(message.startsWith("fault disk-stall cannot be done to a process"), message);
         assertNoneBut(before);

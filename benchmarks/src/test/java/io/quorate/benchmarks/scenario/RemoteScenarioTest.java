@@ -93,14 +93,14 @@ class RemoteScenarioTest {
     }
 
     private static Scenario scenario(final int nodes, final String fault) {
-        return ScenarioFile.parse("far", "far", HEAD.formatted(nodes, fault));
+        return ScenarioFileParser.parse("far", "far", HEAD.formatted(nodes, fault));
     }
 
     @Test
     @Tag("long")
     void itsLeaderHandsOverWhenAskedAndEachWriteIsReadBack() {
-        final Scenario scenario = ScenarioFile.parse("asked", "asked", TRANSFER);
-        try (ClusterUnderTest target = ScenarioClusters.remote(scenario, cluster, null)) {
+        final Scenario scenario = ScenarioFileParser.parse("asked", "asked", TRANSFER);
+        try (ClusterUnderTest target = ScenarioClusterFactory.remote(scenario, cluster, null)) {
             for (int time = 0; time < 2; time++) {
                 final ScenarioOutcome outcome = new ScenarioRun(scenario, target).run();
                 assertTrue(outcome.isGood(), String.join("\n", outcome.lines()));
@@ -129,7 +129,8 @@ class RemoteScenarioTest {
     }
 
     private ScenarioOutcome run(final Scenario scenario) throws IOException {
-        try (ClusterUnderTest target = ScenarioClusters.remote(scenario, cluster, injector())) {
+        try (ClusterUnderTest target = ScenarioClusterFactory.remote(scenario, cluster,
+                injector())) {
             return new ScenarioRun(scenario, target).run();
         }
     }
@@ -146,7 +147,7 @@ class RemoteScenarioTest {
     }
 
     private String refusal(final int members, final String fault, final boolean hasInjector) {
-        return assertThrows(BadInputException.class, () -> ScenarioClusters
+        return assertThrows(BadInputException.class, () -> ScenarioClusterFactory
                 .remote(scenario(members, fault), cluster, hasInjector ? injector() : null).close())
                 .getMessage();
     }

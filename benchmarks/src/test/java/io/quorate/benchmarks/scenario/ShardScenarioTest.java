@@ -27,8 +27,8 @@ class ShardScenarioTest {
 
     @Test
     void theShardsOfALostMemberAreLedByOthersUntilItIsBack() {
-        final Scenario scenario = Scenarios.of("data-node-lost");
-        try (ClusterUnderTest target = ScenarioClusters.virtual(scenario, 2)) {
+        final Scenario scenario = ScenarioFinder.of("data-node-lost");
+        try (ClusterUnderTest target = ScenarioClusterFactory.virtual(scenario, 2)) {
             final ScenarioOutcome outcome = new ScenarioRun(scenario, target).run();
 
             final String all = String.join("\n", outcome.lines());
@@ -42,8 +42,8 @@ class ShardScenarioTest {
 
     @Test
     void aKeyThatAnotherShardAnswersIsReported() {
-        final Scenario scenario = ScenarioFile.parse("two", "two", TWO_SHARDS);
-        try (ClusterUnderTest target = ScenarioClusters.virtual(scenario, 1)) {
+        final Scenario scenario = ScenarioFileParser.parse("two", "two", TWO_SHARDS);
+        try (ClusterUnderTest target = ScenarioClusterFactory.virtual(scenario, 1)) {
             final ScenarioOutcome outcome = new ScenarioRun(scenario, withOneGroup(target)).run();
 
             final String all = String.join("\n", outcome.lines());
@@ -75,10 +75,10 @@ class ShardScenarioTest {
 
     @Test
     void shardsNeedProcessesOrVirtualTime() {
-        final Scenario scenario = ScenarioFile.parse("two", "two", TWO_SHARDS);
+        final Scenario scenario = ScenarioFileParser.parse("two", "two", TWO_SHARDS);
 
         final String message = assertThrows(BadInputException.class,
-                () -> ScenarioClusters.inProcess(scenario, 1)).getMessage();
+                () -> ScenarioClusterFactory.inProcess(scenario, 1)).getMessage();
 
         assertTrue(message.contains("--processes or --sim"), message);
     }

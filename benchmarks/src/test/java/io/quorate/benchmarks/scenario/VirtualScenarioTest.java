@@ -18,20 +18,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Scenarios in virtual time. */
 class VirtualScenarioTest {
     static List<String> shipped() {
-        return Scenarios.NAMES;
+        return ScenarioFinder.NAMES;
     }
 
     @ParameterizedTest
     @MethodSource("shipped")
     void whatComesWithQuorateGoesAsExpected(final String name) {
-        final ScenarioOutcome outcome = run(Scenarios.of(name), 1);
+        final ScenarioOutcome outcome = run(ScenarioFinder.of(name), 1);
 
         assertTrue(outcome.isGood(), String.join("\n", outcome.lines()));
     }
 
     @Test
     void oneSeedIsOnePerformance() {
-        final Scenario scenario = Scenarios.of("leader-lost");
+        final Scenario scenario = ScenarioFinder.of("leader-lost");
 
         final ScenarioOutcome first = run(scenario, 3);
 
@@ -43,7 +43,7 @@ class VirtualScenarioTest {
     @ValueSource(strings = {"kill9", "pause", "partition", "one-way", "lossy-link", "disk-stall",
         "slow-node", "clock-step", "transfer"})
     void noFaultOfALeaderCostsAnAcknowledgedWrite(final String fault) {
-        final ScenarioOutcome outcome = run(ScenarioFile.parse(fault, fault, """
+        final ScenarioOutcome outcome = run(ScenarioFileParser.parse(fault, fault, """
                 version = 1
                 length = "6s"
                 [[step]]
@@ -63,7 +63,7 @@ class VirtualScenarioTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void aLeaderIsSuspectedAfterAnElectionTimeoutOfSilence(final long seed) {
-        final ScenarioOutcome outcome = run(ScenarioFile.parse("lost", "lost", """
+        final ScenarioOutcome outcome = run(ScenarioFileParser.parse("lost", "lost", """
                 version = 1
                 length = "4s"
                 [cluster]
@@ -84,7 +84,7 @@ class VirtualScenarioTest {
 
     @Test
     void aFaultWaitsUntilItsTargetExists() {
-        final ScenarioOutcome outcome = run(ScenarioFile.parse("twice", "twice", """
+        final ScenarioOutcome outcome = run(ScenarioFileParser.parse("twice", "twice", """
                 version = 1
                 length = "12s"
                 [cluster]
@@ -109,7 +109,7 @@ class VirtualScenarioTest {
 
     @Test
     void aFaultWhoseTargetNeverExistsIsAnError() {
-        final Scenario scenario = ScenarioFile.parse("never", "never", """
+        final Scenario scenario = ScenarioFileParser.parse("never", "never", """
                 version = 1
                 length = "6s"
                 [[step]]
@@ -131,7 +131,7 @@ class VirtualScenarioTest {
 
     @Test
     void whatWasNotExpectedIsNamed() {
-        final ScenarioOutcome outcome = run(ScenarioFile.parse("calm", "calm", """
+        final ScenarioOutcome outcome = run(ScenarioFileParser.parse("calm", "calm", """
                 version = 1
                 length = "2s"
                 [expect]
@@ -147,7 +147,7 @@ class VirtualScenarioTest {
     }
 
     private static ScenarioOutcome run(final Scenario scenario, final long seed) {
-        try (ClusterUnderTest target = ScenarioClusters.virtual(scenario, seed)) {
+        try (ClusterUnderTest target = ScenarioClusterFactory.virtual(scenario, seed)) {
             return new ScenarioRun(scenario, target).run();
         }
     }

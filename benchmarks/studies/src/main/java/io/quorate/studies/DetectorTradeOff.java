@@ -2,8 +2,8 @@ package io.quorate.studies;
 
 import io.quorate.benchmarks.detect.ComparedDetector;
 import io.quorate.benchmarks.detect.DisturbanceKind;
+import io.quorate.benchmarks.detect.LeaderDetectorSimulation;
 import io.quorate.benchmarks.detect.SeededDisturbances;
-import io.quorate.benchmarks.detect.WatchedLeader;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
@@ -36,7 +36,8 @@ public final class DetectorTradeOff {
      */
     public static DetectorTradeOff measure(final ComparedDetector contender,
             final DisturbanceKind weather, final int hours, final int deaths, final long seed) {
-        final WatchedLeader living = new WatchedLeader(contender.detector(seed),
+        final LeaderDetectorSimulation living =
+                new LeaderDetectorSimulation(contender.detector(seed),
                 new SeededDisturbances(weather, seed), ComparedDetector.HEARTBEAT_NS, seed);
         living.pass(hours * HOUR_NS);
         final double[] detectMs = new double[deaths];
@@ -49,7 +50,8 @@ public final class DetectorTradeOff {
 
     private static double detectMs(final ComparedDetector contender, final DisturbanceKind weather,
             final long seed) {
-        final WatchedLeader dying = new WatchedLeader(contender.detector(seed),
+        final LeaderDetectorSimulation dying =
+                new LeaderDetectorSimulation(contender.detector(seed),
                 new SeededDisturbances(weather, seed), ComparedDetector.HEARTBEAT_NS, seed);
         final double phase = new SplittableRandom(~seed).nextDouble();
         final long diesNs = WARM_NS + (long) (phase * WARM_NS);

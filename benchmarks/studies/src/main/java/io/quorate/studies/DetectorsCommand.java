@@ -46,7 +46,7 @@ final class DetectorsCommand extends Verb {
         if (hours < 1 || deaths < 1) {
             throw new BadInputException("--hours and --deaths must be 1 or more");
         }
-        final TradeOffTables tables = new TradeOffTables();
+        final DetectorComparisonTables tables = new DetectorComparisonTables();
         for (final ComparedDetector contender : ComparedDetector.ALL) {
             out().println("watching: " + contender.label());
             out().flush();

@@ -1,8 +1,8 @@
 package io.quorate.studies;
 
-import io.quorate.benchmarks.cli.Preset;
+import io.quorate.benchmarks.cli.ParameterPreset;
 import io.quorate.benchmarks.cli.TypoSuggestion;
-import io.quorate.benchmarks.virtual.VirtualSettings;
+import io.quorate.benchmarks.virtual.VirtualClusterSettings;
 import io.quorate.results.FigureFormat;
 import io.quorate.results.TextTable;
 import io.quorate.server.BadInputException;
@@ -124,13 +124,13 @@ final class PaperCommand extends Verb {
 
     private static List<PublishedClaim> defaults(final PaperReproductions papers) {
         final List<PublishedClaim> none = new ArrayList<>();
-        for (final String name : Preset.NAMES) {
+        for (final String name : ParameterPreset.NAMES) {
             if (!name.startsWith("paper-")) {
-                final Map<String, String> params = Preset.of(name).single();
-                papers.row(name, VirtualSettings.of(3,
+                final Map<String, String> params = ParameterPreset.of(name).single();
+                papers.row(name, VirtualClusterSettings.of(3,
                         Double.parseDouble(params.get("electionTimeoutMinMs")),
                         Double.parseDouble(params.get("electionTimeoutMaxMs")),
-                        VirtualSettings.Wire.of(DEFAULTS_DELAY_MS))
+                        VirtualClusterSettings.Wire.of(DEFAULTS_DELAY_MS))
                         .heartbeatMs(Double.parseDouble(params.get("heartbeatMs"))));
             }
         }

@@ -1,9 +1,9 @@
 package io.quorate.studies;
 
-import static io.quorate.benchmarks.virtual.VirtualSettings.Wire;
+import static io.quorate.benchmarks.virtual.VirtualClusterSettings.Wire;
 
 import io.quorate.benchmarks.virtual.ElectionStatistics;
-import io.quorate.benchmarks.virtual.VirtualSettings;
+import io.quorate.benchmarks.virtual.VirtualClusterSettings;
 import io.quorate.results.ElectionModel;
 import io.quorate.results.PublishedElectionTimes;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ public final class PaperReproductions {
     }
 
     /** Runs elections with these settings, and prints them as a row. */
-    public ElectionStatistics row(final String name, final VirtualSettings settings) {
+    public ElectionStatistics row(final String name, final VirtualClusterSettings settings) {
         final ElectionStatistics found = ElectionStatistics.of(settings, elections);
         final double milli = 1e6;
         final ElectionModel model = new ElectionModel(settings.nodes(),
@@ -56,7 +56,8 @@ public final class PaperReproductions {
     }
 
     private ElectionStatistics raft(final int min, final int max) {
-        return row(min + "-" + max + " ms", VirtualSettings.of(5, min, max, Wire.of(ONE_WAY_MS)));
+        return row(min + "-" + max + " ms",
+                VirtualClusterSettings.of(5, min, max, Wire.of(ONE_WAY_MS)));
     }
 
     /**
@@ -71,7 +72,7 @@ public final class PaperReproductions {
         final ElectionStatistics enough = raft(150, 200);
         final ElectionStatistics usual = raft(150, 300);
         row("150-155 ms, logs of unequal length",
-                VirtualSettings.of(5, 150, 155, Wire.of(ONE_WAY_MS)).unequal());
+                VirtualClusterSettings.of(5, 150, 155, Wire.of(ONE_WAY_MS)).unequal());
         return List.of(
                 new PublishedClaim("150-151 ms: median, ms, of a second and more", 1200,
                         least.median(), 600, 12_000),
@@ -119,7 +120,7 @@ public final class PaperReproductions {
         final double[][] published = {{1, 0.06}, {10, 5.2}, {20, 18.1}};
         for (final double[] pair : published) {
             final ElectionStatistics found = row("one way " + pair[0] + " ms",
-                    VirtualSettings.of(5, 400, 500, Wire.of(pair[0])));
+                    VirtualClusterSettings.of(5, 400, 500, Wire.of(pair[0])));
             claims.add(PublishedClaim.within("split in the first round with " + pair[0] + " ms, %",
                     pair[1], POINTS * (1 - found.firstRound()), Math.max(0.5, 0.25 * pair[1])));
         }
@@ -131,7 +132,7 @@ public final class PaperReproductions {
      * majority.
      */
     public List<PublishedClaim> thesisWan() {
-        final VirtualSettings wan = VirtualSettings.of(5, 300, 600, Wire.of(30, 40));
+        final VirtualClusterSettings wan = VirtualClusterSettings.of(5, 300, 600, Wire.of(30, 40));
         final ElectionStatistics one = row("one of five failed", wan);
         final ElectionStatistics two = row("two of five failed", wan.dead(1));
         final double since = 75;         // half a heartbeat: theirs counts from the last one

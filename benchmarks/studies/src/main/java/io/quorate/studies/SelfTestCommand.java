@@ -32,15 +32,16 @@ final class SelfTestCommand extends Verb {
     public Integer call() throws IOException {
         final Path scratch = Files.createTempDirectory("quorate-selftest");
         try {
-            final SelfTest test = new SelfTest(scratch);
-            final List<SelfTest.Outcome> outcomes = List.of(test.equalThings(comparisons),
+            final MeasurementSelfTest test = new MeasurementSelfTest(scratch);
+            final List<MeasurementSelfTest.Outcome> outcomes =
+                    List.of(test.equalThings(comparisons),
                     test.plantedDelay(), test.plantedStall());
             final TextTable table = new TextTable().left("control").left("found").left("");
             outcomes.forEach(outcome -> table.row(outcome.what(), outcome.found(),
                     outcome.passes() ? "as it must be" : "WRONG"));
             out().println(table);
             out().flush();
-            return outcomes.stream().allMatch(SelfTest.Outcome::passes) ? ExitCode.OK
+            return outcomes.stream().allMatch(MeasurementSelfTest.Outcome::passes) ? ExitCode.OK
                     : ExitCode.FAILED;
         } finally {
             try (Stream<Path> tree = Files.walk(scratch)) {

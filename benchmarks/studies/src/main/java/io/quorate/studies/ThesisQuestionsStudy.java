@@ -25,30 +25,30 @@ final class ThesisQuestionsStudy {
     private static final double REAL_SECONDS = 0.7;
     private static final int REAL_SECONDS_WITH_STATE = 2;    // a snapshot of 256 MiB
 
-    private final List<OpenQuestion> questions;
+    private final List<ThesisQuestion> questions;
 
     /** Of those labels; all of them if there are none. */
     ThesisQuestionsStudy(final List<String> labels) {
-        questions = labels.isEmpty() ? List.of(OpenQuestion.values())
+        questions = labels.isEmpty() ? List.of(ThesisQuestion.values())
                 : labels.stream().map(ThesisQuestionsStudy::question).distinct().toList();
     }
 
-    private static OpenQuestion question(final String label) {
-        return OpenQuestion.ofLabel(label).orElseThrow(() -> new BadInputException(
+    private static ThesisQuestion question(final String label) {
+        return ThesisQuestion.ofLabel(label).orElseThrow(() -> new BadInputException(
                 "the thesis has no open question " + label + "; did you mean "
-                        + TypoSuggestion.to(label, Arrays.stream(OpenQuestion.values())
-                                .map(OpenQuestion::label).collect(Collectors.toSet())) + "?"));
+                        + TypoSuggestion.to(label, Arrays.stream(ThesisQuestion.values())
+                                .map(ThesisQuestion::label).collect(Collectors.toSet())) + "?"));
     }
 
     /** Answers each question in virtual time, with a table and a sentence. */
     void answer(final int elections, final PrintWriter out) {
-        final OpenQuestions answers = new OpenQuestions(elections);
-        for (final OpenQuestion question : questions) {
+        final ThesisQuestionExperiments answers = new ThesisQuestionExperiments(elections);
+        for (final ThesisQuestion question : questions) {
             out.println(question.label() + " (thesis, section " + question.section() + "): "
                     + question.text());
             out.println();
             out.flush();
-            final OpenQuestions.Reply reply = answers.reply(question);
+            final ThesisQuestionExperiments.Reply reply = answers.reply(question);
             out.println(table(reply.rows()));
             out.println(reply.reading());
             out.println();
@@ -72,7 +72,7 @@ final class ThesisQuestionsStudy {
         final List<JmhStage> stages = stages();
         final List<String> virtual = questions.stream()
                 .filter(question -> question.benchmarks().isEmpty())
-                .map(OpenQuestion::label).toList();
+                .map(ThesisQuestion::label).toList();
         if (stages.isEmpty()) {
             throw new BadInputException("only virtual time can answer " + String.join(", ",
                     virtual) + "; run it without --real");
@@ -111,7 +111,7 @@ final class ThesisQuestionsStudy {
 
     private List<JmhStage> stages() {
         final List<JmhStage> stages = new ArrayList<>();
-        for (final OpenQuestion question : questions) {
+        for (final ThesisQuestion question : questions) {
             for (final String benchmark : question.benchmarks()) {
                 if (stages.stream().noneMatch(stage -> stage.benchmark().equals(benchmark))) {
                     stages.add(stage(question, benchmark));
@@ -121,10 +121,10 @@ final class ThesisQuestionsStudy {
         return stages;
     }
 
-    private static JmhStage stage(final OpenQuestion question, final String benchmark) {
-        final boolean isCompaction = question == OpenQuestion.COMPACTION;
+    private static JmhStage stage(final ThesisQuestion question, final String benchmark) {
+        final boolean isCompaction = question == ThesisQuestion.COMPACTION;
         return new JmhStage(question.label() + ": " + benchmark, benchmark,
-                question == OpenQuestion.RESTART ? Map.of("cause", List.of("cold-start"))
+                question == ThesisQuestion.RESTART ? Map.of("cause", List.of("cold-start"))
                         : Map.of(),
                 1, isCompaction ? 1 : 0, isCompaction ? REAL_TRIALS / 2 : REAL_TRIALS,
                 isCompaction ? REAL_SECONDS_WITH_STATE : REAL_SECONDS);

@@ -5,7 +5,7 @@ import io.quorate.raft.Configuration.Member;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
 import io.quorate.security.KeyList;
-import io.quorate.security.ListGuard;
+import io.quorate.security.KeyListChangeGuard;
 import io.quorate.security.PeerKey;
 import io.quorate.security.TrustedKey;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.agrona.collections.Int2ObjectHashMap;
  * is not known, any key of the voter counts. The node's thread calls {@link #update}; any thread
  * may ask.
  */
-final class KeyListMajorityGuard implements ListGuard {
+final class KeyListMajorityGuard implements KeyListChangeGuard {
     private final int self;
     private final PeerKey own;
     private volatile View view = new View(Configuration.EMPTY, new Int2ObjectHashMap<>());

@@ -1,6 +1,6 @@
 package io.quorate.node.admin;
 
-import io.quorate.node.health.FoundingReport;
+import io.quorate.node.health.BootstrapBlockedReport;
 import io.quorate.raft.Raft;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ final class FoundingTask extends AdminTask<Void> {
                     + " log go on by themselves");
         } else if (raft.lastIndex() == 0 && !raft.founding().isOrderOpen()) {
             raft.founding().withdrawOrder();
-            end("no cluster was founded: " + new FoundingReport(self, raft).refusal());
+            end("no cluster was founded: " + new BootstrapBlockedReport(self, raft).refusal());
         }
     }
 

@@ -1,12 +1,12 @@
 package io.quorate.node.admin;
 
+import io.quorate.raft.FormatUpgradeAttempt;
 import io.quorate.raft.Raft;
-import io.quorate.raft.UpgradeAttempt;
 
 /** One attempt to upgrade the cluster. It completes once the upgrade is committed. */
 final class UpgradeTask extends AdminTask<Void> {
     private final Raft raft;
-    private UpgradeAttempt attempt;
+    private FormatUpgradeAttempt attempt;
     private boolean isLeader = true;
 
     UpgradeTask(final Raft raft) {
@@ -16,7 +16,7 @@ final class UpgradeTask extends AdminTask<Void> {
     @Override
     protected void poll() {
         if (attempt == null) {
-            attempt = new UpgradeAttempt(raft);
+            attempt = new FormatUpgradeAttempt(raft);
         }
         switch (attempt.poll()) {
             case UNDER_WAY -> {

@@ -38,9 +38,9 @@ public final class Applier {
     private final LongPredicate isUpgradedAt;
     private final int maxReplyLength;
     private final SessionTable table;
-    private final EntriesOnHold held;
+    private final EntriesAwaitingSkip held;
     private final SessionApplier sessions;
-    private final StateMachineTime time;
+    private final TimeAndTimerDispatcher time;
     private final boolean isTimed;
     private final MembershipNotifier members;
     private final BatchListener batches;                 // null if the state machine has none
@@ -65,7 +65,7 @@ public final class Applier {
 
     public Applier(final LogStorage log, final StateMachine stateMachine, final SessionTable table,
             final PendingCommands pending, final Budget budget,
-            final IngressConfig limits, final StateMachineTime time,
+            final IngressConfig limits, final TimeAndTimerDispatcher time,
             final LongPredicate isUpgradedAt) {
         this.limits = limits;
         this.isUpgradedAt = isUpgradedAt;
@@ -81,7 +81,7 @@ public final class Applier {
         maxReplyLength = limits.maxReplyLength();
         reply = new ReplyBuffer(maxReplyLength, limits.replyCapacity());
         this.table = table;
-        held = new EntriesOnHold(log, table, limits.held());
+        held = new EntriesAwaitingSkip(log, table, limits.held());
         sessions = new SessionApplier(table,
                 SenderAnnouncer.withOwners(this.stateMachine, table, this::feed), reply);
         appliedIndex = log.firstIndex() - 1;

@@ -16,9 +16,9 @@ final class MachineTimers implements Timers {
     final TimerTable byDate = new TimerTable(KIND_BY_DATE);
     final TimerTable byDuration = new TimerTable(KIND_BY_DURATION);
     private final SessionTable sessions;
-    private final LogDate date;
+    private final ReplicatedWallClock date;
 
-    MachineTimers(final SessionTable sessions, final LogDate date) {
+    MachineTimers(final SessionTable sessions, final ReplicatedWallClock date) {
         this.sessions = sessions;
         this.date = date;
     }

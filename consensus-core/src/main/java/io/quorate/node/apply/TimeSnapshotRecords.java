@@ -16,11 +16,12 @@ import org.agrona.concurrent.UnsafeBuffer;
  * </pre>
  */
 public final class TimeSnapshotRecords {
-    private final LogDate date;
+    private final ReplicatedWallClock date;
     private final MachineTimers timers;
     private final boolean hasTimers;
 
-    TimeSnapshotRecords(final LogDate date, final MachineTimers timers, final boolean hasTimers) {
+    TimeSnapshotRecords(final ReplicatedWallClock date, final MachineTimers timers,
+            final boolean hasTimers) {
         this.date = date;
         this.timers = timers;
         this.hasTimers = hasTimers;
@@ -29,14 +30,15 @@ public final class TimeSnapshotRecords {
     /** Whether a record in a snapshot's session section holds the date or timers. */
     public static boolean isOne(final DirectBuffer record, final int offset) {
         final int kind = record.getInt(offset, LITTLE_ENDIAN);
-        return kind == LogDate.KIND || kind == MachineTimers.KIND_BY_DATE
+        return kind == ReplicatedWallClock.KIND || kind == MachineTimers.KIND_BY_DATE
                 || kind == MachineTimers.KIND_BY_DURATION;
     }
 
     /** Puts all records into a snapshot. */
     public void putAll(final SnapshotSink sink) {
         if (date.isSet()) {
-            final UnsafeBuffer record = new UnsafeBuffer(new byte[LogDate.RECORD_LENGTH]);
+            final UnsafeBuffer record =
+                    new UnsafeBuffer(new byte[ReplicatedWallClock.RECORD_LENGTH]);
             sink.put(record, 0, date.encode(record, 0));
         }
         timers.byDate.putAll(sink);
@@ -52,7 +54,7 @@ public final class TimeSnapshotRecords {
     /** Restores one record. A state machine without timers drops those that it is given. */
     public void restore(final DirectBuffer record, final int offset, final int length) {
         final int kind = record.getInt(offset, LITTLE_ENDIAN);
-        if (kind == LogDate.KIND) {
+        if (kind == ReplicatedWallClock.KIND) {
             date.restore(record, offset);
         } else if (hasTimers) {
             (kind == MachineTimers.KIND_BY_DATE ? timers.byDate : timers.byDuration)

@@ -3,12 +3,12 @@
  *
  * <p><b>The date is an offset to the log's time stamps.</b> Stamps measure durations. The date is a
  * stamp plus an offset, which a leader changes by an entry, and only if the state machine needs the
- * date ({@code DateKeeper}, {@code LogDate}). Followers add their wall clock to one acknowledgement
- * of each heartbeat round, so a new leader knows the clocks when its first entry commits. A jump
- * can never be taken back, so it needs a majority within one second ({@code VoterWallClocks}). A
- * drift needs one entry, as members compute it from the stamps. A new leader stamps nothing before
- * it has applied its predecessors' entries: one of them may relate the date to stamps that are
- * hours behind its own.
+ * date ({@code ReplicatedClockCorrector}, {@code ReplicatedWallClock}). Followers add their wall
+ * clock to one acknowledgement of each heartbeat round, so a new leader knows the clocks when its
+ * first entry commits. A jump can never be taken back, so it needs a majority within one second
+ * ({@code VoterWallClocks}). A drift needs one entry, as members compute it from the stamps. A new
+ * leader stamps nothing before it has applied its predecessors' entries: one of them may relate the
+ * date to stamps that are hours behind its own.
  *
  * <p><b>No request stops a member.</b> A query that throws, or whose answer is too long, fails for
  * its caller only. A command whose answer is too long is executed and answered with

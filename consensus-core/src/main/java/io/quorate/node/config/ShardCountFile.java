@@ -1,7 +1,7 @@
 package io.quorate.node.config;
 
 import io.quorate.DurableFiles;
-import io.quorate.FileErrors;
+import io.quorate.FileErrorMessages;
 import io.quorate.Uninterrupted;
 import io.quorate.node.ConfigException;
 import io.quorate.node.config.DirectoryParser;
@@ -30,7 +30,7 @@ public final class ShardCountFile {
      * @throws ConfigException if it was founded with another number, or is being restored
      */
     public static void require(final Path directory, final int shards) {
-        RestoreMark.requireNone(directory);
+        UnfinishedRestoreMarker.requireNone(directory);
         final int founded = directory == null ? 0 : of(directory);
         if (founded != 0 && founded != shards) {
             throw new ConfigException("shards = " + shards + ", but the member in " + directory
@@ -55,7 +55,7 @@ public final class ShardCountFile {
                     directory.resolve(FILE));
         } catch (final IOException e) {
             throw new ConfigException("cannot store the number of shards in "
-                    + directory.resolve(FILE) + " (" + FileErrors.describe(e)
+                    + directory.resolve(FILE) + " (" + FileErrorMessages.describe(e)
                     + "); make the directory writable", e);
         }
     }
@@ -79,7 +79,8 @@ public final class ShardCountFile {
         try {
             return Integer.parseInt(Files.readString(file).strip());
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot read " + file + " (" + FileErrors.describe(e)
+            throw new UncheckedIOException("cannot read " + file + " ("
+                    + FileErrorMessages.describe(e)
                     + "); check the disk and the permissions", e);
         } catch (final NumberFormatException e) {
             throw new ConfigException(file + " must hold the number of shards, and does not; put"

@@ -1,6 +1,6 @@
 package io.quorate.node.config;
 
-import io.quorate.FileErrors;
+import io.quorate.FileErrorMessages;
 import io.quorate.node.ConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,6 +60,7 @@ public final class TransportNameFile {
 
     private static ConfigException failure(final Path directory, final IOException reason) {
         return new ConfigException("cannot use " + directory.resolve(FILE) + " ("
-                + FileErrors.describe(reason) + "); check the disk and the permissions", reason);
+                + FileErrorMessages.describe(reason) + "); check the disk and the permissions",
+                reason);
     }
 }

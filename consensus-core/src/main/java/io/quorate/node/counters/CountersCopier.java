@@ -1,6 +1,6 @@
 package io.quorate.node.counters;
 
-import io.quorate.FileErrors;
+import io.quorate.FileErrorMessages;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.System.Logger.Level;
@@ -52,7 +52,8 @@ final class CountersCopier implements AutoCloseable {
         } catch (final IOException e) {
             if (!isBehind) {
                 System.getLogger("io.quorate.node").log(Level.WARNING, "other processes see old"
-                        + " counters (" + FileErrors.describe(FileErrors.naming(path, e))
+                        + " counters ("
+                        + FileErrorMessages.describe(FileErrorMessages.naming(path, e))
                         + "); the member goes on, and tries again: make room");
             }
             isBehind = true;

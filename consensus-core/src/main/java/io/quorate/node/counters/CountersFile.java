@@ -1,6 +1,6 @@
 package io.quorate.node.counters;
 
-import io.quorate.FileErrors;
+import io.quorate.FileErrorMessages;
 import io.quorate.linux.Mounts;
 import io.quorate.node.ConfigException;
 import java.io.IOException;
@@ -107,7 +107,7 @@ public final class CountersFile {
                     : channel.map(MapMode.READ_WRITE, 0, length));
         } catch (final IOException e) {
             Files.deleteIfExists(path);
-            throw FileErrors.naming(path, e);
+            throw FileErrorMessages.naming(path, e);
         }
     }
 
@@ -132,7 +132,8 @@ public final class CountersFile {
             final CountersFile counters = new CountersFile(file, file.getInt(8), null);
             return new CountersReader(counters.metadata(), counters.values());
         } catch (final IOException e) {
-            throw new ConfigException(path + " cannot be read (" + FileErrors.describe(e) + ");"
+            throw new ConfigException(path + " cannot be read (" + FileErrorMessages.describe(e)
+                    + ");"
                     + " name the directory of a node that is running", e);
         }
     }

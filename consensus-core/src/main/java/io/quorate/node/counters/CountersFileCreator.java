@@ -1,7 +1,7 @@
 package io.quorate.node.counters;
 
 import io.quorate.DirectoryLock;
-import io.quorate.ThreadEnd;
+import io.quorate.ThreadJoiner;
 import io.quorate.port.StorageException;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -110,7 +110,7 @@ public final class CountersFileCreator implements AutoCloseable {
         isClosed = true;
         if (thread != null) {
             LockSupport.unpark(thread);
-            ThreadEnd.awaitEnd(thread);
+            ThreadJoiner.awaitEnd(thread);
         }
         CloseHelper.quietClose(lock);
     }

@@ -21,8 +21,11 @@ import io.quorate.raft.RaftConfig;
 /**
  * Creates and connects the parts that keep the state machine up to date, and calls them in order.
  * <pre>
- *   SnapshotManager ─► Applier ─► StoredNodeState ─► LeadershipNotifier ─► DateKeeper, timers
- *   restore, take      apply      commit a store     who leads             what is due
+ *   SnapshotManager            restores and takes snapshots
+ *   Applier                    applies entries
+ *   StoredNodeState            commits a store
+ *   LeadershipNotifier         tells who leads
+ *   ReplicatedClockCorrector   appends what is due for the date and for timers
  * </pre>
  */
 public final class ApplyPipeline {

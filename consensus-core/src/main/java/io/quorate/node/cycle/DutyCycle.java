@@ -7,7 +7,7 @@ import io.quorate.node.HealthLimits;
 import io.quorate.node.IngressConfig;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.SnapshotPolicy;
-import io.quorate.node.admin.AdminRequests;
+import io.quorate.node.admin.AdminRequestHandler;
 import io.quorate.node.health.ExplanationBuilder;
 import io.quorate.node.health.HealthPolicy;
 import io.quorate.node.membership.AddressWarnings;
@@ -33,7 +33,7 @@ public final class DutyCycle {
     public final RequestPipeline pipeline;
     public final ApplyPipeline apply;
     public final PeerAddresses peerAddresses;
-    public final AdminRequests admin;
+    public final AdminRequestHandler admin;
     public final IdleWaitPolicy idleWait;
     public Liveness liveness = Liveness.NONE;
     public HealthPolicy health;
@@ -63,7 +63,8 @@ public final class DutyCycle {
         apply = new ApplyPipeline(config, limits, policy, storage, stateMachine, clocks, pipeline,
                 raft);
         onLost = raft::onConnectionLost;
-        admin = new AdminRequests(config.self(), new AdminRequests.Parts(raft, storage.log(),
+        admin = new AdminRequestHandler(config.self(),
+                new AdminRequestHandler.Parts(raft, storage.log(),
                 pipeline, peerAddresses, apply.snapshots, counters, this::explain), limits);
         pipeline.requests.adminHandler(admin::take);
         health = new HealthPolicy(HealthLimits.off(), raft, config, nowNs);

@@ -7,7 +7,7 @@ import io.quorate.raft.TransferOutcome;
 import java.util.concurrent.TimeUnit;
 
 /** Tells why a member has lost its leader, from what it sees at that moment. */
-final class LeaderLossReasons implements LeadershipEvents.Reasons {
+final class LeaderLossReasons implements LeadershipChangeLogger.Reasons {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final LazyLogText TRANSFERRED = LazyLogText.of("it transferred leadership");
     private static final LazyLogText ENDED = LazyLogText.of("its process ended");

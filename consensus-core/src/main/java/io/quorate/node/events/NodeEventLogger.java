@@ -29,12 +29,12 @@ public final class NodeEventLogger {
     private final ToLongFunction<NodeCounter> counters;
     private final Supplier<MembershipView> membership;
     private final BiConsumer<Level, LazyLogText> log;
-    private final LeadershipEvents leadership;
-    private final CounterEvents counterEvents;
-    private final MemberEvents members;
-    private final PeerEvents peers;
-    private final TroubleEvents troubles;
-    private final UpgradeEvents upgrade;
+    private final LeadershipChangeLogger leadership;
+    private final CounterChangeLogger counterEvents;
+    private final MembershipChangeLogger members;
+    private final PeerConnectionLogger peers;
+    private final MemberProblemLogger troubles;
+    private final UpgradeLogger upgrade;
     private long nextNs;
     private int cycles;
     private boolean isReceiving;         // a snapshot, at any time since the last look
@@ -57,14 +57,14 @@ public final class NodeEventLogger {
         name = writer.name();
         log = writer::log;
         final long nowNs = System.nanoTime();
-        leadership = new LeadershipEvents(config.self(), new LeaderLossReasons(raft, links),
+        leadership = new LeadershipChangeLogger(config.self(), new LeaderLossReasons(raft, links),
                 Math.max(LEADERLESS_NS_MIN, 3 * config.electionTimeoutNsMax()), nowNs, explanation,
                 log);
-        counterEvents = new CounterEvents(counters, nowNs, explanation, log);
-        members = new MemberEvents(membership.get(), log);
-        peers = new PeerEvents(links, log);
-        troubles = new TroubleEvents(config.self(), raft, log);
-        upgrade = new UpgradeEvents(raft, log);
+        counterEvents = new CounterChangeLogger(counters, nowNs, explanation, log);
+        members = new MembershipChangeLogger(membership.get(), log);
+        peers = new PeerConnectionLogger(links, log);
+        troubles = new MemberProblemLogger(config.self(), raft, log);
+        upgrade = new UpgradeLogger(raft, log);
         nextNs = nowNs;
     }
 

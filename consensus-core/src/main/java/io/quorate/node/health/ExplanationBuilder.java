@@ -21,7 +21,7 @@ import io.quorate.raft.Configuration;
 import io.quorate.raft.Fitness;
 import io.quorate.raft.Role;
 import io.quorate.raft.Standing;
-import io.quorate.wire.Trouble;
+import io.quorate.wire.MemberProblem;
 import io.quorate.wire.VoteRefusal;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,8 +54,8 @@ public final class ExplanationBuilder {
      * @param foreign      a member that belongs to another cluster; 0 if none is known
      */
     public record Waiting(long leaderlessNs, long commitIdleNs, Health health, long healthNs,
-            long applied, long applyNs, long reads, Overload overload, FoundingReport founding,
-            Map<Integer, Trouble> troubles, int foreign) {
+            long applied, long applyNs, long reads, Overload overload,
+            BootstrapBlockedReport founding, Map<Integer, MemberProblem> troubles, int foreign) {
     }
 
     private ExplanationBuilder(final Standing standing, final Waiting waiting) {
@@ -118,7 +118,7 @@ public final class ExplanationBuilder {
 
     private void leader() {
         final String since = "none known for " + time(waiting.leaderlessNs()) + "; this member ";
-        final FoundingReport founding = waiting.founding();
+        final BootstrapBlockedReport founding = waiting.founding();
         if (founding == null) {
             find(LEADER, since + whyNoElection(),
                     isCandidate() || wasCandidate() ? ballots() : List.of());

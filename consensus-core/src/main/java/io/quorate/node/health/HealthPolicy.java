@@ -116,7 +116,7 @@ public final class HealthPolicy {
     /** Collects the facts from outside the Raft core that an explanation needs. */
     public ExplanationBuilder.Waiting waiting(final long nowNs, final long appliedIndex,
             final long reads, final Overload overload) {
-        final FoundingReport founding = new FoundingReport(self, raft);
+        final BootstrapBlockedReport founding = new BootstrapBlockedReport(self, raft);
         return new ExplanationBuilder.Waiting(nowNs - leaderSeenNs, nowNs - committedNs,
                 monitor.health(), nowNs - monitor.sinceNs(), appliedIndex, monitor.applyNs(), reads,
                 overload, founding.isWaiting() ? founding : null, raft.troubles().all(),

@@ -4,7 +4,7 @@ import io.quorate.node.ClusterHealth;
 import io.quorate.node.Explanation.Detail;
 import io.quorate.node.Explanation.Finding;
 import io.quorate.node.Explanation.Subject;
-import io.quorate.wire.Trouble;
+import io.quorate.wire.MemberProblem;
 import java.util.List;
 import java.util.Map;
 
@@ -18,11 +18,11 @@ public final class TroubledMembersReport {
      *
      * @param troubles by member; a follower's may be a few heartbeats old
      */
-    static List<Finding> of(final Map<Integer, Trouble> troubles, final ClusterHealth cluster,
+    static List<Finding> of(final Map<Integer, MemberProblem> troubles, final ClusterHealth cluster,
             final int leaderId) {
         final List<Detail> details = troubles.entrySet().stream()
                 .filter(entry -> cluster == ClusterHealth.YELLOW
-                        || entry.getValue() == Trouble.DISPLACED)
+                        || entry.getValue() == MemberProblem.DISPLACED)
                 .map(entry -> new Detail(entry.getKey(), words(entry.getKey(), entry.getValue())))
                 .toList();
         if (!details.isEmpty()) {
@@ -35,7 +35,7 @@ public final class TroubledMembersReport {
     }
 
     /** Describes a member's problem as a phrase that follows the member's name. */
-    public static String words(final int id, final Trouble trouble) {
+    public static String words(final int id, final MemberProblem trouble) {
         return switch (trouble) {
             case NONE -> "is up to date";
             case SILENT -> "does not answer the leader";

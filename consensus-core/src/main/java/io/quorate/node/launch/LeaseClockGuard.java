@@ -1,6 +1,6 @@
 package io.quorate.node.launch;
 
-import io.quorate.linux.BareMetal;
+import io.quorate.linux.BareMetalDetector;
 import io.quorate.node.NodeConfig;
 import io.quorate.raft.RaftConfig;
 import java.lang.System.Logger.Level;
@@ -30,7 +30,7 @@ public final class LeaseClockGuard {
      */
     public static RaftConfig raftOf(final NodeConfig config, final Path root) {
         if (config.timing().promiseNs() == 0 || config.timing().leading().isClockTrusted()
-                || BareMetal.isProven(root)) {
+                || BareMetalDetector.isProven(root)) {
             return config.raft();
         }
         if (!HAS_WARNED.getAndSet(true)) {

@@ -17,7 +17,7 @@ import io.quorate.node.config.ShardCountFile;
 import io.quorate.node.config.TransportNameFile;
 import io.quorate.node.events.NodeEventLogger;
 import io.quorate.node.events.SecurityLog;
-import io.quorate.node.events.StartAndCloseEvents;
+import io.quorate.node.events.StartAndCloseLogger;
 import io.quorate.port.Durability;
 import io.quorate.port.Liveness;
 import io.quorate.port.LivenessFactory;
@@ -36,7 +36,7 @@ import org.agrona.concurrent.IdleStrategy;
 public final class NodeLauncher {
     /** A node that has started. */
     public record Launched(NodeAgent agent, NodeCounters counters, NodeRunner runner,
-            StartAndCloseEvents events) {
+            StartAndCloseLogger events) {
     }
 
     private final NodeConfig config;
@@ -99,7 +99,7 @@ public final class NodeLauncher {
                     links, counters::get, agent::membership, agent::explain);
             agent.reportTo(events::log);
             secure(agent, transport);
-            final StartAndCloseEvents started = StartAndCloseEvents.started(group, config);
+            final StartAndCloseLogger started = StartAndCloseLogger.started(group, config);
             return new Launched(agent, counters, run(agent, events, onFailure), started);
         } catch (final RuntimeException | Error e) {
             CloseHelper.quietCloseAll(links, counters, storage);

@@ -1,6 +1,6 @@
 package io.quorate.node.launch;
 
-import io.quorate.ThreadEnd;
+import io.quorate.ThreadJoiner;
 import io.quorate.Uninterrupted;
 import io.quorate.node.NodeAgent;
 import io.quorate.node.events.NodeEventLogger;
@@ -168,7 +168,7 @@ public final class NodeRunner {
             return;
         }
         agent.askToStop();
-        if (!isOwnThread() && !ThreadEnd.awaitEndOrExit(thread)) {
+        if (!isOwnThread() && !ThreadJoiner.awaitEndOrExit(thread)) {
             closeAgent();
         }
     }

@@ -147,7 +147,7 @@ final class AddressProbes {
     private void sendReport(final PeerAddressChooser route, final long number) {
         final Configuration.Member recorded = raft.configuration().member(self);
         outbound.send(route.id, report.number(number).receiverAddress(route.inFileAsBytes())
-                .log(ConfigurationAge.lastTermOf(raft), raft.configurationIndex(),
+                .log(ConfigurationRecency.lastTermOf(raft), raft.configurationIndex(),
                         recorded != null && recorded.address().equals(ownAddress)));
     }
 }

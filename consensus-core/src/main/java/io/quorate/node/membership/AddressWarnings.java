@@ -131,6 +131,6 @@ public final class AddressWarnings {
 
     private static String move(final int id, final String address) {
         return "members move " + id + " "
-                + (MovedMembers.isWildcard(address) ? "HOST:PORT" : address);
+                + (AddressChangeDetector.isWildcard(address) ? "HOST:PORT" : address);
     }
 }

@@ -27,7 +27,7 @@ final class PeerAddressChooser {
     private byte[] inFileAsBytes = {};
     private String inLog = "";
     private String inNewerLog = "";
-    private ConfigurationAge newerLog = ConfigurationAge.EMPTY;
+    private ConfigurationRecency newerLog = ConfigurationRecency.EMPTY;
     private Configuration.Member member;         // null if the configuration does not name it
     private long configurationIndex;
     private List<String> candidates = List.of();
@@ -60,7 +60,7 @@ final class PeerAddressChooser {
      * @param isLeader a leader's log changes by an operator's word, so it goes there at once
      */
     void update(final String file, final String log, final Configuration.Member now,
-            final ConfigurationAge age, final boolean isLeader) {
+            final ConfigurationRecency age, final boolean isLeader) {
         final boolean isOrdered = isLeader && now != null && !now.address().isEmpty()
                 && (member == null || !member.address().equals(now.address()));
         inFile = file;
@@ -119,9 +119,9 @@ final class PeerAddressChooser {
     void onReport(final PeerProcess process, final AddressReport report, final Raft raft) {
         boolean isTime = process.onReport(report) || triedTicks >= TICKS_PER_TRY;
         if (report.isRecorded() && !candidates.contains(process.ownAddress())) {
-            final ConfigurationAge its = new ConfigurationAge(report.term(),
+            final ConfigurationRecency its = new ConfigurationRecency(report.term(),
                     report.configurationIndex());
-            if (its.isNewerThan(ConfigurationAge.of(raft))) {
+            if (its.isNewerThan(ConfigurationRecency.of(raft))) {
                 isTime = true;
                 inNewerLog = process.ownAddress();
                 newerLog = its;

@@ -126,7 +126,7 @@ public final class PeerAddresses {
         hasAddresses = !ownAddress().isEmpty();
         for (final PeerAddressChooser route : routes) {
             route.update(inFile.getOrDefault(route.id, ""), inLog.getOrDefault(route.id, ""),
-                    raft.configuration().member(route.id), ConfigurationAge.of(raft),
+                    raft.configuration().member(route.id), ConfigurationRecency.of(raft),
                     raft.role() == Role.LEADER);
         }
         connect();

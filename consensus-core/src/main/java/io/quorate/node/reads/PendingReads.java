@@ -65,7 +65,7 @@ public final class PendingReads {
     private long waitingBytes;
     private long requester;                              // of the read that is being answered
     private long correlation;
-    private QuerySenders senders;                        // null unless the state machine asks
+    private QuerySenderAnnouncer senders;                      // null unless the state machine asks
 
     public PendingReads(final Raft raft, final StateMachine stateMachine,
             final ResponseRouter router,
@@ -109,7 +109,7 @@ public final class PendingReads {
 
     /** Arranges that the state machine, if it listens for senders, is told who sent each query. */
     public void announceSenders(final Transport transport) {
-        senders = QuerySenders.of(stateMachine, transport);
+        senders = QuerySenderAnnouncer.of(stateMachine, transport);
     }
 
     private void answerTo(final long who, final long number) {

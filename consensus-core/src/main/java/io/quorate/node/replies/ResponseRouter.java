@@ -14,7 +14,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Sends each reply to its {@link Requester}. Every request gets one reply, and gets it here, so
+ * Sends each reply to its {@link RequesterIds}. Every request gets one reply, and gets it here, so
  * this is where replies are counted, and where one that is too long is cut.
  *
  * <p>A reply that a connection does not take at once is kept, and sent later. If there is no room
@@ -56,14 +56,14 @@ public final class ResponseRouter {
 
     /** Returns the length in bytes of the longest reply that the requester can receive whole. */
     public int longestReplyTo(final long requester) {
-        return Requester.isSubmitter(requester) ? longestToLocal : longestToRemote;
+        return RequesterIds.isSubmitter(requester) ? longestToLocal : longestToRemote;
     }
 
     /** Answers a request. The reply's bytes are copied before this returns. */
     public void send(final long requester, final long correlation, final Outcome outcome,
             final int leaderId, final long index, final DirectBuffer reply, final int length) {
         counters.countAnswer(outcome);
-        final boolean isLocal = Requester.isSubmitter(requester);
+        final boolean isLocal = RequesterIds.isSubmitter(requester);
         final int longest = longestReplyTo(requester);
         Outcome told = outcome;
         DirectBuffer body = reply;
@@ -76,9 +76,9 @@ public final class ResponseRouter {
             bytes = body.capacity();
         }
         if (isLocal) {
-            submitters.answer(Requester.submitter(requester), (int) correlation, told, leaderId,
+            submitters.answer(RequesterIds.submitter(requester), (int) correlation, told, leaderId,
                     index, body, bytes);
-        } else if (Requester.isClient(requester)) {
+        } else if (RequesterIds.isClient(requester)) {
             toClients.add(requester, told, leaderId, correlation, index, body, bytes);
         } else {
             sendToMember(requester, correlation, told, leaderId, index, body, bytes);
@@ -99,7 +99,7 @@ public final class ResponseRouter {
             final int leaderId, final long index, final DirectBuffer body, final int length) {
         toMember.outcome(outcome.code(), leaderId).index(index).correlation(correlation)
                 .body(body, 0, length);
-        return transport.send(Requester.member(member), toMember, body, 0, length);
+        return transport.send(RequesterIds.member(member), toMember, body, 0, length);
     }
 
     /** The leader's address as bytes, which are kept until the leader changes. */

@@ -30,8 +30,8 @@ public final class ForwardedRequests {
     private final Raft raft;
     private final Transport transport;
     private final CounterValues counters;
-    private final RequestGuard guard;
-    private final OnBehalfCodec onBehalf = new OnBehalfCodec();
+    private final RequestAuthorizer guard;
+    private final ForwardedWriteCodec onBehalf = new ForwardedWriteCodec();
     private final ClientRequest message;
     private final long timeoutNs;
     private final long[] requesters = new long[PLACES];
@@ -54,7 +54,7 @@ public final class ForwardedRequests {
      * @param timeoutNs the timeout, after which the outcome is {@link Outcome#INDETERMINATE}
      */
     public ForwardedRequests(final Raft raft, final Transport transport,
-            final CounterValues counters, final RequestGuard guard,
+            final CounterValues counters, final RequestAuthorizer guard,
             final ClientRequest message, final ResponseRouter router, final long timeoutNs,
             final long nowNs) {
         this.raft = raft;
@@ -70,7 +70,7 @@ public final class ForwardedRequests {
     }
 
     /** Sends a request to the leader; {@link Outcome#ACCEPTED} if a reply will follow. */
-    Outcome forward(final Request request) {
+    Outcome forward(final IncomingRequest request) {
         expire(nowNs);
         if (leaderId == 0 || raft.membership().hasLeft(raft.commitIndex())) {
             return Outcome.NOT_LEADER;
@@ -91,7 +91,7 @@ public final class ForwardedRequests {
         return Outcome.ACCEPTED;
     }
 
-    private boolean send(final Request request) {
+    private boolean send(final IncomingRequest request) {
         message.term(term).correlation(next).session(request.session())
                 .seq(request.seq(), request.firstOutstanding());
         final String name = guard.nameFor(request, leaderId);

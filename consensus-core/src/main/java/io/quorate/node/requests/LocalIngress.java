@@ -17,12 +17,12 @@ public final class LocalIngress {
     private final LocalSubmitters submitters;
     private final RequestDispatcher requests;
     private final MessageHandler onRecord = this::onRecord;
-    private final Request request = new Request();
-    private final Request first = new Request();         // of the run
+    private final IncomingRequest request = new IncomingRequest();
+    private final IncomingRequest first = new IncomingRequest();         // of the run
     private final UnsafeBuffer run;
     private final long[] requesters;
     private final long[] correlations;
-    private final RunCursor cursor;
+    private final CommandBatchCursor cursor;
     private int count;
     private int end;
 
@@ -34,7 +34,7 @@ public final class LocalIngress {
         run = new UnsafeBuffer(BufferUtil.allocateDirectAligned(runCapacity, Long.BYTES));
         requesters = new long[runCapacity / CommandRun.lengthOf(0)];
         correlations = new long[requesters.length];
-        cursor = new RunCursor(requesters, correlations);
+        cursor = new CommandBatchCursor(requesters, correlations);
     }
 
     /** Whether no request is waiting. */

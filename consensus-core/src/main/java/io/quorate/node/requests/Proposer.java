@@ -47,7 +47,7 @@ public final class Proposer {
     private final UnsafeBuffer sessionHead =
             new UnsafeBuffer(openHead, 0, SessionEntry.HEAD_LENGTH);     // its first bytes
     private final UnsafeBuffer ownedHead = new UnsafeBuffer(0, 0);       // up to the name's end
-    private final RequestGuard guard;
+    private final RequestAuthorizer guard;
     private long stampMs;
     private boolean isStamped;                   // in this cycle
 
@@ -81,8 +81,8 @@ public final class Proposer {
      *
      * @return false if those are fewer than two: then {@link #propose} decides on the next one
      */
-    boolean proposeFrame(final RunCursor run) {
-        final Request first = run.next();
+    boolean proposeFrame(final CommandBatchCursor run) {
+        final IncomingRequest first = run.next();
         final int type = first.entryType();
         if (2 * first.length() > runCapacity || raft.role() != Role.LEADER
                 || times.mustWait(type)) {
@@ -103,7 +103,7 @@ public final class Proposer {
             final int length = CommandRun.commandLength(commands, to);
             final int next = to + CommandRun.lengthOf(length);
             if (next > limit || length > limits.maxCommandLength()
-                    || bytes + Request.OVERHEAD + length > bytesMax) {
+                    || bytes + IncomingRequest.OVERHEAD + length > bytesMax) {
                 break;
             }
             final long added = room.addedBytes(commands, CommandRun.commandOffset(to), length);
@@ -112,7 +112,7 @@ public final class Proposer {
             }
             to = next;
             count++;
-            bytes += Request.OVERHEAD + length;
+            bytes += IncomingRequest.OVERHEAD + length;
             growth += added;
         }
         if (count < 2) {
@@ -129,7 +129,7 @@ public final class Proposer {
      *
      * @return {@link Outcome#ACCEPTED} if it now waits for its entry, or why it was refused
      */
-    Outcome propose(final Request request) {
+    Outcome propose(final IncomingRequest request) {
         final int type = request.entryType();
         if (raft.role() != Role.LEADER) {
             return Outcome.NOT_LEADER;
@@ -154,7 +154,7 @@ public final class Proposer {
         return room.refusal();
     }
 
-    private Outcome append(final int type, final Request request, final long growth) {
+    private Outcome append(final int type, final IncomingRequest request, final long growth) {
         final DirectBuffer head = writeHead(type, request);
         final int length = type == EntryType.SESSION_OPEN ? 0 : request.length();
         if (pending.room() <= 0 || raft.room(head.capacity() + length) == 0) {
@@ -178,7 +178,7 @@ public final class Proposer {
      * Writes the header that precedes the request's body in its entry. A command without a session
      * has no header; if it needs the time, a separate entry before it carries the time stamp.
      */
-    private DirectBuffer writeHead(final int type, final Request request) {
+    private DirectBuffer writeHead(final int type, final IncomingRequest request) {
         if (type == EntryType.COMMAND) {
             if (areTimesNeeded) {
                 times.beforeCommand(stampMs());

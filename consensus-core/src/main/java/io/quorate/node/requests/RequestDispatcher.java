@@ -7,7 +7,7 @@ import io.quorate.node.ReadLevel;
 import io.quorate.node.admission.AdmissionControl;
 import io.quorate.node.counters.CounterValues;
 import io.quorate.node.reads.PendingReads;
-import io.quorate.node.replies.Requester;
+import io.quorate.node.replies.RequesterIds;
 import io.quorate.node.replies.ResponseRouter;
 import io.quorate.port.ClientHandler;
 import io.quorate.port.SenderListener;
@@ -35,19 +35,19 @@ public final class RequestDispatcher implements ClientHandler {
     private final PendingReads reads;
     private final ForwardedRequests forwarded;
     private final ResponseRouter router;
-    private final RequestGuard guard;
-    private final OnBehalfCodec onBehalf = new OnBehalfCodec();
+    private final RequestAuthorizer guard;
+    private final ForwardedWriteCodec onBehalf = new ForwardedWriteCodec();
     private final AdmissionControl admission;
     private final CounterValues counters;
     private final long clusterId;
     private final boolean isForwarding;
     private final int maxCommandLength;
     private final ClientRequest message = new ClientRequest();
-    private final Request received = new Request();
-    private final RunCursor receivedRun = new RunCursor();
+    private final IncomingRequest received = new IncomingRequest();
+    private final CommandBatchCursor receivedRun = new CommandBatchCursor();
     private final Long2LongHashMap newest = new Long2LongHashMap(0);   // by member and incarnation
     private long newestTerm;
-    private Consumer<Request> admin;
+    private Consumer<IncomingRequest> admin;
 
     RequestDispatcher(final Raft raft, final long clusterId, final RequestPipeline parts,
             final CounterValues counters, final IngressConfig limits) {
@@ -65,7 +65,7 @@ public final class RequestDispatcher implements ClientHandler {
     }
 
     /** Sets the handler of administrative requests. Call it before the first request. */
-    public void adminHandler(final Consumer<Request> handler) {
+    public void adminHandler(final Consumer<IncomingRequest> handler) {
         admin = handler;
     }
 
@@ -109,7 +109,7 @@ public final class RequestDispatcher implements ClientHandler {
         if (!request.isSound()) {
             counters.increment(NodeCounter.MALFORMED);
         } else if (raft.role() == Role.LEADER && request.term() == raft.term() && isNew(request)) {
-            received.wrap(Requester.ofMember(request.from()), request);
+            received.wrap(RequesterIds.ofMember(request.from()), request);
             final String name = request.kind() == ClientRequest.ON_BEHALF
                     ? onBehalf.unwrap(received) : SenderListener.UNKNOWN;
             if (name == null) {
@@ -140,7 +140,7 @@ public final class RequestDispatcher implements ClientHandler {
     }
 
     /** Handles a batch of commands: a frame at a time where possible, otherwise one by one. */
-    void take(final RunCursor run) {
+    void take(final CommandBatchCursor run) {
         while (run.hasNext()) {
             if (!proposer.proposeFrame(run)) {
                 take(run.next());
@@ -153,7 +153,7 @@ public final class RequestDispatcher implements ClientHandler {
      * Handles one request. Circuit breakers refuse only commands and reads: sessions must be able
      * to open, stay alive and close, and an operator must get answers.
      */
-    void take(final Request request) {
+    void take(final IncomingRequest request) {
         final boolean isRead = request.kind() == ClientRequest.READ;
         if (request.length() > maxCommandLength) {
             refuse(request, Outcome.TOO_LARGE);
@@ -171,7 +171,7 @@ public final class RequestDispatcher implements ClientHandler {
         }
     }
 
-    private void write(final Request request) {
+    private void write(final IncomingRequest request) {
         Outcome outcome = proposer.propose(request);
         if (outcome == Outcome.NOT_LEADER && isForwarding) {
             outcome = forwarded.forward(request);
@@ -185,11 +185,12 @@ public final class RequestDispatcher implements ClientHandler {
         }
     }
 
-    private void refuse(final Request request, final Outcome outcome) {
+    private void refuse(final IncomingRequest request, final Outcome outcome) {
         refuse(request, outcome, NOTHING);
     }
 
-    private void refuse(final Request request, final Outcome outcome, final DirectBuffer why) {
+    private void refuse(final IncomingRequest request, final Outcome outcome,
+            final DirectBuffer why) {
         router.send(request.requester(), request.correlation(), outcome,
                 raft.status().reachableLeader(), 0, why, why.capacity());
     }

@@ -6,7 +6,7 @@ import io.quorate.node.admission.AdmissionControl;
 import io.quorate.node.admission.StateSizeLimiter;
 import io.quorate.node.admission.UnappliedBytes;
 import io.quorate.node.apply.Applier;
-import io.quorate.node.apply.StateMachineTime;
+import io.quorate.node.apply.TimeAndTimerDispatcher;
 import io.quorate.node.counters.CounterValues;
 import io.quorate.node.events.DutyCycleLogger;
 import io.quorate.node.local.LocalSubmitters;
@@ -33,7 +33,7 @@ import io.quorate.wire.Message;
  *                                             ├─► Proposer ─► log ─► PendingCommands ─┐
  *                                             ├─► ForwardedRequests ─► leader ────────┤
  *                                             ├─► PendingReads ───────────────────────┤
- *                                             └─► AdminRequests ──────────────────────┤
+ *                                             └─► AdminRequestHandler ──────────────────────┤
  *   submitters, clients, members ◄── ResponseRouter ◄─────────────────────────────────┘
  * </pre>
  */
@@ -50,11 +50,11 @@ public final class RequestPipeline {
     public final PendingCommands pending;
     public final ForwardedRequests forwarded;
     public final PendingReads reads;
-    public final StateMachineTime time;
-    public final DateKeeper date;
+    public final TimeAndTimerDispatcher time;
+    public final ReplicatedClockCorrector date;
     public final TimeEntryProposer timeEntries;
     public final DutyCycleLogger notices = new DutyCycleLogger();
-    public final RequestGuard guard;
+    public final RequestAuthorizer guard;
     public final RequestDispatcher requests;
     public final MessageReceiver receiver;
     public final LocalIngress ingress;
@@ -71,14 +71,14 @@ public final class RequestPipeline {
         this.transport = transport;
         sessions = new SessionTable(limits.sessions());
         clock = new LogClock(raft, clocks, sessions);
-        time = new StateMachineTime(stateMachine, sessions);
-        date = new DateKeeper(raft, config, clocks, clock, time, notices);
+        time = new TimeAndTimerDispatcher(stateMachine, sessions);
+        date = new ReplicatedClockCorrector(raft, config, clocks, clock, time, notices);
         timeEntries = new TimeEntryProposer(raft, clock, time, date);
         submitters = new LocalSubmitters(limits);
         router = new ResponseRouter(raft, transport, counters, submitters,
                 sentBy(config, ClientReply.allocated()), sentBy(config, ClientReplies.allocated()),
                 limits.replyCapacity());
-        guard = new RequestGuard(raft, sessions, router);
+        guard = new RequestAuthorizer(raft, sessions, router);
         forwarded = new ForwardedRequests(raft, transport, counters, guard,
                 sentBy(config, ClientRequest.allocated()), router,
                 FORWARD_TIMEOUT * config.electionTimeoutNsMax(), clocks.monotonic().nanoTime());

@@ -1,6 +1,6 @@
 package io.quorate.node.requests;
 
-import io.quorate.node.replies.Requester;
+import io.quorate.node.replies.RequesterIds;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -46,8 +46,8 @@ public final class RequestRecord {
 
     /** Wraps a request around the ring's record of that type. */
     public static void read(final int type, final DirectBuffer ring, final int at,
-            final int length, final Request request) {
-        request.from(Requester.ofSubmitter(type - 1), ring.getInt(at + SLOT));
+            final int length, final IncomingRequest request) {
+        request.from(RequesterIds.ofSubmitter(type - 1), ring.getInt(at + SLOT));
         request.kind(ring.getInt(at + KIND), ring.getInt(at + LEVEL));
         request.session(ring.getLong(at + SESSION), ring.getLong(at + SEQ),
                 ring.getLong(at + FIRST_OUTSTANDING));

@@ -1,6 +1,6 @@
 package io.quorate.node.requests;
 
-import io.quorate.node.apply.StateMachineTime;
+import io.quorate.node.apply.TimeAndTimerDispatcher;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
 import io.quorate.wire.EntryType;
@@ -20,16 +20,16 @@ public final class TimeEntryProposer {
 
     private final Raft raft;
     private final LogClock clock;
-    private final StateMachineTime time;
-    private final DateKeeper date;
+    private final TimeAndTimerDispatcher time;
+    private final ReplicatedClockCorrector date;
     private final UnsafeBuffer payload = new UnsafeBuffer(new byte[SessionEntry.HEAD_LENGTH]);
     private long term;                                   // of the entries below
     private long stampedMs;                              // the newest time stamp in the log
     private long dueIndex;                               // the newest entry for timers
     private long lookedMs;                               // the time when timers were looked at
 
-    public TimeEntryProposer(final Raft raft, final LogClock clock, final StateMachineTime time,
-            final DateKeeper date) {
+    public TimeEntryProposer(final Raft raft, final LogClock clock,
+            final TimeAndTimerDispatcher time, final ReplicatedClockCorrector date) {
         this.date = date;
         this.raft = raft;
         this.clock = clock;

@@ -25,8 +25,8 @@ public final class InvariantChecker {
     private final PreVoteChecker preVotes;
     private final CheckQuorumChecker contact;
     private final HandoverChecker handOvers;
-    private final TransferChecker transfers;
-    private final DateChecker dates;
+    private final LeadershipTransferChecker transfers;
+    private final CommandDateChecker dates;
     private final UpgradeChecker upgrades;
     private ReplyChecker answers;
 
@@ -40,8 +40,8 @@ public final class InvariantChecker {
         preVotes = new PreVoteChecker(sim, this);
         contact = new CheckQuorumChecker(sim, this);
         handOvers = new HandoverChecker(sim, this);
-        transfers = new TransferChecker(sim, this);
-        dates = new DateChecker(sim);
+        transfers = new LeadershipTransferChecker(sim, this);
+        dates = new CommandDateChecker(sim);
         upgrades = new UpgradeChecker(sim, this);
         progression = new MonotonicityChecker(sim, this);
     }
@@ -197,7 +197,7 @@ public final class InvariantChecker {
         return commitment;
     }
 
-    public DateChecker dates() {
+    public CommandDateChecker dates() {
         return dates;
     }
 

@@ -84,7 +84,7 @@ public final class LivenessChecker {
             await("a session for a new client", TIMEOUTS + (int) (2 * RunParameters.MILLIS
                     * SessionClients.LIMITS.timeoutMs() / timeoutNs), sessions::isNewServed);
         }
-        new RestoreChecker(sim, this).run();
+        new SlowRestoreChecker(sim, this).run();
         sim.checks.dates().run(this);
         final MajorityLoss loss = new MajorityLoss(sim);
         if (loss.isDue()) {

@@ -1,6 +1,6 @@
 package io.quorate.sim.checks;
 
-import io.quorate.raft.Upgrade;
+import io.quorate.raft.FormatUpgrade;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.disk.SimulatedEntry;
@@ -50,7 +50,7 @@ final class UpgradeChecker {
     }
 
     private void requireAgreement(final SimulatedNode node, final long index) {
-        final Upgrade upgrade = node.raft().upgrade();
+        final FormatUpgrade upgrade = node.raft().upgrade();
         if (upgrade.isInEffectAt(index) != (index >= upgradeIndex)) {
             checks.fail("upgrade: node {} takes entry {} for one {} the upgrade", node.id(), index,
                     index >= upgradeIndex ? "before" : "after");

@@ -216,7 +216,7 @@ public final class SimulatedNode {
             return;
         }
         if (sim.exact != null) {
-            ImmediateDutyCycles.run(this, wire, alarm);
+            BusyDutyCycleRunner.run(this, wire, alarm);
             sim.exact.onWorked(this);
             return;
         }

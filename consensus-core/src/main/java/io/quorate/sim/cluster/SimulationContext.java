@@ -16,10 +16,10 @@ import io.quorate.sim.disk.SimulatedDiskProbes;
 import io.quorate.sim.faults.JointConfigTrigger;
 import io.quorate.sim.faults.LongOutages;
 import io.quorate.sim.faults.MembershipChurn;
-import io.quorate.sim.faults.SessionOwners;
+import io.quorate.sim.faults.MixedSecurityFault;
+import io.quorate.sim.faults.ReplyCacheOverflowFault;
 import io.quorate.sim.faults.SlowRestores;
 import io.quorate.sim.faults.StateLimitFault;
-import io.quorate.sim.faults.UnkeptReplies;
 import io.quorate.sim.network.SimulatedLiveness;
 import io.quorate.sim.network.SimulatedNetwork;
 import io.quorate.sim.settings.FaultSwitches;
@@ -49,9 +49,9 @@ public final class SimulationContext {
     /** The size of the state, and its limit. */
     public final StateLimitFault fullState;
     /** Replies that sessions have no room for. */
-    public final UnkeptReplies unkeptReplies;
+    public final ReplyCacheOverflowFault unkeptReplies;
     /** Which members have keys, and who sent each command. */
-    public final SessionOwners owners;
+    public final MixedSecurityFault owners;
     /** Which state machines take seconds to restore. */
     public final SlowRestores slowRestores;
     /** Lets hours pass. */
@@ -100,8 +100,8 @@ public final class SimulationContext {
         checks = new InvariantChecker(this);
         longAnswers = new OversizedReplies(this);
         fullState = new StateLimitFault(this);
-        unkeptReplies = new UnkeptReplies(this);
-        owners = new SessionOwners(this);
+        unkeptReplies = new ReplyCacheOverflowFault(this);
+        owners = new MixedSecurityFault(this);
         slowRestores = new SlowRestores(this);
         outages = new LongOutages(this);
         settings = new MemberSettings(this);

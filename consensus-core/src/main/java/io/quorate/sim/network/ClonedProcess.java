@@ -12,7 +12,7 @@ import io.quorate.raft.Configuration;
 import io.quorate.raft.RaftConfig;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.disk.DiskCopy;
+import io.quorate.sim.disk.DiskCopier;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.wire.Message;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class ClonedProcess {
         final SimulatedAddresses addresses = sim.network.addresses;
         final int host = addresses.newHost();
         sim.network.forbid(host);
-        final Storage copy = DiskCopy.of(original.disk());
+        final Storage copy = DiskCopier.of(original.disk());
         agent = new NodeAgent(withoutMembers(sim.settings.raft(original.id(), seed)), sim.ingress,
                 copy, new Wire(), new Idle(),
                 new Clocks(sim.time::nowNs, () -> sim.time.nowNs() / RunParameters.MILLIS),

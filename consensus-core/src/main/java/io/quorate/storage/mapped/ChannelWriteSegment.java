@@ -17,7 +17,7 @@ final class ChannelWriteSegment extends MappedOpenSegment {
     private final StagingBuffer staging;
     private final DiskReserve reserve;
 
-    ChannelWriteSegment(final MappedSegments segments, final int number, final Path file,
+    ChannelWriteSegment(final MappedSegmentDirectory segments, final int number, final Path file,
             final SpareFile content, final StagingBuffer staging, final DiskReserve reserve)
             throws IOException {
         super(segments, number, file, content);

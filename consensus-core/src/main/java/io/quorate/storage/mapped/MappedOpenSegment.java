@@ -6,10 +6,10 @@ import java.nio.file.Path;
 
 /** A mapped file that the log writes batches to, one behind the other. */
 abstract class MappedOpenSegment extends MappedSegment implements OpenSegment {
-    private final MappedSegments segments;
+    private final MappedSegmentDirectory segments;
     private int next;
 
-    MappedOpenSegment(final MappedSegments segments, final int number, final Path file,
+    MappedOpenSegment(final MappedSegmentDirectory segments, final int number, final Path file,
             final SpareFile content) {
         super(number, file, content.channel(), content.mapping());
         this.segments = segments;

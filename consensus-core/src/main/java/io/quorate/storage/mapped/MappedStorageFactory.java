@@ -22,11 +22,11 @@ public final class MappedStorageFactory implements StorageFactory {
 
     @Override
     public Storage open(final Settings settings) {
-        return SegmentedStorage.open(settings, NAME, MappedSegments::new);
+        return SegmentedStorage.open(settings, NAME, MappedSegmentDirectory::new);
     }
 
     @Override
     public Storage openDespiteLoss(final Settings settings) {
-        return SegmentedStorage.openDespiteLoss(settings, NAME, MappedSegments::new);
+        return SegmentedStorage.openDespiteLoss(settings, NAME, MappedSegmentDirectory::new);
     }
 }

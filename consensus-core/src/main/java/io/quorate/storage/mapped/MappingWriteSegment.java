@@ -13,7 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class MappingWriteSegment extends MappedOpenSegment {
     private final UnsafeBuffer batch = new UnsafeBuffer(0, 0);
 
-    MappingWriteSegment(final MappedSegments segments, final int number, final Path file,
+    MappingWriteSegment(final MappedSegmentDirectory segments, final int number, final Path file,
             final SpareFile content) {
         super(segments, number, file, content);
     }

@@ -1,6 +1,6 @@
 package io.quorate.storage.segment;
 
-import io.quorate.SystemErrors;
+import io.quorate.OsErrorClassifier;
 import io.quorate.port.StorageException;
 
 /**
@@ -45,7 +45,7 @@ final class FailureLatch {
     }
 
     private StorageException exception() {
-        if (SystemErrors.isDiskFull(cause)) {
+        if (OsErrorClassifier.isDiskFull(cause)) {
             return new StorageException("the disk is full: " + what + " found no room (" + cause
                     + "); make room and start this member again", cause);
         }

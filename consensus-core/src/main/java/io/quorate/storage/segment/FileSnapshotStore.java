@@ -1,6 +1,6 @@
 package io.quorate.storage.segment;
 
-import io.quorate.FileErrors;
+import io.quorate.FileErrorMessages;
 import io.quorate.port.Durability;
 import io.quorate.port.Snapshot;
 import io.quorate.port.SnapshotStore;
@@ -80,7 +80,8 @@ final class FileSnapshotStore implements SnapshotStore {
         } catch (final IOException e) {
             StorageLogger.warn("a snapshot of entry " + current.lastIndex()
                     + " was given up, as " + directory.path() + " cannot take it ("
-                    + FileErrors.describe(FileErrors.naming(directory.unfinished(), e))
+                    + FileErrorMessages.describe(FileErrorMessages.naming(directory.unfinished(),
+                    e))
                     + "); the log is kept whole meanwhile: make room or check the"
                     + " disk; it is tried again in " + pauseNs / FIRST_PAUSE_NS + " s");
             notBeforeNs = System.nanoTime() + pauseNs;

@@ -50,7 +50,7 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
      * @param directoryLock closed together with this file
      * @throws StorageException if neither slot is whole
      */
-    HardStateFile(final Path file, final int upgradedLogVersion, final OperatorAdvice advice,
+    HardStateFile(final Path file, final int upgradedLogVersion, final DamagedStorageAdvice advice,
             final AutoCloseable directoryLock) throws IOException {
         this.file = file;
         this.upgradedLogVersion = upgradedLogVersion;

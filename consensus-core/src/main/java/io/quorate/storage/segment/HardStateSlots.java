@@ -65,7 +65,7 @@ final class HardStateSlots implements AutoCloseable {
      *
      * @throws StorageException if neither is whole, or if this build cannot read them or the log
      */
-    static HardState read(final Path file, final OperatorAdvice advice) throws IOException {
+    static HardState read(final Path file, final DamagedStorageAdvice advice) throws IOException {
         if (Files.size(file) != FILE_BYTES) {
             throw damaged(file, advice);
         }
@@ -90,7 +90,7 @@ final class HardStateSlots implements AutoCloseable {
     }
 
     private static StorageException unreadable(final Path file, final DirectBuffer slots,
-            final OperatorAdvice advice) {
+            final DamagedStorageAdvice advice) {
         final int version =
                 Math.max(HardState.version(slots, 0), HardState.version(slots, SLOT_BYTES));
         if (version > HardState.UPGRADED_VERSION) {
@@ -103,7 +103,7 @@ final class HardStateSlots implements AutoCloseable {
         return damaged(file, advice);
     }
 
-    private static StorageException damaged(final Path file, final OperatorAdvice advice) {
+    private static StorageException damaged(final Path file, final DamagedStorageAdvice advice) {
         return new StorageException(file + " is damaged in both of its copies, so nobody knows how"
                 + " this member has voted; " + advice.replace());
     }

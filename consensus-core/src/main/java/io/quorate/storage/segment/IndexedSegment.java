@@ -1,6 +1,6 @@
 package io.quorate.storage.segment;
 
-import io.quorate.FileErrors;
+import io.quorate.FileErrorMessages;
 import io.quorate.storage.LogChunk;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,7 +56,7 @@ final class IndexedSegment extends LogChunk {
                 segment.force();
             }
         } catch (final IOException e) {
-            throw FileErrors.naming(segment.file(), e);
+            throw FileErrorMessages.naming(segment.file(), e);
         } finally {
             synchronized (this) {
                 isForcing = false;
@@ -76,7 +76,7 @@ final class IndexedSegment extends LogChunk {
             }
             isDeleted = true;
         }
-        FileErrors.on(segment.file(), segment::delete);
+        FileErrorMessages.on(segment.file(), segment::delete);
         free();
         return true;
     }

@@ -16,9 +16,9 @@ import org.agrona.DirectBuffer;
  *
  * <p>Batches are accepted in the order in which they were written. One that begins at index i
  * removes all entries from i on that were accepted before. The first batch that is not whole, or
- * does not continue the log, ends it. {@link DamageReport} then decides whether that is a torn
- * tail, which is set aside, or damage that must not be touched. Reading changes nothing on disk;
- * {@link #repairs} does.
+ * does not continue the log, ends it. {@link LogDamageClassifier} then decides whether that is a
+ * torn tail, which is set aside, or damage that must not be touched. Reading changes nothing on
+ * disk; {@link #repairs} does.
  */
 final class LogRecovery {
     private static final int EXPECTED_FRAME_LENGTH = 256;
@@ -27,8 +27,8 @@ final class LogRecovery {
 
     private final Segments segments;
     private final long identity;
-    private final OperatorAdvice advice;
-    private final LastRun lastRun;
+    private final DamagedStorageAdvice advice;
+    private final PreviousRunInfo lastRun;
     private final List<SealedSegment> sealed;
     private final LogChunks<IndexedSegment> kept = new LogChunks<>();
     private final Deque<IndexedSegment> superseded = new ArrayDeque<>();  // newest first
@@ -49,8 +49,8 @@ final class LogRecovery {
      * @throws StorageException naming file, position and remedy if they are damaged, unless the
      *         operator accepts the loss: then the log ends before the damage
      */
-    static LogRecovery of(final Segments segments, final long identity, final OperatorAdvice advice,
-            final LastRun lastRun) throws IOException {
+    static LogRecovery of(final Segments segments, final long identity,
+            final DamagedStorageAdvice advice, final PreviousRunInfo lastRun) throws IOException {
         final LogRecovery recovery = new LogRecovery(segments, identity, advice, lastRun);
         try {
             recovery.scan();
@@ -61,8 +61,8 @@ final class LogRecovery {
         }
     }
 
-    private LogRecovery(final Segments segments, final long identity, final OperatorAdvice advice,
-            final LastRun lastRun) throws IOException {
+    private LogRecovery(final Segments segments, final long identity,
+            final DamagedStorageAdvice advice, final PreviousRunInfo lastRun) throws IOException {
         this.lastRun = lastRun;
         this.segments = segments;
         this.identity = identity;
@@ -248,7 +248,8 @@ final class LogRecovery {
      * @throws StorageException if they are damage
      */
     private void requireTornTail(final int ordinal, final int at, final boolean isPublished) {
-        final DamageReport damage = new DamageReport(this, sealed.get(ordinal), at, isPublished);
+        final LogDamageClassifier damage = new LogDamageClassifier(this, sealed.get(ordinal), at,
+                isPublished);
         final List<SealedSegment> later = sealed.subList(ordinal + 1, sealed.size());
         if (damage.isTornTail(lastRun, ends[ordinal], later)) {
             return;
@@ -329,7 +330,7 @@ final class LogRecovery {
                         + segments.fileOf(last)) + " is not there";
     }
 
-    OperatorAdvice advice() {
+    DamagedStorageAdvice advice() {
         return advice;
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.storage.segment;
 
-import io.quorate.FileErrors;
+import io.quorate.FileErrorMessages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +57,8 @@ record RebootCheckByClocks(long monotonicNs, long bootedAtNs) {
         try {
             Files.writeString(file, monotonicNs + " " + bootedAtNs + " " + run(hardState, state));
         } catch (final IOException e) {
-            StorageLogger.warn(FileErrors.describe(FileErrors.naming(file, e)) + "; without that"
+            StorageLogger.warn(FileErrorMessages.describe(FileErrorMessages.naming(file, e))
+                    + "; without that"
                     + " file this member refuses its directory after a kill: stop it cleanly");
         }
     }

@@ -1,7 +1,7 @@
 package io.quorate.storage.segment;
 
-import io.quorate.FileErrors;
-import io.quorate.SystemErrors;
+import io.quorate.FileErrorMessages;
+import io.quorate.OsErrorClassifier;
 import java.io.IOException;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -92,8 +92,8 @@ final class SegmentPool implements StorageThread.Task {
             isDiskFull = false;
             isNeededNow = false;
         } catch (final IOException e) {
-            if (isNeededNow || !SystemErrors.isDiskFull(e)) {
-                throw FileErrors.naming(segments.fileOf(nextNumber), e);
+            if (isNeededNow || !OsErrorClassifier.isDiskFull(e)) {
+                throw FileErrorMessages.naming(segments.fileOf(nextNumber), e);
             }
             isDiskFull = true;
             StorageLogger.warn("the disk is full: there is no room for "

@@ -1,6 +1,6 @@
 package io.quorate.storage.segment;
 
-import io.quorate.FileErrors;
+import io.quorate.FileErrorMessages;
 import io.quorate.storage.LogChunks;
 import java.io.IOException;
 import java.util.Collection;
@@ -51,7 +51,7 @@ final class SegmentRepair {
             final SealedSegment segment = sealed.get(place);
             final int end = ends[place];
             final SegmentTail tail = tails[place];
-            FileErrors.on(segment.file(), () -> clean(segment, end, tail));
+            FileErrorMessages.on(segment.file(), () -> clean(segment, end, tail));
         }
         for (int place = voided.size() - 1; place >= 0; place--) {
             voided.get(place).delete();

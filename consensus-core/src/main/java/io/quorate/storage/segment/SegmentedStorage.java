@@ -1,6 +1,6 @@
 package io.quorate.storage.segment;
 
-import io.quorate.FileErrors;
+import io.quorate.FileErrorMessages;
 import io.quorate.Uninterrupted;
 import io.quorate.port.Durability;
 import io.quorate.port.LogStorage;
@@ -24,7 +24,7 @@ public final class SegmentedStorage {
     private final Settings settings;
     private final String name;
     private final UUID bootId;
-    private final OperatorAdvice advice;
+    private final DamagedStorageAdvice advice;
     private final StorageDirectory directory;
     private final Segments segments;
 
@@ -33,7 +33,7 @@ public final class SegmentedStorage {
         this.settings = settings;
         this.name = name;
         this.bootId = bootId;
-        this.advice = new OperatorAdvice(settings.isAlone(), isLossAccepted);
+        this.advice = new DamagedStorageAdvice(settings.isAlone(), isLossAccepted);
         this.directory = new StorageDirectory(settings.directory(), advice);
         this.segments = opener.open(directory.log(), settings.segmentBytes(),
                 settings.durability());
@@ -69,8 +69,8 @@ public final class SegmentedStorage {
      */
     public static String nameOf(final Path directory) {
         try {
-            return HardStateSlots.read(new StorageDirectory(directory, OperatorAdvice.REJOIN)
-                    .hardState(), OperatorAdvice.REJOIN).storageName();
+            return HardStateSlots.read(new StorageDirectory(directory, DamagedStorageAdvice.REJOIN)
+                    .hardState(), DamagedStorageAdvice.REJOIN).storageName();
         } catch (final IOException | StorageException e) {
             return null;
         }
@@ -117,7 +117,7 @@ public final class SegmentedStorage {
 
     private StorageException unusable(final IOException reason) {
         return new StorageException("the storage in " + settings.directory()
-                + " cannot be opened (" + FileErrors.describe(reason)
+                + " cannot be opened (" + FileErrorMessages.describe(reason)
                 + "); check the disk and the permissions", reason);
     }
 
@@ -149,7 +149,7 @@ public final class SegmentedStorage {
     private Storage openLocked(final boolean isNew) throws IOException {
         if (isNew) {
             directory.prepare();
-            FileErrors.on(directory.hardState(),
+            FileErrorMessages.on(directory.hardState(),
                     () -> HardStateSlots.create(directory.hardState(), newState()));
         }
         final HardStateFile votes = new HardStateFile(directory.hardState(),
@@ -160,7 +160,7 @@ public final class SegmentedStorage {
         FileSnapshotStore files = null;
         try {
             checkOwner(votes.state());
-            AsciiFileNames.rename(directory.log(), directory.snapshots());
+            FileNameDigitMigration.rename(directory.log(), directory.snapshots());
             snapshots.scan();
             final LogRecovery recovery = recover(votes.state(), snapshots);
             final int synced = repair(recovery, votes, snapshots);
@@ -194,10 +194,10 @@ public final class SegmentedStorage {
         }
     }
 
-    private LastRun lastRun(final HardState state, final long snapshotIndex) {
+    private PreviousRunInfo lastRun(final HardState state, final long snapshotIndex) {
         final boolean mayHaveLostPower = state.stop() != Stop.CLEAN
                 && !HostBootId.isBootOfLastRun(bootId, directory.hardState(), state);
-        return new LastRun(state.logVersion() == 2, mayHaveLostPower,
+        return new PreviousRunInfo(state.logVersion() == 2, mayHaveLostPower,
                 state.keptIndex() > snapshotIndex ? state.keptIndex() : 0);
     }
 

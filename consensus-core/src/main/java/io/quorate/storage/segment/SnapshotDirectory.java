@@ -4,7 +4,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.READ;
 
-import io.quorate.FileErrors;
+import io.quorate.FileErrorMessages;
 import io.quorate.port.Durability;
 import io.quorate.port.StorageException;
 import io.quorate.storage.Disk;
@@ -42,12 +42,12 @@ final class SnapshotDirectory {
 
     private final Path path;
     private final long clusterId;
-    private final OperatorAdvice advice;
+    private final DamagedStorageAdvice advice;
     private final List<Path> damaged = new ArrayList<>();
     private final List<Path> older = new ArrayList<>();
     private SnapshotFile newest;
 
-    SnapshotDirectory(final Path path, final long clusterId, final OperatorAdvice advice) {
+    SnapshotDirectory(final Path path, final long clusterId, final DamagedStorageAdvice advice) {
         this.path = path;
         this.clusterId = clusterId;
         this.advice = advice;
@@ -112,7 +112,7 @@ final class SnapshotDirectory {
                 damaged.add(file);
             }
         } catch (final IOException e) {
-            throw new StorageException(file + " cannot be read (" + FileErrors.describe(e)
+            throw new StorageException(file + " cannot be read (" + FileErrorMessages.describe(e)
                     + "), so its disk fails, or this user may not read it; nothing was changed:"
                     + " correct that, or " + advice.restore(), e);
         }

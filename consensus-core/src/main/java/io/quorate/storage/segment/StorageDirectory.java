@@ -38,11 +38,11 @@ final class StorageDirectory implements AutoCloseable {
             RebootCheckByClocks.FILE, "transport", "unfinished-restore");
 
     private final Path path;
-    private final OperatorAdvice advice;
+    private final DamagedStorageAdvice advice;
     private DirectoryLock lock;
     private boolean isMade;                  // whether this start created the directory
 
-    StorageDirectory(final Path path, final OperatorAdvice advice) {
+    StorageDirectory(final Path path, final DamagedStorageAdvice advice) {
         this.path = path;
         this.advice = advice;
     }

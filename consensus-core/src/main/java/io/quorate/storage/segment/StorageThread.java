@@ -1,6 +1,6 @@
 package io.quorate.storage.segment;
 
-import io.quorate.ThreadEnd;
+import io.quorate.ThreadJoiner;
 import java.io.IOException;
 import java.util.concurrent.locks.LockSupport;
 
@@ -85,6 +85,6 @@ final class StorageThread implements Runnable {
     void close() {
         isClosing = true;
         LockSupport.unpark(thread);
-        ThreadEnd.awaitEnd(thread);
+        ThreadJoiner.awaitEnd(thread);
     }
 }

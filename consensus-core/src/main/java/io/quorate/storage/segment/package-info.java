@@ -25,7 +25,7 @@
  * <li>The length of the next batch is 0 before the batch in front of it counts, and in a used file
  * before it gets its name.
  * <li>A bad batch is a torn tail only if the host has restarted since, and neither a later header
- * nor the hard state calls it durable ({@code DamageReport}). Old bytes are not set aside.
+ * nor the hard state calls it durable ({@code LogDamageClassifier}). Old bytes are not set aside.
  * </ul>
  * The price: damage to the last durable batch passes for a torn tail if the power has failed too.
  *

@@ -25,12 +25,12 @@ class ChannelWriteSegmentTest {
     @TempDir
     private Path directory;
 
-    private MappedSegments segments;
+    private MappedSegmentDirectory segments;
     private OpenSegment segment;
 
     @BeforeEach
     void make() throws IOException {
-        segments = new MappedSegments(directory, BYTES, Durability.FSYNC);
+        segments = new MappedSegmentDirectory(directory, BYTES, Durability.FSYNC);
         segment = segments.create(1);
     }
 

@@ -28,12 +28,12 @@ class UsedFilesTest {
 
     private long freeBytes = Long.MAX_VALUE;
 
-    private MappedSegments segments(final Durability durability) {
-        return new MappedSegments(directory, BYTES, durability, () -> freeBytes);
+    private MappedSegmentDirectory segments(final Durability durability) {
+        return new MappedSegmentDirectory(directory, BYTES, durability, () -> freeBytes);
     }
 
     /** Fills so many segments with old bytes, and deletes them. */
-    private static void useAndDelete(final MappedSegments segments, final int count)
+    private static void useAndDelete(final MappedSegmentDirectory segments, final int count)
             throws IOException {
         final List<OpenSegment> used = new ArrayList<>();
         for (int number = 1; number <= count; number++) {
@@ -55,7 +55,7 @@ class UsedFilesTest {
     @EnumSource(value = Durability.class, names = {"FSYNC", "PAGE_CACHE"})
     void theLengthOfTheNextBatchIsAlwaysZeroAndTheRestStays(final Durability durability)
             throws IOException {
-        try (MappedSegments segments = segments(durability)) {
+        try (MappedSegmentDirectory segments = segments(durability)) {
             useAndDelete(segments, 1);
             try (OpenSegment segment = segments.reuse(2)) {
                 int next = 0;
@@ -74,7 +74,7 @@ class UsedFilesTest {
 
     @Test
     void aFileThatCannotGetItsNameHasItsZeroAlreadyAndServesLater() throws IOException {
-        try (MappedSegments segments = segments(Durability.FSYNC)) {
+        try (MappedSegmentDirectory segments = segments(Durability.FSYNC)) {
             useAndDelete(segments, 1);
             Files.createDirectory(segments.fileOf(2));
 
@@ -90,7 +90,7 @@ class UsedFilesTest {
 
     @Test
     void sixFilesAreKeptUntilTheLogIsClosed() throws IOException {
-        try (MappedSegments segments = segments(Durability.PAGE_CACHE)) {
+        try (MappedSegmentDirectory segments = segments(Durability.PAGE_CACHE)) {
             useAndDelete(segments, 8);
             assertEquals(6, files());
         }
@@ -99,7 +99,7 @@ class UsedFilesTest {
 
     @Test
     void aDiskThatIsShortOfSpaceGetsAllFilesButOneBack() throws IOException {
-        try (MappedSegments segments = segments(Durability.PAGE_CACHE)) {
+        try (MappedSegmentDirectory segments = segments(Durability.PAGE_CACHE)) {
             useAndDelete(segments, 6);
             freeBytes = 15L * BYTES;
             segments.reuse(7).delete();
@@ -111,7 +111,7 @@ class UsedFilesTest {
     void filesThatAKilledRunHasKeptAreDeletedAndNeverUsed() throws IOException {
         useAndDelete(segments(Durability.PAGE_CACHE), 6);
 
-        try (MappedSegments segments = segments(Durability.PAGE_CACHE);
+        try (MappedSegmentDirectory segments = segments(Durability.PAGE_CACHE);
                 OpenSegment segment = segments.reuse(7)) {
             assertEquals(new UnsafeBuffer(new byte[BYTES]), segment.memory());
             assertEquals(1, files());

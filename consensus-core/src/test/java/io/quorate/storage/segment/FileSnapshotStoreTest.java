@@ -185,7 +185,8 @@ class FileSnapshotStoreTest {
     void aSnapshotFromBeforeIsSyncedWhenTheDurabilityIsRaised() throws IOException {
         begin(true);
         final SnapshotDirectory found =
-                new SnapshotDirectory(snapshots(), SnapshotBytes.CLUSTER, OperatorAdvice.REJOIN);
+                new SnapshotDirectory(snapshots(), SnapshotBytes.CLUSTER,
+                DamagedStorageAdvice.REJOIN);
         found.scan();
         final HardState before = new HardState();
         before.countOpening(Durability.PAGE_CACHE, HostBootId.UNKNOWN);

@@ -43,7 +43,7 @@ class HardStateFileTest {
     }
 
     private HardStateFile open() throws IOException {
-        return new HardStateFile(file, 2, OperatorAdvice.REJOIN, () -> {});
+        return new HardStateFile(file, 2, DamagedStorageAdvice.REJOIN, () -> {});
     }
 
     private byte[] store(final Durability durability, final long term) throws IOException {

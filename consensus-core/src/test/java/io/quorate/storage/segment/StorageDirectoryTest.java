@@ -20,7 +20,8 @@ class StorageDirectoryTest {
     private Path temp;
 
     private StorageDirectory directory() {
-        return new StorageDirectory(temp.resolve("above").resolve("member"), OperatorAdvice.REJOIN);
+        return new StorageDirectory(temp.resolve("above").resolve("member"),
+                DamagedStorageAdvice.REJOIN);
     }
 
     /** Sets the parent's mode; skips the test for users that may read any directory. */

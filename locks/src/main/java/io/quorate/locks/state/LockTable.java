@@ -40,11 +40,11 @@ final class LockTable {
 
     private final Map<String, Set<Claim>> queues = new LinkedHashMap<>();
     private final Map<Long, Map<Long, Claim>> bySession = new HashMap<>();
-    private final Versions versions;
+    private final VersionSequence versions;
     private final Consumer<Object> waker;
     private long usedBytes;
 
-    LockTable(final Versions versions, final Consumer<Object> waker) {
+    LockTable(final VersionSequence versions, final Consumer<Object> waker) {
         this.versions = versions;
         this.waker = waker;
     }

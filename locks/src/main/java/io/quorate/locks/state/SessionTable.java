@@ -20,11 +20,11 @@ final class SessionTable {
         final String owner;
         final String client;                     // the name of the key that opened it
         final long timeoutMs;
-        final OwnerAddress address;
+        final SessionOwnerAddress address;
         long lastClaim;                          // the highest number of a claim so far
 
         Entry(final long id, final String owner, final String client, final long timeoutMs,
-                final OwnerAddress address) {
+                final SessionOwnerAddress address) {
             this.id = id;
             this.owner = owner;
             this.client = client;
@@ -34,11 +34,11 @@ final class SessionTable {
     }
 
     private final Map<Long, Entry> byId = new LinkedHashMap<>();
-    private final Deadlines deadlines;
-    private final OwnerMonitor monitor;
+    private final CoordinatorTimers deadlines;
+    private final SessionOwnerMonitor monitor;
     private final Consumer<Entry> onEnded;
 
-    SessionTable(final Deadlines deadlines, final OwnerMonitor monitor,
+    SessionTable(final CoordinatorTimers deadlines, final SessionOwnerMonitor monitor,
             final Consumer<Entry> onEnded) {
         this.deadlines = deadlines;
         this.monitor = monitor;
@@ -102,7 +102,7 @@ final class SessionTable {
     void read(final DataInput in) throws IOException {
         for (int left = in.readInt(); left > 0; left--) {
             final Entry session = new Entry(in.readLong(), in.readUTF(), in.readUTF(),
-                    in.readLong(), new OwnerAddress(in.readInt(), in.readUTF()));
+                    in.readLong(), new SessionOwnerAddress(in.readInt(), in.readUTF()));
             session.lastClaim = in.readLong();
             add(session);
         }

@@ -60,7 +60,7 @@ final class MemberMetrics {
         final Map<String, String> labels = metrics.tags();
         metrics.list().forEach(metric -> page.add(metric, labels));
         page.gauge("quorate_cycle_age_seconds", "The time since its last duty cycle began.", labels,
-                Probes.cycleAgeNs(group) / NS_PER_SECOND);
+                HealthProbes.cycleAgeNs(group) / NS_PER_SECOND);
         page.gauge("quorate_snapshot_age_seconds", "The age of its newest snapshot; NaN without.",
                 labels, snapshotMs == null ? Double.NaN
                         : (System.currentTimeMillis() - snapshotMs) / MS_PER_SECOND);

@@ -32,7 +32,7 @@ public final class MonitoringServer implements AutoCloseable {
     private volatile Member member;                      // null until it has started
 
     /** What is asked about a member that has started. */
-    private record Member(Probes probes, MemberMetrics metrics) {
+    private record Member(HealthProbes probes, MemberMetrics metrics) {
     }
 
     /**
@@ -62,7 +62,8 @@ public final class MonitoringServer implements AutoCloseable {
      * each shard.
      */
     public void watch(final NodeConfig config, final List<RaftNode> groups) {
-        final Probes probes = new Probes(groups, config.timing().electionTimeoutNsMax());
+        final HealthProbes probes = new HealthProbes(groups, config.timing()
+                .electionTimeoutNsMax());
         daemon(probes::awaitCatchUp).start();
         member = new Member(probes, new MemberMetrics(config, groups, threads));
     }

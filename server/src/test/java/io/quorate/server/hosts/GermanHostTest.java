@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.SystemErrors;
+import io.quorate.OsErrorClassifier;
 import io.quorate.port.Durability;
 import io.quorate.storage.Disk;
 import java.io.IOException;
@@ -71,7 +71,7 @@ class GermanHostTest {
 
         public static void main(final String[] args) throws IOException {
             try (FileChannel file = FileChannel.open(Path.of("segment"), CREATE_NEW, WRITE)) {
-                assertTrue(SystemErrors.isDiskFull(assertThrows(IOException.class,
+                assertTrue(OsErrorClassifier.isDiskFull(assertThrows(IOException.class,
                         () -> Disk.fill(file, 4 << 20, Durability.PAGE_CACHE))));
             }
         }

@@ -1,6 +1,6 @@
 package io.quorate.storage.chronicle;
 
-import io.quorate.FileErrors;
+import io.quorate.FileErrorMessages;
 import io.quorate.port.Durability;
 import io.quorate.storage.DiskReserve;
 import io.quorate.storage.segment.Batch;
@@ -142,7 +142,7 @@ final class QueueSegment implements OpenSegment {
         try {
             reserve.requireRoom(room);
         } catch (final IOException e) {
-            throw new UncheckedIOException(FileErrors.naming(file(), e));
+            throw new UncheckedIOException(FileErrorMessages.naming(file(), e));
         }
         return room;
     }

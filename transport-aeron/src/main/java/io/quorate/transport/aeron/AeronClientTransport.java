@@ -28,7 +28,7 @@ final class AeronClientTransport implements ClientTransport {
         if (isClosed) {
             return 0;
         }
-        final boolean wasInterrupted = Interrupts.suspend();
+        final boolean wasInterrupted = InterruptDeferral.suspend();
         try {
             final ClientConnections before = reopener.current();
             final ClientConnections open = reopener.renewed();
@@ -37,7 +37,7 @@ final class AeronClientTransport implements ClientTransport {
             }
             return open == null ? 0 : open.poll(handler, limit);
         } finally {
-            Interrupts.restore(wasInterrupted);
+            InterruptDeferral.restore(wasInterrupted);
         }
     }
 
@@ -45,11 +45,11 @@ final class AeronClientTransport implements ClientTransport {
     public boolean send(final int member, final Message message, final DirectBuffer body,
             final int offset, final int length) {
         final ClientConnections open = reopener.current();
-        final boolean wasInterrupted = Interrupts.suspend();
+        final boolean wasInterrupted = InterruptDeferral.suspend();
         try {
             return open == null || open.send(member, message, body, offset, length);
         } finally {
-            Interrupts.restore(wasInterrupted);
+            InterruptDeferral.restore(wasInterrupted);
         }
     }
 

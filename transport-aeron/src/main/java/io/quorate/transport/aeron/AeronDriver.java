@@ -265,11 +265,11 @@ public final class AeronDriver implements AutoCloseable {
         if (invoker == null || !runLock.compareAndSet(false, true)) {
             return 0;
         }
-        final boolean wasInterrupted = Interrupts.suspend();
+        final boolean wasInterrupted = InterruptDeferral.suspend();
         try {
             return runAlone(onlySends);
         } finally {
-            Interrupts.restore(wasInterrupted);
+            InterruptDeferral.restore(wasInterrupted);
             runLock.setRelease(false);
         }
     }

@@ -3,7 +3,7 @@ package io.quorate.transport.aeron;
 import io.aeron.ErrorCode;
 import io.aeron.exceptions.RegistrationException;
 import io.aeron.exceptions.StorageSpaceException;
-import io.quorate.SystemErrors;
+import io.quorate.OsErrorClassifier;
 import io.quorate.port.TransportException;
 import java.util.HashMap;
 import java.util.Map;
@@ -104,7 +104,7 @@ final class AeronErrors implements ErrorHandler {
         final String first = cause.getMessage() == null ? cause.toString() : cause.getMessage();
         final String whole = cause == error || text.contains(first)
                 ? text : text + ", caused by " + first;
-        if (SystemErrors.isOutOfFiles(cause)) {
+        if (OsErrorClassifier.isOutOfFiles(cause)) {
             return whole + "; let this process open more files (ulimit -n): each client takes some";
         }
         return error instanceof StorageSpaceException || isShortOfRoom(error)

@@ -45,7 +45,7 @@ public final class AeronTransport implements Transport {
         if (isClosed) {
             return 0;
         }
-        final boolean wasInterrupted = Interrupts.suspend();
+        final boolean wasInterrupted = InterruptDeferral.suspend();
         try {
             final MemberConnections open = reopener.renewed();
             if (open != connections) {
@@ -54,7 +54,7 @@ public final class AeronTransport implements Transport {
             }
             return open == null ? 0 : open.poll(handler, limit);
         } finally {
-            Interrupts.restore(wasInterrupted);
+            InterruptDeferral.restore(wasInterrupted);
         }
     }
 
@@ -121,23 +121,23 @@ public final class AeronTransport implements Transport {
 
     @Override
     public int pollClients(final ClientHandler handler, final int limit) {
-        final boolean wasInterrupted = Interrupts.suspend();
+        final boolean wasInterrupted = InterruptDeferral.suspend();
         try {
             return connections == null || isClosed ? 0 : connections.pollClients(handler, limit);
         } finally {
-            Interrupts.restore(wasInterrupted);
+            InterruptDeferral.restore(wasInterrupted);
         }
     }
 
     @Override
     public boolean reply(final long client, final Message message, final DirectBuffer body,
             final int offset, final int length) {
-        final boolean wasInterrupted = Interrupts.suspend();
+        final boolean wasInterrupted = InterruptDeferral.suspend();
         try {
             return connections == null ? lost()
                     : connections.reply(client, message, body, offset, length);
         } finally {
-            Interrupts.restore(wasInterrupted);
+            InterruptDeferral.restore(wasInterrupted);
         }
     }
 

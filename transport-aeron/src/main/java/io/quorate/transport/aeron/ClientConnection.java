@@ -10,7 +10,7 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.FragmentHandler;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.sealing.Envelope;
+import io.quorate.sealing.SealedFrameHeader;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.Message;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +24,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * A client's connection to one member: a publication for requests and a subscription for replies.
  * It connects when the client first sends, and again after the member was lost. The first message,
  * {@link ClientRequest#CONNECT}, carries the address for replies and is repeated until the member
- * has connected back. With keys, the handshake of {@link ClientSealing} does that.
+ * has connected back. With keys, the handshake of {@link ClientConnectionEncryption} does that.
  *
  * <p>While it does not connect it tries new sockets, and looks whether this host has another
  * address by now.
@@ -45,7 +45,7 @@ final class ClientConnection {
     private final SendSockets sockets;
     private final ReplyPorts ports;
     private final FragmentHandler reader;
-    private final ClientSealing sealing;   // null without keys
+    private final ClientConnectionEncryption sealing;   // null without keys
     private final ClientRequest connect = ClientRequest.allocated();
     private final UnsafeBuffer endpoint = new UnsafeBuffer(0, 0);
     private ReplyPorts.Replies port;
@@ -86,7 +86,8 @@ final class ClientConnection {
      * @param sealing null without keys
      */
     ClientConnection(final DriverConnection driver, final Target target, final ReplyPorts ports,
-            final long clusterId, final FragmentHandler onFrame, final ClientSealing sealing) {
+            final long clusterId, final FragmentHandler onFrame,
+            final ClientConnectionEncryption sealing) {
         aeron = driver.aeron();
         errors = driver.errors();
         sockets = driver.driver().sendSockets();
@@ -178,7 +179,8 @@ final class ClientConnection {
             final int length, final long nowNs) {
         final DirectBuffer head = message.buffer();
         final int headLength = message.fixedLength();
-        final int frameLength = headLength + length + (sealing == null ? 0 : Envelope.OVERHEAD);
+        final int frameLength = headLength + length
+                + (sealing == null ? 0 : SealedFrameHeader.OVERHEAD);
         if (frameLength > termLength / MESSAGES_PER_TERM) {
             lengthen(frameLength, nowNs);
         }

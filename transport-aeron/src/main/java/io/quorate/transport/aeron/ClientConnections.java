@@ -4,8 +4,8 @@ import io.aeron.logbuffer.Header;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.quorate.port.Transport.FrameHandler;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.sealing.Envelope;
-import io.quorate.sealing.Sealing;
+import io.quorate.sealing.SealedFrameHeader;
+import io.quorate.sealing.SealingContext;
 import io.quorate.wire.Message;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -27,9 +27,9 @@ final class ClientConnections implements AeronResources {
 
     private final DriverConnection connection;
     private final AeronDriver driver;
-    private final DriverInvocations invocations;
+    private final DriverInvocationPolicy invocations;
     private final int frameCapacity;
-    private final Sealing sealing;               // null without keys
+    private final SealingContext sealing;               // null without keys
     private final Int2ObjectHashMap<ClientConnection> linkByMember = new Int2ObjectHashMap<>();
     private ClientConnection[] links = {};
     private BiFunction<Peer, String, ClientConnection> newLink;
@@ -49,13 +49,15 @@ final class ClientConnections implements AeronResources {
      * @param mtu     the length of a datagram in bytes
      * @param sealing null without keys
      */
-    ClientConnections(final DriverConnection connection, final int mtu, final Sealing sealing) {
+    ClientConnections(final DriverConnection connection, final int mtu,
+            final SealingContext sealing) {
         this.connection = connection;
         this.sealing = sealing;
         frameCapacity =
-                mtu - DataHeaderFlyweight.HEADER_LENGTH - (sealing == null ? 0 : Envelope.OVERHEAD);
+                mtu - DataHeaderFlyweight.HEADER_LENGTH - (sealing == null ? 0
+                : SealedFrameHeader.OVERHEAD);
         driver = connection.driver();
-        invocations = new DriverInvocations(driver, connection.aeron(), 0);
+        invocations = new DriverInvocationPolicy(driver, connection.aeron(), 0);
     }
 
     /** Connects the members: at once by IP address, or as soon as a host name is looked up. */

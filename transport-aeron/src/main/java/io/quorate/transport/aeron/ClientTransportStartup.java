@@ -4,7 +4,7 @@ import io.aeron.logbuffer.FragmentHandler;
 import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
-import io.quorate.sealing.Sealing;
+import io.quorate.sealing.SealingContext;
 
 /**
  * Opens a client's connections. A member that cannot be resolved or reached is tried again while
@@ -16,7 +16,7 @@ final class ClientTransportStartup {
     private final MemberAddresses endpoints;
     private final DriverLease lease;
     private DriverConnection connection;
-    private Sealing sealing;                     // null without keys
+    private SealingContext sealing;                     // null without keys
 
     ClientTransportStartup(final Settings settings, final AeronOptions options,
             final MemberAddresses endpoints, final DriverLease lease) {
@@ -43,7 +43,7 @@ final class ClientTransportStartup {
                     settings.members().size(),
                     2 * SharedMemorySpace.ofStream(StreamIds.CLIENT_TERM), 0);
             if (settings.keyring().isOn()) {
-                sealing = new Sealing(settings.keyring(), new TransportCounters(),
+                sealing = new SealingContext(settings.keyring(), new TransportCounters(),
                         lease.driver().selector()::wake,
                         text -> AeronErrors.warn(name(settings) + ": " + text));
             }
@@ -65,7 +65,8 @@ final class ClientTransportStartup {
             final ReplyPorts ports, final FragmentHandler onFrame) {
         endpoints.put(member, memberEndpoint);
         return new ClientConnection(connection, target(member, memberEndpoint), ports,
-                settings.clusterId(), onFrame, sealing == null ? null : new ClientSealing(sealing,
+                settings.clusterId(), onFrame, sealing == null ? null
+                : new ClientConnectionEncryption(sealing,
                         lease.driver(), settings.clusterId(), member.id(), onFrame));
     }
 

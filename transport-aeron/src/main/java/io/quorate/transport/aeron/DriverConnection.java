@@ -18,8 +18,8 @@ final class DriverConnection implements AutoCloseable {
     private final AeronErrors errors;
     private final AtomicReference<Throwable> end = new AtomicReference<>();
     private final Aeron aeron;
-    private final StaleAeronClients staleClients;              // null unless the driver is external
-    private final ApplicationClients applicationClients;  // null unless it is invoked
+    private final StaleAeronClientRemover staleClients;        // null unless the driver is external
+    private final ForeignAeronClientDetector applicationClients;  // null unless it is invoked
     private DriverFileWatch fileWatch;                    // null unless it is external
     private boolean isClosed;
 
@@ -43,11 +43,12 @@ final class DriverConnection implements AutoCloseable {
         }
         driver.selector().count(1);
         staleClients = driver.isExternal()
-                ? new StaleAeronClients(aeron, name, aeron.context().epochClock(),
+                ? new StaleAeronClientRemover(aeron, name, aeron.context().epochClock(),
                         System.nanoTime())
                 : null;
         applicationClients =
-                driver.isInvoked() ? new ApplicationClients(aeron, driver.selector()) : null;
+                driver.isInvoked() ? new ForeignAeronClientDetector(aeron, driver.selector())
+                : null;
     }
 
     private Aeron.Context context(final String name) {

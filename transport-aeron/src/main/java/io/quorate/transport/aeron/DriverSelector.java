@@ -29,12 +29,12 @@ import org.agrona.concurrent.status.AtomicCounter;
  * The driver creates its endpoints through this class, which registers each socket.
  *
  * <p>The driver tries to read all of its sockets in each run, which costs a system call each. Those
- * that have no datagram, as their {@link DatagramForecast} knows, are left out. A run that only
+ * that have no datagram, as their {@link SocketReadPredictor} knows, are left out. A run that only
  * sends reads none.
  */
 final class DriverSelector implements AutoCloseable {
-    private final Map<DatagramChannel, DatagramForecast> open = new ConcurrentHashMap<>();
-    private final Map<SocketAddress, DatagramForecast> receivers = new ConcurrentHashMap<>();
+    private final Map<DatagramChannel, SocketReadPredictor> open = new ConcurrentHashMap<>();
+    private final Map<SocketAddress, SocketReadPredictor> receivers = new ConcurrentHashMap<>();
     private final Consumer<SelectionKey> onReadable = this::noteReadable;
     private final AtomicInteger clients = new AtomicInteger();
     private final IncomingStreams streams;
@@ -126,7 +126,7 @@ final class DriverSelector implements AutoCloseable {
     }
 
     private void noteReadable(final SelectionKey key) {
-        ((DatagramForecast) key.attachment()).onReadable(waits);
+        ((SocketReadPredictor) key.attachment()).onReadable(waits);
     }
 
     private void open() throws IOException {
@@ -148,7 +148,7 @@ final class DriverSelector implements AutoCloseable {
     }
 
     /** Whether a read of that socket can be left out. */
-    private boolean isEmpty(final DatagramForecast socket, final long nowNs) {
+    private boolean isEmpty(final SocketReadPredictor socket, final long nowNs) {
         if (isSending) {
             return true;
         }
@@ -156,11 +156,11 @@ final class DriverSelector implements AutoCloseable {
             return false;
         }
         final boolean isWaitedFor = waits > 0 && hasOneClient();
-        return isWaitedFor && nowNs - waitedNs < DatagramForecast.AFTER_WAIT_NS
+        return isWaitedFor && nowNs - waitedNs < SocketReadPredictor.AFTER_WAIT_NS
                 || socket.isEmpty(nowNs, isWaitedFor);
     }
 
-    private static InetSocketAddress received(final DatagramForecast socket, final long nowNs,
+    private static InetSocketAddress received(final SocketReadPredictor socket, final long nowNs,
             final InetSocketAddress from) {
         if (from == null) {
             socket.onEmpty(nowNs);
@@ -170,14 +170,14 @@ final class DriverSelector implements AutoCloseable {
         return from;
     }
 
-    private void opened(final DatagramChannel channel, final DatagramForecast socket) {
+    private void opened(final DatagramChannel channel, final SocketReadPredictor socket) {
         open.put(channel, socket);
         if (selector != null) {
             register(channel, socket);
         }
     }
 
-    private void register(final DatagramChannel channel, final DatagramForecast socket) {
+    private void register(final DatagramChannel channel, final SocketReadPredictor socket) {
         try {
             channel.register(selector, SelectionKey.OP_READ, socket);
         } catch (final ClosedChannelException closedMeanwhile) {
@@ -221,7 +221,7 @@ final class DriverSelector implements AutoCloseable {
 
     /** Receives data. */
     private final class Receiving extends ReceiveChannelEndpoint {
-        private final DatagramForecast socket = new DatagramForecast(true);
+        private final SocketReadPredictor socket = new SocketReadPredictor(true);
         private final NanoClock clock;
         private SocketAddress address;
 
@@ -266,7 +266,7 @@ final class DriverSelector implements AutoCloseable {
 
     /** Sends data, and receives status messages. */
     private final class Sending extends SendChannelEndpoint {
-        private final DatagramForecast socket = new DatagramForecast(false);
+        private final SocketReadPredictor socket = new SocketReadPredictor(false);
         private final NanoClock clock;
 
         Sending(final UdpChannel channel, final AtomicCounter status,
@@ -283,7 +283,7 @@ final class DriverSelector implements AutoCloseable {
 
         @Override
         public int send(final ByteBuffer buffer) {
-            final DatagramForecast receiver =
+            final SocketReadPredictor receiver =
                     connectAddress == null ? null : receivers.get(connectAddress);
             if (receiver != null) {
                 receiver.onSent(clock.nanoTime());

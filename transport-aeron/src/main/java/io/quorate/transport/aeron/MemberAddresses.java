@@ -2,7 +2,7 @@ package io.quorate.transport.aeron;
 
 import io.aeron.ChannelUriStringBuilder;
 import io.aeron.CommonContext;
-import io.quorate.LoopbackNames;
+import io.quorate.OwnHostAddressResolver;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
@@ -162,7 +162,8 @@ final class MemberAddresses {
     }
 
     private String endpoint(final Peer member, final InetAddress found) {
-        return format(LoopbackNames.forMembers(LoopbackNames.hostOf(member.address()), found,
+        return format(OwnHostAddressResolver.forMembers(
+                OwnHostAddressResolver.hostOf(member.address()), found,
                 neighbours, names::find), portOf(member));
     }
 
@@ -214,7 +215,7 @@ final class MemberAddresses {
     private InetAddress resolve(final Peer member) {
         requireValid(member);
         try {
-            final InetAddress found = names.find(LoopbackNames.hostOf(member.address()));
+            final InetAddress found = names.find(OwnHostAddressResolver.hostOf(member.address()));
             if (found instanceof Inet6Address && found.isLinkLocalAddress()) {
                 throw linkLocal(member);
             }

@@ -6,8 +6,8 @@ import io.quorate.port.ClientHandler;
 import io.quorate.port.Transport.FrameHandler;
 import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.sealing.Envelope;
-import io.quorate.sealing.Sealing;
+import io.quorate.sealing.SealedFrameHeader;
+import io.quorate.sealing.SealingContext;
 import io.quorate.security.ClearText;
 import io.quorate.security.TrustedKey;
 import io.quorate.wire.Message;
@@ -33,10 +33,10 @@ final class MemberConnections implements AeronResources {
 
     private final DriverConnection connection;
     private final AeronDriver driver;
-    private final DriverInvocations invocations;
+    private final DriverInvocationPolicy invocations;
     private final TransportCounters counters;
     private final int frameCapacity;
-    private final Sealing sealing;                       // null without keys
+    private final SealingContext sealing;                       // null without keys
     private PeerConnection[] links = {};
     private final Int2ObjectHashMap<PeerConnection> linkByPeer = new Int2ObjectHashMap<>();
 
@@ -61,14 +61,15 @@ final class MemberConnections implements AeronResources {
      * @param sealing null without keys
      */
     MemberConnections(final DriverConnection connection, final TransportCounters counters,
-            final int mtu, final int self, final Sealing sealing) {
+            final int mtu, final int self, final SealingContext sealing) {
         this.connection = connection;
         driver = connection.driver();
-        invocations = new DriverInvocations(driver, connection.aeron(), self);
+        invocations = new DriverInvocationPolicy(driver, connection.aeron(), self);
         this.counters = counters;
         this.sealing = sealing;
         frameCapacity =
-                mtu - DataHeaderFlyweight.HEADER_LENGTH - (sealing == null ? 0 : Envelope.OVERHEAD);
+                mtu - DataHeaderFlyweight.HEADER_LENGTH - (sealing == null ? 0
+                : SealedFrameHeader.OVERHEAD);
     }
 
     /** Sets which peers are connected at first, and how new and moved ones are connected. */

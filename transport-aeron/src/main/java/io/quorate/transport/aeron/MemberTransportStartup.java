@@ -9,7 +9,7 @@ import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
-import io.quorate.sealing.Sealing;
+import io.quorate.sealing.SealingContext;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -44,7 +44,7 @@ final class MemberTransportStartup {
     private final int incarnation = StreamIds.newIncarnation();
     private final Map<Integer, Integer> publicationsByStream = new HashMap<>();
     private DriverConnection connection;
-    private Sealing sealing;                             // null without keys
+    private SealingContext sealing;                             // null without keys
 
     /**
      * Prepares it; {@link #open} does the work.
@@ -95,9 +95,10 @@ final class MemberTransportStartup {
 
     private MemberConnections connect() {
         if (settings.keyring().isOn()) {
-            sealing = new Sealing(settings.keyring(), counters, lease.driver().selector()::wake,
+            sealing = new SealingContext(settings.keyring(), counters, lease.driver()
+                    .selector()::wake,
                     text -> AeronErrors.warn(name + ": " + text));
-            Sealing.rehearse();
+            SealingContext.rehearse();
         }
         final MemberConnections opened = new MemberConnections(connection, counters, options.mtu(),
                 settings.self(), sealing);
@@ -170,7 +171,7 @@ final class MemberTransportStartup {
         final String channel = endpoints.channel(settings.self()).build();
         final FragmentHandler frames = opened::onFrame;
         if (sealing != null) {
-            link.sealBy(new PeerSealing(sealing, connection, endpoints, settings, link.peer(),
+            link.sealBy(new PeerHandshakes(sealing, connection, endpoints, settings, link.peer(),
                     opened::hurry));
         }
         final PeerSubscription control = subscription(link, StreamIds.CONTROL, channel, frames);

@@ -15,7 +15,7 @@ final class PeerConnection {
     private PeerPublication bulkPublication;
     private PeerSubscription control;
     private PeerSubscription bulk;
-    private PeerSealing sealing;                 // null without keys
+    private PeerHandshakes sealing;                 // null without keys
     private int answeredIncarnation = StreamIds.NO_INCARNATION;
     private boolean isPeerNew;
 
@@ -58,12 +58,12 @@ final class PeerConnection {
     }
 
     /** Sets the handshakes, before subscriptions and publications are made. */
-    void sealBy(final PeerSealing handshakes) {
+    void sealBy(final PeerHandshakes handshakes) {
         sealing = handshakes;
     }
 
     /** The handshakes; null without keys. */
-    PeerSealing sealing() {
+    PeerHandshakes sealing() {
         return sealing;
     }
 

@@ -6,7 +6,7 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Publication;
 import io.aeron.exceptions.AeronException;
 import io.quorate.port.TransportCounters;
-import io.quorate.sealing.Envelope;
+import io.quorate.sealing.SealedFrameHeader;
 import io.quorate.wire.Message;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
@@ -43,7 +43,7 @@ final class PeerPublication {
     private final TransportCounters counters;
     private final ErrorHandler errors;
     private final SendSockets sockets;
-    private final PeerSealing.Lane sealing;     // null without keys
+    private final PeerHandshakes.Lane sealing;     // null without keys
     private ExclusivePublication publication;
     private long registrationId = NO_REQUEST;
     private long requestedNs;
@@ -64,7 +64,7 @@ final class PeerPublication {
      */
     PeerPublication(final DriverConnection driver, final ChannelUriStringBuilder channel,
             final int streamId, final IntSupplier sessions, final TransportCounters counters,
-            final PeerSealing.Lane sealing) {
+            final PeerHandshakes.Lane sealing) {
         aeron = driver.aeron();
         errors = driver.errors();
         sockets = driver.driver().sendSockets();
@@ -260,7 +260,8 @@ final class PeerPublication {
         }
         final DirectBuffer header = message.buffer();
         final int headerLength = message.fixedLength();
-        final int frameLength = headerLength + length + (sealing == null ? 0 : Envelope.OVERHEAD);
+        final int frameLength = headerLength + length
+                + (sealing == null ? 0 : SealedFrameHeader.OVERHEAD);
         if (frameLength > open.maxMessageLength()) {
             return lengthenTerms(frameLength);
         }

@@ -4,9 +4,9 @@ import io.aeron.Image;
 import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.Header;
-import io.quorate.sealing.FrameSink;
+import io.quorate.sealing.HandshakeFrameSender;
 import io.quorate.sealing.HandshakeParties;
-import io.quorate.sealing.Sealing;
+import io.quorate.sealing.SealingContext;
 import io.quorate.security.ClearText;
 import io.quorate.security.SecurityMode;
 import io.quorate.security.TrustedKey;
@@ -34,7 +34,7 @@ final class SealedClients extends ClientEndpoint {
     private static final int OPENED_PER_CYCLE = 2;       // an invoked driver makes their files
     private static final AtomicLong NUMBERS = new AtomicLong();
 
-    private final Sealing sealing;
+    private final SealingContext sealing;
     private final AeronDriver driver;
     private final int self;
     private final Runnable hurry;
@@ -45,7 +45,7 @@ final class SealedClients extends ClientEndpoint {
     private int onProbation;
     private int mayOpen;                                 // in this cycle
 
-    private final class Client extends SealedImage implements FrameSink {
+    private final class Client extends SealedImage implements HandshakeFrameSender {
         private long id;                                 // 0 unless it is served
         private ToClient back;                           // null while it has no publication
         private ReturnAddress address;
@@ -178,7 +178,7 @@ final class SealedClients extends ClientEndpoint {
 
     /** {@code hurry} makes the transport call {@link #tend} in its next poll. */
     SealedClients(final MemberAddresses endpoints, final ReplyPublications replies,
-            final long clusterId, final Sealing sealing, final AeronDriver driver,
+            final long clusterId, final SealingContext sealing, final AeronDriver driver,
             final Runnable hurry) {
         super(endpoints, replies, clusterId);
         this.sealing = sealing;

@@ -3,37 +3,38 @@ package io.quorate.transport.aeron;
 import io.aeron.Image;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
-import io.quorate.sealing.Envelope;
 import io.quorate.sealing.HandshakeParties;
-import io.quorate.sealing.Responder;
-import io.quorate.sealing.Sealing;
+import io.quorate.sealing.SealedFrameHeader;
+import io.quorate.sealing.SealedStreamResponder;
+import io.quorate.sealing.SealingContext;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
  * One Aeron image at a member that has keys. Anybody can open an image, so nothing of it counts
- * until its {@link Responder} has opened a frame, or clear text is accepted. Until then it gets no
- * memory for the fragments of long frames.
+ * until its {@link SealedStreamResponder} has opened a frame, or clear text is accepted. Until then
+ * it gets no memory for the fragments of long frames.
  */
 abstract class SealedImage {
     private static final int NOT_BEGUN = -1;
 
     final Image image;
-    final Responder responder;
-    private final Sealing sealing;
+    final SealedStreamResponder responder;
+    private final SealingContext sealing;
     private final int sender;
     private final boolean acceptsClear;
     private ExpandableArrayBuffer fragments;     // null before the first long frame
     private int assembled = NOT_BEGUN;
     private boolean wasSealed;
 
-    SealedImage(final Sealing sealing, final Image image, final HandshakeParties route,
+    SealedImage(final SealingContext sealing, final Image image, final HandshakeParties route,
             final boolean acceptsClear) {
         this.sealing = sealing;
         this.image = image;
         this.acceptsClear = acceptsClear;
         sender = route.from();
-        responder = new Responder(sealing, route, image.sourceIdentity(), System.nanoTime());
+        responder = new SealedStreamResponder(sealing, route, image.sourceIdentity(),
+                System.nanoTime());
     }
 
     /** Called when a handshake is confirmed: the sender is present, and has a listed key. */
@@ -79,7 +80,7 @@ abstract class SealedImage {
         if (at == NOT_BEGUN) {
             return 0;                            // the rest of a frame that was rejected
         }
-        if (at + length > Envelope.FRAME_MAX || !isSealed() && !isClear()) {
+        if (at + length > SealedFrameHeader.FRAME_MAX || !isSealed() && !isClear()) {
             sealing.reject();
             return 0;
         }
@@ -104,7 +105,7 @@ abstract class SealedImage {
             if (opened > 0 && sealing.isFrom(sender, sealing.opened(), 0, opened)) {
                 onMessage(sealing.opened(), 0, opened);
             }
-        } else if (!Envelope.isClear(frame, offset, length)) {
+        } else if (!SealedFrameHeader.isClear(frame, offset, length)) {
             onOther(frame, offset, length);
         } else if (!isClear()) {
             responder.refuse("it sends clear text, and security is required", System.nanoTime());

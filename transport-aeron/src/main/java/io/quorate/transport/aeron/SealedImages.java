@@ -3,8 +3,8 @@ package io.quorate.transport.aeron;
 import io.aeron.Image;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
-import io.quorate.sealing.Envelope;
-import io.quorate.sealing.Sealing;
+import io.quorate.sealing.SealedFrameHeader;
+import io.quorate.sealing.SealingContext;
 import io.quorate.security.TrustedKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +17,8 @@ import org.agrona.collections.Int2ObjectHashMap;
  * and none is sealed, the others.
  */
 final class SealedImages implements FragmentHandler {
-    private final PeerSealing peer;
-    private final Sealing sealing;
+    private final PeerHandshakes peer;
+    private final SealingContext sealing;
     private final int lane;
     private final FragmentHandler frames;
     private final Int2ObjectHashMap<Incoming> bySession = new Int2ObjectHashMap<>();
@@ -55,7 +55,7 @@ final class SealedImages implements FragmentHandler {
 
         @Override
         void onOther(final DirectBuffer frame, final int offset, final int length) {
-            if (Envelope.isResponse(frame, offset, length)) {
+            if (SealedFrameHeader.isResponse(frame, offset, length)) {
                 peer.onResponse(frame, offset, length, header);
             } else {
                 responder.onOther(frame, offset, length, System.nanoTime());
@@ -67,7 +67,7 @@ final class SealedImages implements FragmentHandler {
     }
 
     /** Passes the peer's messages to {@code frames}. */
-    SealedImages(final PeerSealing peer, final Sealing sealing, final int lane,
+    SealedImages(final PeerHandshakes peer, final SealingContext sealing, final int lane,
             final FragmentHandler frames) {
         this.peer = peer;
         this.sealing = sealing;

@@ -2,10 +2,10 @@ package io.quorate.transport.aeron;
 
 import io.aeron.ExclusivePublication;
 import io.aeron.Publication;
-import io.quorate.sealing.FrameSink;
+import io.quorate.sealing.HandshakeFrameSender;
 import io.quorate.sealing.HandshakeParties;
-import io.quorate.sealing.Initiator;
-import io.quorate.sealing.Sealing;
+import io.quorate.sealing.SealedStreamInitiator;
+import io.quorate.sealing.SealingContext;
 import io.quorate.security.SecurityMode;
 import io.quorate.wire.Message;
 import org.agrona.DirectBuffer;
@@ -15,10 +15,10 @@ import org.agrona.DirectBuffer;
  * there are keys. Under {@code security = accepted} it goes on in clear text once it is known that
  * the two ends have no keys in common, and is sealed as soon as they have. It never goes back.
  */
-final class SealedPublication implements FrameSink {
+final class SealedPublication implements HandshakeFrameSender {
     final ExclusivePublication publication;
-    final Initiator initiator;
-    private final Sealing sealing;
+    final SealedStreamInitiator initiator;
+    private final SealingContext sealing;
     private final AeronDriver driver;
     private final HandshakeParties route;
     private final boolean acceptsClear;
@@ -26,7 +26,7 @@ final class SealedPublication implements FrameSink {
     private boolean wasSealed;
 
     /** The route's session is that of the publication. */
-    SealedPublication(final Sealing sealing, final AeronDriver driver,
+    SealedPublication(final SealingContext sealing, final AeronDriver driver,
             final ExclusivePublication publication, final HandshakeParties route,
             final ReturnAddress address, final long nowNs) {
         this.sealing = sealing;
@@ -34,7 +34,7 @@ final class SealedPublication implements FrameSink {
         this.publication = publication;
         this.route = route;
         acceptsClear = sealing.keyring().members() == SecurityMode.ACCEPTED;
-        initiator = new Initiator(sealing, route, address.encode(), nowNs);
+        initiator = new SealedStreamInitiator(sealing, route, address.encode(), nowNs);
     }
 
     /**

@@ -39,7 +39,7 @@
  * <p><b>Connections are reopened together.</b> If the media driver or Aeron client fails, or the
  * driver's files are removed or replaced, the transport closes everything and starts as a new
  * process does. Clients of dead processes are removed from a shared driver first
- * ({@code StaleAeronClients}), since their unread data would block the stream.
+ * ({@code StaleAeronClientRemover}), since their unread data would block the stream.
  *
  * <p><b>A shared invoked driver runs once per need.</b> Where members of one loop share a driver, a
  * poll runs it only if it received nothing while something is expected. One run takes one datagram
@@ -48,7 +48,7 @@
  * <p><b>A driver reads no socket that is known to be empty.</b> Each such read costs a system call,
  * and delays the next datagram. A driver knows what it has sent to its own sockets, as members and
  * clients of one process do. A socket that was found empty is left out for 200 us, unless another
- * driver sends data to it ({@code DatagramForecast}).
+ * driver sends data to it ({@code SocketReadPredictor}).
  *
  * <p><b>A member with a driver of its own sends within the cycle.</b> {@code Transport.flush} runs
  * the driver once after the messages to members and once after the replies, and such a run reads no

@@ -14,15 +14,16 @@ import org.agrona.DirectBuffer;
  */
 public final class AeronClusterDeployed extends DeployedPeer<AeronProcess> {
     /** The names of its layouts. */
-    public static final List<String> LAYOUTS = AeronLayout.labels(
-            AeronLayout.BATCHES, AeronLayout.ONE_THREAD, AeronLayout.THREADS);
+    public static final List<String> LAYOUTS = AeronThreadingLayout.labels(
+            AeronThreadingLayout.BATCHES, AeronThreadingLayout.ONE_THREAD,
+            AeronThreadingLayout.THREADS);
 
     private final LogPurger purger;
     private final ClusterClient client;
 
     /** Starts the processes and connects the client. */
     public AeronClusterDeployed(final PeerConfig config, final String layoutLabel) {
-        final AeronLayout layout = AeronLayout.of(layoutLabel);
+        final AeronThreadingLayout layout = AeronThreadingLayout.of(layoutLabel);
         final List<Integer> ports = FreePorts.find(AeronMember.ports(NODES));
         for (int node = 0; node < NODES; node++) {
             start(new AeronProcess(config, layout, node, ports));

@@ -15,8 +15,9 @@ import org.agrona.DirectBuffer;
  */
 public final class AeronClusterPeer extends EmbeddedPeer<AeronMember> {
     /** The names of its layouts. */
-    public static final List<String> LAYOUTS = AeronLayout.labels(
-            AeronLayout.THREADS, AeronLayout.ONE_THREAD, AeronLayout.BATCHES);
+    public static final List<String> LAYOUTS = AeronThreadingLayout.labels(
+            AeronThreadingLayout.THREADS, AeronThreadingLayout.ONE_THREAD,
+            AeronThreadingLayout.BATCHES);
 
     private final MediaDriver driver;
     private final SharedAgentThread cycle;                       // null: each agent has a thread
@@ -25,13 +26,14 @@ public final class AeronClusterPeer extends EmbeddedPeer<AeronMember> {
 
     /** Starts the members and connects the client. */
     public AeronClusterPeer(final PeerConfig config, final String layoutLabel) {
-        final AeronLayout layout = AeronLayout.of(layoutLabel);
-        driver = MediaDriver.launch(ClusterMediaDriver.ofMembers(config, layout));
+        final AeronThreadingLayout layout = AeronThreadingLayout.of(layoutLabel);
+        driver = MediaDriver.launch(MediaDriverSettings.ofMembers(config, layout));
         cycle = layout.isOneThread() ? new SharedAgentThread(driver, layout.driverRuns(), "members")
                 : null;
         final List<Integer> ports = FreePorts.find(AeronMember.ports(NODES));
         for (int node = 0; node < NODES; node++) {
-            start(new AeronMember(config, node, driver, ports, MemberState.inMemory(), cycle));
+            start(new AeronMember(config, node, driver, ports, SharedServiceStatus.inMemory(),
+                    cycle));
         }
         awaitLeader("Aeron Cluster");
         client = new ClusterClient(config, layout, ports, driver.aeronDirectoryName());

@@ -46,7 +46,7 @@ final class AeronMember implements PeerNode {
     private final List<Integer> ports;
     private final AtomicCounter errors;
     private final Path directory;
-    private final MemberState state;
+    private final SharedServiceStatus state;
     private final SharedAgentThread cycle;                       // null: each agent has a thread
     private Archive archive;
     private ConsensusModule module;
@@ -60,7 +60,8 @@ final class AeronMember implements PeerNode {
      * @param cycle runs driver, archive and consensus module on one thread; null if each has one
      */
     AeronMember(final PeerConfig config, final int node, final MediaDriver driver,
-            final List<Integer> ports, final MemberState state, final SharedAgentThread cycle) {
+            final List<Integer> ports, final SharedServiceStatus state,
+            final SharedAgentThread cycle) {
         this.state = state;
         this.cycle = cycle;
         this.config = config;

@@ -18,15 +18,15 @@ final class AeronProcess extends ChildProcess implements ProcessNode {
 
     private final Path directory;
     private final String driverDirectory;
-    private final MemberState state;
+    private final SharedServiceStatus state;
 
     /** A member that does not run yet; {@code ports} are those of all members. */
-    AeronProcess(final PeerConfig config, final AeronLayout layout, final int node,
+    AeronProcess(final PeerConfig config, final AeronThreadingLayout layout, final int node,
             final List<Integer> ports) {
         this(config, layout, node, ports, CommonContext.generateRandomDirName());
     }
 
-    private AeronProcess(final PeerConfig config, final AeronLayout layout, final int node,
+    private AeronProcess(final PeerConfig config, final AeronThreadingLayout layout, final int node,
             final List<Integer> ports, final String driverDirectory) {
         super("node " + node, java(FLAGS, MemberMain.class,
                 MemberMain.arguments(config, layout, node, ports, driverDirectory)),

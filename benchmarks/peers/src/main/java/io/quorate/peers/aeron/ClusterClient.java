@@ -34,11 +34,11 @@ final class ClusterClient implements AutoCloseable {
      * @param ports         of the members
      * @param membersDriver the directory of their media driver; null if it is in another process
      */
-    ClusterClient(final PeerConfig config, final AeronLayout layout, final List<Integer> ports,
-            final String membersDriver) {
+    ClusterClient(final PeerConfig config, final AeronThreadingLayout layout,
+            final List<Integer> ports, final String membersDriver) {
         final boolean isInline = layout.isClientInline();
         driver = !isInline && membersDriver != null ? null
-                : MediaDriver.launch(ClusterMediaDriver.context(config).threadingMode(
+                : MediaDriver.launch(MediaDriverSettings.context(config).threadingMode(
                         isInline ? ThreadingMode.INVOKER : ThreadingMode.SHARED));
         driverInvoker = isInline ? driver.sharedAgentInvoker() : null;
         final Aeron.Context aeron = new Aeron.Context().aeronDirectoryName(

@@ -13,11 +13,11 @@ import org.agrona.DirectBuffer;
 /** A service that counts commands, and answers each with its number. */
 final class EchoService implements ClusteredService {
     private final RoleAwareIdle idle;
-    private final MemberState state;
+    private final SharedServiceStatus state;
     private Cluster cluster;
 
     /** A service that counts in {@code state}, those replayed from the log included. */
-    EchoService(final RoleAwareIdle idle, final MemberState state) {
+    EchoService(final RoleAwareIdle idle, final SharedServiceStatus state) {
         this.idle = idle;
         this.state = state;
     }

@@ -15,7 +15,7 @@ final class MemberMain {
     }
 
     /** The arguments to pass to {@link #main}. */
-    static List<String> arguments(final PeerConfig config, final AeronLayout layout,
+    static List<String> arguments(final PeerConfig config, final AeronThreadingLayout layout,
             final int node, final List<Integer> ports, final String driverDirectory) {
         return Stream.of(config.durability().label(), config.payload(), config.window(),
                 config.heartbeatMs(), config.electionTimeoutMs(), config.keepsLog(),
@@ -25,8 +25,8 @@ final class MemberMain {
     }
 
     /** The file in which a member's process publishes the state of its service. */
-    static MemberState state(final PeerConfig config, final int node) {
-        return MemberState.in(config.directory().resolve("node-" + node + ".state"));
+    static SharedServiceStatus state(final PeerConfig config, final int node) {
+        return SharedServiceStatus.in(config.directory().resolve("node-" + node + ".state"));
     }
 
     /** Runs the member until the process is killed. */
@@ -37,9 +37,9 @@ final class MemberMain {
                 Boolean.parseBoolean(words[5]), Path.of(words[6]));
         final int node = Integer.parseInt(words[7]);
         final List<Integer> ports = Stream.of(words[8].split(",")).map(Integer::valueOf).toList();
-        final AeronLayout layout = AeronLayout.of(words[10]);
+        final AeronThreadingLayout layout = AeronThreadingLayout.of(words[10]);
         final MediaDriver driver = MediaDriver.launch(
-                ClusterMediaDriver.ofMembers(config, layout).aeronDirectoryName(words[9]));
+                MediaDriverSettings.ofMembers(config, layout).aeronDirectoryName(words[9]));
         new AeronMember(config, node, driver, ports, state(config, node),
                 layout.isOneThread() ? new SharedAgentThread(driver, layout.driverRuns(), "member")
                         : null)

@@ -1,7 +1,7 @@
 package io.quorate.peers.etcd;
 
 import io.quorate.benchmarks.process.ChildProcess;
-import io.quorate.benchmarks.remote.InstalledProgram;
+import io.quorate.benchmarks.remote.ProgramFinder;
 import io.quorate.peers.PeerConfig;
 import io.quorate.port.Durability;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ final class EtcdProcess extends ChildProcess {
 
     /** Where the program is, if it is on the PATH. */
     static Optional<Path> program() {
-        return InstalledProgram.find(PROGRAM);
+        return ProgramFinder.find(PROGRAM);
     }
 
     /** Returns how many TCP ports a cluster of {@code members} members needs. */

@@ -3,7 +3,7 @@ package io.quorate.peers.locks;
 import io.quorate.benchmarks.deployed.ProcessorTime;
 import io.quorate.benchmarks.process.ChildProcess;
 import io.quorate.peers.Deadline;
-import io.quorate.peers.locks.OwnerMain.Turn;
+import io.quorate.peers.locks.CompetingLockOwnerMain.Turn;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,13 +24,13 @@ final class LockRun {
     private static final long BEFORE_KILL_MS = 700;
     private static final long SETTLE_SECONDS = 5;
 
-    private final LockSystem system;
+    private final LockServiceKind system;
     private final LockService service;
     private final LockClient client;
     private final Path directory;
     private int children;
 
-    LockRun(final LockSystem system, final LockService service, final LockClient client,
+    LockRun(final LockServiceKind system, final LockService service, final LockClient client,
             final Path directory) {
         this.system = system;
         this.service = service;
@@ -45,10 +45,10 @@ final class LockRun {
     List<Long> handoversNs(final int seconds, final Path jdk) throws Exception {
         final ChildProcess other = startOwner(jdk, seconds);
         try {
-            final List<Turn> own = OwnerMain.takeTurns(client, seconds);
-            awaitLine(other, OwnerMain.DONE);
+            final List<Turn> own = CompetingLockOwnerMain.takeTurns(client, seconds);
+            awaitLine(other, CompetingLockOwnerMain.DONE);
             final List<Turn> others = linesOf(other).stream()
-                    .filter(line -> line.startsWith(OwnerMain.TURN))
+                    .filter(line -> line.startsWith(CompetingLockOwnerMain.TURN))
                     .map(line -> line.split(" ", -1))
                     .map(words -> new Turn(Long.parseLong(words[1]), Long.parseLong(words[2])))
                     .toList();
@@ -82,7 +82,7 @@ final class LockRun {
     List<Long> commitsNs() throws Exception {
         final List<Long> times = new ArrayList<>();
         for (int i = 0; i < COMMITS; i++) {
-            LockSupport.parkNanos(OwnerMain.HOLD_NS);
+            LockSupport.parkNanos(CompetingLockOwnerMain.HOLD_NS);
             final long beganNs = System.nanoTime();
             client.commit();
             times.add(System.nanoTime() - beganNs);
@@ -134,13 +134,13 @@ final class LockRun {
 
     private ChildProcess startOwner(final Path jdk, final int seconds) {
         final List<String> command = new ArrayList<>(ChildProcess.java(List.of("-Xmx256m"),
-                OwnerMain.class,
+                CompetingLockOwnerMain.class,
                 List.of(system.name(), service.address(), Integer.toString(seconds))));
         command.set(0, jdk.resolve("bin").resolve("java").toString());
         final ChildProcess owner = new ChildProcess("an owner of " + system, command,
                 directory.resolve("owner-" + ++children + ".log"));
         owner.start();
-        awaitLine(owner, OwnerMain.READY);
+        awaitLine(owner, CompetingLockOwnerMain.READY);
         return owner;
     }
 

@@ -1,6 +1,6 @@
 package io.quorate.peers.locks;
 
-import io.quorate.benchmarks.process.DataDirectory;
+import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.peers.etcd.EtcdPeer;
 import io.quorate.server.BadInputException;
 import io.quorate.server.Columns;
@@ -67,8 +67,8 @@ public final class LocksCommand extends Verb {
         }
         final Columns table = new Columns("system", "owner's JDK", "commit ms", "unlock ms",
                 "in commits", "kill -9 ms", "idle, " + clients + " clients");
-        for (final LockSystem system : only.stream().map(LocksCommand::systemOf).toList()) {
-            if (system == LockSystem.ETCD && !EtcdPeer.isInstalled()) {
+        for (final LockServiceKind system : only.stream().map(LocksCommand::systemOf).toList()) {
+            if (system == LockServiceKind.ETCD && !EtcdPeer.isInstalled()) {
                 say("etcd is left out: it is not on the PATH");
             } else {
                 measure(system, table);
@@ -78,16 +78,17 @@ public final class LocksCommand extends Verb {
         return ExitCode.OK;
     }
 
-    private static LockSystem systemOf(final String name) {
-        return Stream.of(LockSystem.values()).filter(system -> system.toString().equals(name))
+    private static LockServiceKind systemOf(final String name) {
+        return Stream.of(LockServiceKind.values()).filter(system -> system.toString().equals(name))
                 .findFirst().orElseThrow(() -> new BadInputException("--only " + name
                         + " is no lock service; say quorate, etcd or curator"));
     }
 
-    private void measure(final LockSystem system, final Columns table) throws Exception {
+    private void measure(final LockServiceKind system, final Columns table) throws Exception {
         final Path ownJdk = Path.of(System.getProperty("java.home"));
         say(system + ": starting");
-        try (DataDirectory directory = DataDirectory.in(DataDirectory.parent(""), "locks");
+        try (TempDataDirectory directory = TempDataDirectory.in(TempDataDirectory.parent(""),
+                "locks");
                 LockService service = system.start(directory.path());
                 LockClient client = system.connect(service.address())) {
             final LockRun run = new LockRun(system, service, client, directory.path());
@@ -99,15 +100,16 @@ public final class LocksCommand extends Verb {
             table.row(system, ownJdk.getFileName(), figure(commitMs, 2), figure(unlockMs, 2),
                     figure(unlockMs / commitMs, 1), takeoverMs(system, run, ownJdk),
                     figure(100 * idle, 1) + " %");
-            for (final Path jdk : system == LockSystem.QUORATE ? ownerJdks : List.<Path>of()) {
+            for (final Path jdk : system == LockServiceKind.QUORATE ? ownerJdks : List.<Path>of()) {
                 table.row(system, jdk.getFileName(), "", "", "", takeoverMs(system, run, jdk), "");
             }
         }
     }
 
-    private String takeoverMs(final LockSystem system, final LockRun run, final Path jdk)
+    private String takeoverMs(final LockServiceKind system, final LockRun run, final Path jdk)
             throws Exception {
-        final int count = system == LockSystem.QUORATE ? kills : Math.min(kills, KILLS_BY_TIMEOUT);
+        final int count = system == LockServiceKind.QUORATE ? kills
+                : Math.min(kills, KILLS_BY_TIMEOUT);
         final List<Long> times = new ArrayList<>();
         while (times.size() < count) {
             times.add(run.takeoverNs(jdk));

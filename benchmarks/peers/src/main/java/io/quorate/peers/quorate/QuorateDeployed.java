@@ -1,7 +1,7 @@
 package io.quorate.peers.quorate;
 
 import io.quorate.benchmarks.process.ProcessCluster;
-import io.quorate.benchmarks.process.ProcessPlan;
+import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.benchmarks.rig.SafetyViolation;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
@@ -26,7 +26,7 @@ public final class QuorateDeployed extends DeployedPeer<DeployedNode> {
 
     private final ProcessCluster cluster;
     private final QuorateClient client;
-    private final OpenCommands commands;
+    private final PendingCommandCounter commands;
     private final UnsafeBuffer key = new UnsafeBuffer("q".getBytes(StandardCharsets.US_ASCII));
     private final UnsafeBuffer value = new UnsafeBuffer();
     private final byte[] status = new byte[1];
@@ -34,14 +34,14 @@ public final class QuorateDeployed extends DeployedPeer<DeployedNode> {
 
     /** Starts the processes, waits for a leader, and connects the client. */
     public QuorateDeployed(final PeerConfig config) {
-        cluster = new ProcessCluster(ProcessPlan.ofExamples(NODES).defaultHeap()
+        cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(NODES).defaultHeap()
                 .in(config.directory()).set("durability", config.durability().label())
                 .set("heartbeat", config.heartbeatMs() + "ms").set("election-timeout",
                         config.electionTimeoutMs() + "ms.." + 2 * config.electionTimeoutMs()
                                 + "ms"));
         cluster.members().forEach(member -> nodes.add(new DeployedNode(member)));
         awaitLeader("Quorate's processes");
-        commands = new OpenCommands(config.window());
+        commands = new PendingCommandCounter(config.window());
         put = new UnsafeBuffer(ByteBuffer.allocateDirect(
                 KeyValue.HEAD_LENGTH + key.capacity() + config.payload()));
         final ClientBuilder builder = cluster.client().window(commands.window())

@@ -21,7 +21,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class QuorateInProcess extends QuoratePeer {
     private final int window;
     private final AnswerHandler handler = this::onAnswer;
-    private final Refusals refusals = new Refusals();
+    private final RefusedCommandQueue refusals = new RefusedCommandQueue();
     private final LongPredicate offerAgain = this::offerAgain;
     private final UnsafeBuffer again;
     private Member leader;

@@ -15,13 +15,13 @@ public final class QuorateOverNetwork extends QuoratePeer {
     private static final Duration SILENCE = Duration.ofMillis(20);
 
     private final QuorateClient client;
-    private final OpenCommands commands;
+    private final PendingCommandCounter commands;
 
     /** Starts the members, and a client that has its session. */
     public QuorateOverNetwork(final PeerConfig config) {
         super(config, "aeron-udp");
         rig.awaitLeader();
-        commands = new OpenCommands(config.window());
+        commands = new PendingCommandCounter(config.window());
         client = rig.client().inline(commands::onAnswer)
                 .window(commands.window())
                 .responseTimeout(config.keepsLog() ? SILENCE

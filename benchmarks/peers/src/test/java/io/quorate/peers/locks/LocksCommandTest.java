@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.peers.locks.OwnerMain.Turn;
+import io.quorate.peers.locks.CompetingLockOwnerMain.Turn;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;

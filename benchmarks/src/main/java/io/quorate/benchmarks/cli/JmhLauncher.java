@@ -1,0 +1,141 @@
+package io.quorate.benchmarks.cli;
+
+import io.quorate.JvmFlags;
+import io.quorate.benchmarks.load.LatencyProfiler;
+import io.quorate.benchmarks.profile.ElectionPhasesProfiler;
+import io.quorate.benchmarks.profile.JfrProfiler;
+import io.quorate.server.BadInputException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
+import org.openjdk.jmh.runner.Runner;
+import org.openjdk.jmh.runner.RunnerException;
+import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
+import org.openjdk.jmh.runner.options.CommandLineOptionException;
+import org.openjdk.jmh.runner.options.CommandLineOptions;
+import org.openjdk.jmh.runner.options.Options;
+import org.openjdk.jmh.runner.options.OptionsBuilder;
+
+/** Runs JMH's command line, with the JVM flags that Quorate needs in its forks. */
+public final class JmhLauncher {
+    private static final String UNCHECKED = "-Dagrona.disable.bounds.checks=true";
+
+    private static final Map<String, String> PROFILERS = Map.of(
+            "phases", ElectionPhasesProfiler.class.getName(), "latency",
+            LatencyProfiler.class.getName(),
+            "jfr", JfrProfiler.class.getName());
+
+    private JmhLauncher() {
+    }
+
+    /**
+     * Runs JMH's command line.
+     *
+     * @throws BadInputException for what JMH cannot parse, or if no benchmark has such a name
+     */
+    public static int run(final String... arguments) throws IOException {
+        final CommandLineOptions typed = parse(arguments);
+        if (isQuestion(typed)) {
+            org.openjdk.jmh.Main.main(arguments);      // prints an answer, and runs nothing
+            return 0;
+        }
+        final Set<BenchmarkListEntry> chosen =
+                BenchmarkCatalogue.matching(typed.getIncludes(), typed.getExcludes());
+        if (chosen.isEmpty()) {
+            throw noBenchmark(typed.getIncludes(), null);
+        }
+        BenchmarkCatalogue.checkThreads(chosen, typed);
+        BenchmarkCatalogue.checkProfilers(chosen, typed);
+        ForkJvm.of(typed).check();
+        try {
+            new Runner(withFlags(typed, List.of()).build()).run();
+            return 0;
+        } catch (final RunnerException e) {
+            throw failed(e);
+        }
+    }
+
+    /** An error for a failure of JMH, with a remedy if one is known. */
+    static IllegalStateException failed(final RunnerException failure) {
+        return new IllegalStateException(String.valueOf(failure.getMessage()).contains("JMH lock")
+                ? whyLocked(Path.of(System.getProperty("java.io.tmpdir"), "jmh.lock"))
+                : failure.getMessage(), failure);
+    }
+
+    private static String whyLocked(final Path lock) {
+        return Files.exists(lock) && !Files.isWritable(lock) ? foreignLock(lock)
+                : "another run of JMH is under way on this machine, and two at a time would measure"
+                        + " each other: nothing was run; wait until it has ended, and type the same"
+                        + " again (JAVA_TOOL_OPTIONS=-Djmh.ignoreLock=true runs all the same)";
+    }
+
+    /** The error for a lock file that this user may not open. */
+    static String foreignLock(final Path lock) {
+        String owner;
+        try {
+            owner = Files.getOwner(lock).getName();
+        } catch (final IOException e) {
+            owner = "another user";
+        }
+        return "JMH's lock " + lock + " belongs to " + owner + " and may not be opened: nothing"
+                + " was run; have it deleted, or set JAVA_TOOL_OPTIONS=-Djmh.ignoreLock=true";
+    }
+
+    static CommandLineOptions parse(final String... arguments) {
+        try {
+            return new CommandLineOptions(withProfilers(arguments));
+        } catch (final CommandLineOptionException e) {
+            throw new BadInputException("JMH does not understand this: " + e.getMessage()
+                    + "; -h lists its options", e);
+        }
+    }
+
+    /** Replaces the short names of our profilers by their class names. */
+    private static String[] withProfilers(final String... arguments) {
+        final String[] words = arguments.clone();
+        for (int i = 1; i < words.length; i++) {
+            if (words[i - 1].equals("-prof")) {
+                final String name = words[i].replaceFirst(":.*", "");
+                words[i] = PROFILERS.getOrDefault(name, name) + words[i].substring(name.length());
+            }
+        }
+        return words;
+    }
+
+    /** Whether JMH is asked for help or for a list, and not to run. */
+    static boolean isQuestion(final CommandLineOptions typed) {
+        return typed.shouldHelp() || typed.shouldList() || typed.shouldListWithParams()
+                || typed.shouldListProfilers() || typed.shouldListResultFormats();
+    }
+
+    static BadInputException noBenchmark(final List<String> includes, final Throwable cause) {
+        return new BadInputException("no benchmark's name matches " + String.join(" or ", includes)
+                + "; \"quorate list\" names them all", cause);
+    }
+
+    /**
+     * The flags of every fork: those of the build, and one that turns off Agrona's bounds checks,
+     * as Aeron's own benchmarks do. Tests have the checks on.
+     */
+    public static List<String> flags() {
+        return Stream.concat(JvmFlags.list().stream(), Stream.of(UNCHECKED)).toList();
+    }
+
+    /**
+     * Returns options whose JVM flags are Quorate's, then {@code more}, then the user's
+     * {@code -jvmArgsPrepend}.
+     */
+    static ChainedOptionsBuilder withFlags(final Options typed, final List<String> more) {
+        final Collection<String> flags = new ArrayList<>(flags());
+        flags.addAll(more);
+        flags.addAll(typed.getJvmArgsPrepend().orElse(List.of()));
+        return new OptionsBuilder().parent(typed).jvmArgsPrepend(flags.toArray(String[]::new));
+    }
+}

@@ -1,0 +1,105 @@
+package io.quorate.benchmarks.deployed;
+
+import io.quorate.benchmarks.remote.ProgramFinder;
+import io.quorate.server.BadInputException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+/** Reads Linux's counts of another process of this host. */
+final class ProcessSyscallCounter {
+    private static final String WAITS = "voluntary_ctxt_switches:";
+    private static final String NOT_TRACED = "TracerPid:\t0";
+    /**
+     * The system calls with which a member sends, receives and waits; {@code ?} marks those that
+     * some architectures lack.
+     */
+    private static final String CALLS = "trace=%network,?epoll_wait,?epoll_pwait,?poll,?ppoll";
+    private static final int CALLS_COLUMN = 3;
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private ProcessSyscallCounter() {
+    }
+
+    /** Returns how often a process's threads have waited in the kernel, and so were woken up. */
+    static long waits(final long pid) {
+        return threads(pid).stream().flatMap(thread -> status(thread).stream())
+                .filter(line -> line.startsWith(WAITS))
+                .mapToLong(line -> Long.parseLong(line.substring(WAITS.length()).strip())).sum();
+    }
+
+    /** The directories of a process's threads. */
+    static List<Path> threads(final long pid) {
+        try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
+            return threads.toList();
+        } catch (final IOException e) {
+            throw new BadInputException("threads of a process can be counted on Linux alone: " + e,
+                    e);
+        }
+    }
+
+    private static List<String> status(final Path thread) {
+        try {
+            return Files.readAllLines(thread.resolve("status"));
+        } catch (final IOException threadHasEnded) {
+            return List.of();
+        }
+    }
+
+    /**
+     * Runs {@code work} and counts the process's system calls that send, receive or wait. Returns
+     * -1, without running it, if strace is missing or may not trace.
+     */
+    static long calls(final long pid, final Runnable work) {
+        if (ProgramFinder.find("strace").isEmpty()) {
+            return -1;
+        }
+        try {
+            final Path table = Files.createTempFile("quorate", ".strace");
+            try {
+                final Process strace = new ProcessBuilder("strace", "-f", "-c", "-e", CALLS,
+                        "-o", table.toString(), "-p", Long.toString(pid))
+                        .redirectErrorStream(true)
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+                if (!isTraced(pid, strace)) {
+                    return -1;
+                }
+                work.run();
+                strace.destroy();                        // it ends in order, and writes its table
+                strace.waitFor();
+                return Files.readAllLines(table).stream().filter(line -> line.endsWith("total"))
+                        .mapToLong(ProcessSyscallCounter::callsOf).sum();
+            } finally {
+                Files.delete(table);
+            }
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot count system calls with strace", e);
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while strace counts", e);
+        }
+    }
+
+    private static long callsOf(final String total) {
+        return Long.parseLong(total.strip().split(" +", -1)[CALLS_COLUMN]);
+    }
+
+    /** Waits until strace traces all threads; false if strace exited for lack of permission. */
+    private static boolean isTraced(final long pid, final Process strace) {
+        final long deadlineNs = System.nanoTime() + PATIENCE_NS;
+        while (threads(pid).stream().anyMatch(thread -> status(thread).contains(NOT_TRACED))) {
+            if (!strace.isAlive() || System.nanoTime() - deadlineNs > 0) {
+                strace.destroy();
+                return false;
+            }
+            LockSupport.parkNanos(LOOK_NS);
+        }
+        return true;
+    }
+}

@@ -1,0 +1,57 @@
+package io.quorate.benchmarks.load;
+
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.openjdk.jmh.infra.BenchmarkParams;
+
+/** Converts a benchmark's JMH parameters to a map and to a file name. */
+public final class JmhParamsConverter {
+    /**
+     * Parameters that older recorded runs don't have, with the values that those runs used. A name
+     * leaves out parameters with these values, as a file name has 255 bytes at most.
+     */
+    public static final Map<String, String> ADDED_LATER = Map.of("roundTripMs", "0",
+            "client", "in-process", "legs", "2", "breakers", "off", "evidence", "timeout",
+            "batch", "64", "driver", "auto");
+
+    private static final String DIR = "dir";
+
+    private JmhParamsConverter() {
+    }
+
+    /** The parameters by name, in the order of their names. */
+    public static Map<String, String> of(final BenchmarkParams params) {
+        final Map<String, String> map = new TreeMap<>();
+        params.getParamsKeys().forEach(key -> map.put(key, params.getParam(key)));
+        return map;
+    }
+
+    /** A file name that differs for any two sets of parameters. */
+    public static String name(final String prefix, final Map<String, String> params) {
+        return prefix + new TreeMap<>(params).entrySet().stream()
+                .filter(param -> !param.getValue().equals(
+                        param.getKey().equals(DIR) ? "" : ADDED_LATER.get(param.getKey())))
+                .map(param -> "_" + param.getKey() + "=" + inName(param.getKey(), param.getValue()))
+                .collect(Collectors.joining());
+    }
+
+    /** Returns the file names that a recorded run may use; earlier builds omitted the directory. */
+    public static List<String> recordedNames(final String prefix,
+            final Map<String, String> params) {
+        final Map<String, String> earlier = new TreeMap<>(params);
+        earlier.remove(DIR);
+        return List.of(name(prefix, params), name(prefix, earlier));
+    }
+
+    /**
+     * A value as part of a file name: a hash if it is a directory, is long, or has special
+     * characters.
+     */
+    private static String inName(final String key, final String value) {
+        return !key.equals(DIR) && value.matches("[A-Za-z0-9._=/-]{0,100}")
+                ? value.replace('/', '-') : HexFormat.of().toHexDigits(value.hashCode(), 6);
+    }
+}

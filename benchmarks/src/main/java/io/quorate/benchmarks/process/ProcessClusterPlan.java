@@ -1,0 +1,244 @@
+package io.quorate.benchmarks.process;
+
+import io.quorate.server.Main;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Describes a {@link ProcessCluster}: its members, the keys of their files and of their clients'
+ * file, and their JVMs. Keys are those of docs/CONFIGURATION.md; a later value replaces an earlier.
+ */
+public final class ProcessClusterPlan {
+    private static final long SMALL_HEAP = 128 << 20;    // what a node is given at least
+    private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
+    private static final int CLIENTS = 0;                // in place of a member's id
+
+    private final int voters;
+    private final Map<String, String> common = new TreeMap<>(Map.of("cluster.id", "1"));
+    private final Map<Integer, Map<String, String>> own = new HashMap<>();
+    private final List<String> flags = new ArrayList<>();
+    private int observers;
+    private long touchedBytes;
+    private boolean hasSmallHeap = true;
+    private boolean hasKeys;
+    private boolean isRelayed;
+    private boolean hasFakedClocks;
+    private List<String> launcher = List.of();
+    private Path directory;
+    private Duration timeout = Duration.ofMinutes(3);    // a busy host needs more than one
+
+    /** A cluster of so many voters, with ids from 1 and a node's default settings. */
+    public ProcessClusterPlan(final int voters) {
+        this.voters = voters;
+    }
+
+    /** A cluster with the settings of {@code examples/cluster-N.properties}. */
+    public static ProcessClusterPlan ofExamples(final int voters) {
+        return new ProcessClusterPlan(voters).set("durability", "page-cache")
+                .set("heartbeat", "50ms")
+                .set("election-timeout", "500ms..1s").set("detector.link", "tcp");
+    }
+
+    /** Sets the number of observers, whose ids follow those of the voters. */
+    public ProcessClusterPlan observers(final int count) {
+        observers = count;
+        return this;
+    }
+
+    /** Sets a key in the files of all members and of the clients. */
+    public ProcessClusterPlan set(final String key, final String value) {
+        common.put(key, value);
+        return this;
+    }
+
+    /** Sets a key in the file of one member, overriding {@link #set}. */
+    public ProcessClusterPlan setForMember(final int id, final String key, final String value) {
+        own.computeIfAbsent(id, none -> new TreeMap<>()).put(key, value);
+        return this;
+    }
+
+    /** Sets a key in the files of all members, and not in that of the clients. */
+    public ProcessClusterPlan setForMembers(final String key, final String value) {
+        IntStream.rangeClosed(1, members()).forEach(id -> setForMember(id, key, value));
+        return this;
+    }
+
+    /** Sets a key in the clients' file, overriding {@link #set}. */
+    public ProcessClusterPlan setForClients(final String key, final String value) {
+        return setForMember(CLIENTS, key, value);
+    }
+
+    /** Sets {@code security}. Unless that is off, members and clients get new keys. */
+    public ProcessClusterPlan security(final String mode) {
+        hasKeys = !mode.equals("off");
+        return hasKeys ? set("security", mode) : this;
+    }
+
+    /** Makes each member touch that many bytes of its heap as it starts; 0 turns that off. */
+    public ProcessClusterPlan touchedHeap(final long bytes) {
+        touchedBytes = bytes;
+        return this;
+    }
+
+    /** Leaves heap and collector to the JVM, as users do; otherwise the heap is small. */
+    public ProcessClusterPlan defaultHeap() {
+        hasSmallHeap = false;
+        return this;
+    }
+
+    /** Adds flags to the members' JVMs; they override conflicting default flags. */
+    public ProcessClusterPlan jvm(final List<String> more) {
+        flags.addAll(more);
+        return this;
+    }
+
+    /**
+     * Starts members with {@code command} and its JVM flags, as users do, instead of with this
+     * JVM's.
+     */
+    public ProcessClusterPlan launcher(final List<String> command) {
+        launcher = command;
+        return this;
+    }
+
+    /** Sets whether members communicate through a relay, which link faults need. */
+    public ProcessClusterPlan relayed(final boolean has) {
+        isRelayed = has;
+        return this;
+    }
+
+    /** Sets whether members read their clocks through libfaketime, which a clock step needs. */
+    public ProcessClusterPlan fakedClocks(final boolean has) {
+        hasFakedClocks = has;
+        return this;
+    }
+
+    /**
+     * Keeps all files in an existing directory, which is not deleted. The default is a temporary
+     * one.
+     */
+    public ProcessClusterPlan in(final Path existing) {
+        directory = existing;
+        return this;
+    }
+
+    /** Sets how long the cluster waits for a condition. */
+    public ProcessClusterPlan timeout(final Duration longest) {
+        timeout = longest;
+        return this;
+    }
+
+    /** Writes the keys that {@link #security} asks for, and names them in the settings. */
+    void writeKeys(final Path parent) {
+        if (hasKeys) {
+            final KeyFiles files = KeyFiles.write(parent, members());
+            IntStream.rangeClosed(CLIENTS, members()).forEach(id ->
+                    files.settingsOf(id).forEach((key, value) -> setForMember(id, key, value)));
+        }
+    }
+
+    int members() {
+        return voters + observers;
+    }
+
+    int shards() {
+        return Integer.parseInt(common.getOrDefault("shards", "1"));
+    }
+
+    boolean isRelayed() {
+        return isRelayed;
+    }
+
+    boolean hasFakedClocks() {
+        return hasFakedClocks;
+    }
+
+    /** The directory of the members' files; null for a temporary one. */
+    Path directory() {
+        return directory;
+    }
+
+    Duration timeout() {
+        return timeout;
+    }
+
+    /**
+     * Returns the text of a member's settings file, except for the directory setting.
+     *
+     * @param beginning how an empty directory begins: {@code bootstrap} or {@code join}
+     */
+    String memberFile(final int id, final String beginning, final IntFunction<String> addresses) {
+        return text(id, Map.of("member.id", Integer.toString(id), beginning, "true"), addresses);
+    }
+
+    /** The text of the clients' file. */
+    String clientFile(final IntFunction<String> addresses) {
+        return text(CLIENTS, Map.of(), addresses);
+    }
+
+    private String text(final int id, final Map<String, String> more,
+            final IntFunction<String> addresses) {
+        final Map<String, String> keys = new TreeMap<>(more);
+        for (int member = 1; member <= members(); member++) {
+            keys.put("member." + member,
+                    addresses.apply(member) + (member > voters ? " observer" : ""));
+        }
+        keys.putAll(common);
+        keys.putAll(own.getOrDefault(id, Map.of()));
+        return keys.entrySet().stream().map(key -> key.getKey() + " = " + key.getValue() + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /** The flags of a member's JVM; of two that contradict each other, the last counts. */
+    List<String> flags() {
+        final List<String> all = new ArrayList<>();
+        if (hasSmallHeap) {
+            all.addAll(List.of("-XX:+UseSerialGC", "-Xmx" + Math.max(SMALL_HEAP, touchedBytes)));
+        }
+        if (touchedBytes > 0) {
+            all.addAll(List.of("-Xms" + touchedBytes, "-XX:+AlwaysPreTouch"));
+        }
+        if (hasHugePages()) {
+            all.add("-XX:+UseTransparentHugePages");
+        }
+        all.addAll(flags);
+        return all;
+    }
+
+    /** The command line of the member with that file of settings. */
+    List<String> command(final List<String> jvmFlags, final Path file) {
+        final List<String> words = List.of("node", file.toString());
+        return launcher.isEmpty() ? ChildProcess.java(jvmFlags, Main.class, words)
+                : Stream.concat(launcher.stream(), words.stream()).toList();
+    }
+
+    /**
+     * Whether members use huge pages, as {@code ./quorate node} does; the kernel then frees a
+     * killed process sooner.
+     */
+    private static boolean hasHugePages() {
+        try {
+            return !Files.readString(HUGE_PAGES).contains("[never]");
+        } catch (final IOException anotherSystem) {
+            return false;
+        }
+    }
+
+    /** Describes the special settings of the members' JVMs, as text to append to a label. */
+    String describeJvm() {
+        return (touchedBytes == 0 ? "" : ", with " + (touchedBytes >> 20)
+                + " MiB of heap touched in each")
+                + (flags.isEmpty() ? "" : ", " + String.join(" ", flags));
+    }
+}

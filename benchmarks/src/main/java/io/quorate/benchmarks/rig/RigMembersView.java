@@ -1,0 +1,151 @@
+package io.quorate.benchmarks.rig;
+
+import io.quorate.benchmarks.cluster.ObservedGroup;
+import io.quorate.node.NodeCounter;
+import io.quorate.raft.Role;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Observes the members of a cluster in this JVM: who leads, and whether they agree. */
+public abstract class RigMembersView implements ObservedGroup {
+    final RigConfig config;
+    final RigCustomizer customizer;
+    final List<Member> members = new ArrayList<>();
+
+    RigMembersView(final RigConfig config, final RigCustomizer customizer) {
+        this.config = config;
+        this.customizer = customizer;
+    }
+
+    /** The configuration that the cluster was launched with. */
+    public RigConfig config() {
+        return config;
+    }
+
+    /** All members, crashed ones included, in the order of their ids. */
+    public List<Member> members() {
+        return members;
+    }
+
+    /** The member of that id, from 1. */
+    public Member member(final int id) {
+        return members.get(id - 1);
+    }
+
+    @Override
+    public long nowNs() {
+        return System.nanoTime();
+    }
+
+    @Override
+    public boolean runs(final int id) {
+        return member(id).isAlive() && !customizer.isPaused(id);
+    }
+
+    @Override
+    public long counter(final int id, final NodeCounter counter) {
+        return member(id).counter(counter);
+    }
+
+    @Override
+    public long aheadNs(final int id) {
+        return customizer.aheadNs(id);
+    }
+
+    /** The leader of the newest term; null while there is none. */
+    public Member leader() {
+        Member newest = null;
+        for (int i = 0; i < members.size(); i++) {
+            final Member member = members.get(i);
+            if (member.role() == Role.LEADER
+                    && (newest == null || member.term() > newest.term())) {
+                newest = member;
+            }
+        }
+        return newest;
+    }
+
+    /**
+     * Returns whether the newest leader appended entry {@code index} itself, in a term after
+     * {@code term}.
+     */
+    public boolean isOfLaterTerm(final long index, final long term) {
+        final Member leader = leader();
+        return leader != null && leader.term() > term && index > leader.lastIndexBeforeElection();
+    }
+
+    /**
+     * Returns whether all live members follow one leader, have applied its whole log, and have
+     * their TCP links if configured. Allocates nothing without such links, as it runs in every
+     * cycle and some runs measure allocation.
+     */
+    final boolean isSettled() {
+        final Member leader = leader();
+        if (leader == null || leader.commitIndex() != leader.lastIndex()) {
+            return false;
+        }
+        for (int i = 0; i < members.size(); i++) {
+            final Member member = members.get(i);
+            if (isActiveMember(member, leader) && !follows(member, leader)) {
+                return false;
+            }
+        }
+        return config.evidence() == CrashDetection.TIMEOUT || areLinked(alive());
+    }
+
+    private static boolean follows(final Member member, final Member leader) {
+        return member.term() == leader.term() && member.leaderId() == leader.id()
+                && member.appliedIndex() == leader.commitIndex();
+    }
+
+    private static boolean areLinked(final List<Member> alive) {
+        return alive.stream().allMatch(one -> alive.stream()
+                .allMatch(other -> one == other || one.isWatching(other)));
+    }
+
+    private static boolean isActiveMember(final Member member, final Member leader) {
+        return member.isAlive() && (leader == null || leader.isInConfiguration(member.id()));
+    }
+
+    /** The live members of the newest leader's configuration. */
+    private List<Member> alive() {
+        final Member leader = leader();
+        return members.stream().filter(member -> isActiveMember(member, leader)).toList();
+    }
+
+    /** Whether the newest leader's configuration has this member. */
+    public boolean isMember(final Member member) {
+        final Member leader = leader();
+        return leader != null && leader.isInConfiguration(member.id());
+    }
+
+    /**
+     * All changes of role, term and leader since that time, in the order in which they happened.
+     */
+    public List<ElectionEvent> eventsSince(final long fromNs) {
+        return members.stream().flatMap(member -> member.eventsSince(fromNs).stream())
+                .sorted(Comparator.comparingLong(event -> event.atNs() - fromNs)).toList();
+    }
+
+    /** Throws a {@link SafetyViolation} if two live members applied different commands. */
+    final void requireAgreement() {
+        for (final Member a : alive()) {
+            for (final Member b : alive()) {
+                a.history().requireAgrees(b.history());
+            }
+        }
+    }
+
+    @Override
+    public String toString() {
+        final StringBuilder text = new StringBuilder("the cluster is");
+        members.forEach(member -> text.append(" (member ").append(member.id())
+                .append(member.isAlive() ? " " + member.role() : " crashed")
+                .append(" term ").append(member.term())
+                .append(" last ").append(member.lastIndex())
+                .append(" commit ").append(member.commitIndex())
+                .append(" applied ").append(member.appliedIndex()).append(')'));
+        return text.toString();
+    }
+}

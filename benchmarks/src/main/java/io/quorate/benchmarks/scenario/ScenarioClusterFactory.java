@@ -1,0 +1,102 @@
+package io.quorate.benchmarks.scenario;
+
+import io.quorate.benchmarks.cluster.ClusterUnderTest;
+import io.quorate.benchmarks.cluster.Fault;
+import io.quorate.benchmarks.process.FakedWallClock;
+import io.quorate.benchmarks.process.ProcessCluster;
+import io.quorate.benchmarks.process.ProcessClusterPlan;
+import io.quorate.benchmarks.remote.ExternalFaultInjector;
+import io.quorate.benchmarks.rig.ClusterRig;
+import io.quorate.benchmarks.rig.RigConfig;
+import io.quorate.node.NodeConfig;
+import io.quorate.server.BadInputException;
+import io.quorate.server.RemoteCluster;
+import java.util.Map;
+
+/** Creates the clusters on which scenarios run. */
+public final class ScenarioClusterFactory {
+    private static final int SESSION_BYTES = 1024;       // what a session adds, and more
+
+    private ScenarioClusterFactory() {
+    }
+
+    /**
+     * A cluster whose members are threads of this JVM.
+     *
+     * @throws BadInputException if the scenario has shards
+     */
+    public static ClusterUnderTest inProcess(final Scenario scenario, final long seed) {
+        if (scenario.shards() > 1) {
+            throw new BadInputException("members with shards are processes of their own, or"
+                    + " simulated: add --processes or --sim");
+        }
+        final NodeConfig node = scenario.config();
+        final int entryBytes = node.limits().maxCommandLength() + SESSION_BYTES;
+        return ClusterRig.launch(RigConfig.of(Map.of(    // the customizer overrides the times
+                "nodes", Integer.toString(scenario.nodes()),
+                "observers", Integer.toString(scenario.observers()),
+                "transport", node.wire().transport(),
+                "storage", node.disk().storage(),
+                "durability", node.disk().durability().label(),
+                "threading", "thread-per-node",
+                "payload", Integer.toString(Math.min(1 << 20, entryBytes)),
+                "seed", Integer.toString((int) seed))), new KeyValueCustomizer(scenario));
+    }
+
+    /** A simulated cluster in virtual time. */
+    public static ClusterUnderTest virtual(final Scenario scenario, final long seed) {
+        return new SimulatedCluster(scenario, seed);
+    }
+
+    /**
+     * A cluster that runs elsewhere.
+     *
+     * @param injector injects the faults; null if the scenario has none but transfers. The cluster
+     *                 takes it over
+     * @throws BadInputException if the scenario does not suit them, or does what the injector can't
+     */
+    public static ClusterUnderTest remote(final Scenario scenario, final RemoteCluster cluster,
+            final ExternalFaultInjector injector) {
+        try {
+            RemoteScenarioCluster.requirePossible(scenario, cluster, injector);
+            return new RemoteScenarioCluster(cluster, injector);
+        } catch (final RuntimeException e) {
+            if (injector != null) {
+                injector.close();
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * A cluster of processes on this host.
+     *
+     * @throws BadInputException if the scenario does what cannot be done to a process from outside
+     */
+    public static ClusterUnderTest processes(final Scenario scenario) {
+        InjectableFaultCheck.requirePossible(scenario, FakedWallClock.library() != null);
+        if (!scenario.config().wire().transport().equals("aeron-udp")) {
+            throw new BadInputException("--processes needs transport = \"aeron-udp\", not "
+                    + scenario.config().wire().transport() + ", which stays within one process");
+        }
+        if (scenario.shards() > 1 && scenario.strikes(Fault.TRANSFER)) {
+            throw new BadInputException("fault transfer needs shards = 1 or --sim: between"
+                    + " processes, leaders of shards return to the member that is preferred");
+        }
+        final ProcessCluster cluster = new ProcessCluster(plan(scenario));
+        if (scenario.strikes(Fault.TRANSFER)) {
+            cluster.prepareTransfers();
+        }
+        return cluster;
+    }
+
+    private static ProcessClusterPlan plan(final Scenario scenario) {
+        final ProcessClusterPlan plan = new ProcessClusterPlan(scenario.nodes())
+                .observers(scenario.observers())
+                .touchedHeap(scenario.jvm().touchedBytes()).jvm(scenario.jvm().flags())
+                .relayed(scenario.strikesLinks()).fakedClocks(scenario.strikes(Fault.CLOCK_STEP))
+                .set("detector.link", "none");           // as in virtual time and in one JVM
+        scenario.settings().forEach(plan::set);
+        return plan;
+    }
+}

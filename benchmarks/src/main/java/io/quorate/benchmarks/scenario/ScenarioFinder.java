@@ -1,0 +1,58 @@
+package io.quorate.benchmarks.scenario;
+
+import io.quorate.benchmarks.cli.TypoSuggestion;
+import io.quorate.node.ConfigException;
+import io.quorate.node.SettingsText;
+import io.quorate.server.BadInputException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Finds scenarios by name or by file. */
+public final class ScenarioFinder {
+    /** The names of the scenarios in this jar. */
+    public static final List<String> NAMES = List.of("leader-lost", "standby-lost",
+            "observer-lost", "leader-and-another-lost", "leader-and-another-lost-of-three",
+            "overload", "leader-cut-off", "leader-killed",
+            "leader-killed-with-link", "data-node-lost");
+
+    private ScenarioFinder() {
+    }
+
+    /**
+     * Loads a built-in scenario by name, or a scenario file whose name ends in {@code .toml}.
+     *
+     * @throws BadInputException with one sentence
+     */
+    public static Scenario of(final String word) {
+        if (NAMES.contains(word)) {
+            return ScenarioFileParser.parse(word, "the scenario " + word, text(word));
+        }
+        if (!word.endsWith(".toml")) {
+            throw new BadInputException(word + " is no scenario, and no file that ends in .toml;"
+                    + " did you mean " + TypoSuggestion.to(word, NAMES) + "? Scenarios: "
+                    + String.join(", ", NAMES));
+        }
+        final Path file = Path.of(word);
+        try {
+            final String name = file.getFileName().toString().replaceFirst("\\.toml$", "");
+            return ScenarioFileParser.parse(name.replaceAll("[^A-Za-z0-9.-]", "-"), word,
+                    SettingsText.read(file));
+        } catch (final ConfigException e) {
+            throw new BadInputException("cannot read the scenario " + file + ": "
+                    + e.getMessage(), e);
+        }
+    }
+
+    /** The text of a scenario in this jar. */
+    public static String text(final String name) {
+        final String path = "/io/quorate/benchmarks/scenarios/" + name + ".toml";
+        try (InputStream in = ScenarioFinder.class.getResourceAsStream(path)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (final IOException e) {
+            throw new IllegalStateException("cannot read " + path + " from the jar", e);
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.quorate.benchmarks.trial;
+
+import io.quorate.benchmarks.rig.ClusterRig;
+import io.quorate.benchmarks.rig.Member;
+import io.quorate.node.ChangeAnswer;
+import io.quorate.raft.Configuration;
+import io.quorate.raft.MemberRole;
+import io.quorate.raft.MembershipChange.Wanted;
+import io.quorate.raft.MembershipChange;
+import io.quorate.results.Measure;
+import io.quorate.results.Trial;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Measures one membership change at a time: under an open-loop load, all voters are replaced by as
+ * many other nodes, which catch up first. In the end the leader transfers its leadership, as it is
+ * no member any more.
+ */
+public final class VoterReplacementTrial implements RepeatableTrial {
+    private final ClusterRig rig;
+    private final OpenLoopClient client;
+    private final TrialStartWaiter start;
+    private Member leader;
+    private CompletableFuture<ChangeAnswer> answer;
+    private long changeNs;
+    private long gapNs;
+
+    /**
+     * Trials on a launched rig that has as many spares as voters.
+     *
+     * @param ratePerSecond requests that the client issues in a second
+     * @param seed          decides at which point of the heartbeat interval each change begins
+     */
+    public VoterReplacementTrial(final ClusterRig rig, final int ratePerSecond, final long seed) {
+        this.rig = rig;
+        client = new OpenLoopClient(rig, ratePerSecond);
+        start = new TrialStartWaiter(rig, seed);
+    }
+
+    /**
+     * Starts the load, and waits until the configuration has the storage identity of each member.
+     */
+    @Override
+    public void prepare() {
+        client.start();
+        leader = start.await(client::step);
+        rig.await("the identities of all members", () -> {
+            client.step();
+            return leader.membership().configuration().members().stream()
+                    .mapToLong(Configuration.Member::identity).allMatch(identity -> identity != 0)
+                    && leader.commitIndex() >= leader.membership().index();
+        });
+    }
+
+    /** Replaces all voters; returns when a new leader has committed a request after that. */
+    @Override
+    public void perform() {
+        final long fromNs = System.nanoTime();
+        client.watchGaps(fromNs);
+        answer = leader.change(new MembershipChange(leader.membership().index(), others()));
+        rig.await("the other members", () -> {
+            client.step();
+            return answer.isDone();
+        });
+        changeNs = System.nanoTime() - fromNs;
+        if (!answer.join().isDone()) {
+            throw new IllegalStateException("the members were not replaced: " + answer.join());
+        }
+        client.onFault(System.nanoTime());
+        rig.await("a commit by the other members", () -> {
+            client.step();
+            return client.hasRecovered() && rig.leader() != null && rig.leader() != leader;
+        });
+        gapNs = client.widestGapNs(System.nanoTime());
+    }
+
+    private List<Wanted> others() {
+        return rig.members().stream().filter(member -> !rig.isMember(member))
+                .map(member -> new Wanted(member.id(), MemberRole.VOTER,
+                        Configuration.DEFAULT_PRIORITY, "")).toList();
+    }
+
+    /**
+     * Checks that the new members hold all acknowledged commands and applied the same ones.
+     *
+     * @throws io.quorate.benchmarks.rig.SafetyViolation if a promise of Raft was broken
+     */
+    @Override
+    public void recover() {
+        client.drain();
+        rig.verify();
+        client.verify();
+    }
+
+    @Override
+    public Trial measured(final Trial trial) {
+        return trial.with(Measure.CHANGE_NS, changeNs).with(Measure.COMMIT_GAP_NS, gapNs);
+    }
+}

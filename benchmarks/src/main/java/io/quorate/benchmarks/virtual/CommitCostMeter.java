@@ -1,0 +1,116 @@
+package io.quorate.benchmarks.virtual;
+
+import io.quorate.sim.cluster.SimulatedNode;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * What the protocol costs in numbers that no noise touches: messages, bytes, syncs and rounds,
+ * counted in virtual time, and what is allocated and copied. The same code gives the same numbers,
+ * to the last digit, on any machine.
+ */
+public final class CommitCostMeter {
+    private static final int COMMANDS = 1000;
+    private static final int ELECTIONS = 1000;
+    private static final int PAYLOAD = 32;
+    private static final long SYNC_NS = 1_000_000;
+
+    private CommitCostMeter() {
+    }
+
+    /** Runs the simulations, and returns all counts by name. */
+    public static SortedMap<String, Long> count() {
+        final SortedMap<String, Long> counts = new TreeMap<>();
+        for (final int nodes : new int[] {3, 5}) {
+            addCommits(counts, nodes, 1);
+            addCommits(counts, nodes, 100);
+            addSyncs(counts, nodes, 1);
+            addSyncs(counts, nodes, 100);
+            addElections(counts, nodes);
+        }
+        for (final String storage : List.of("memory", "mapped")) {
+            counts.put("commits_1000.nodes_3.storage_" + storage + ".allocated_bytes",
+                    CommandAllocationMeter.perThousand(storage));
+        }
+        addPuts(counts);
+        return counts;
+    }
+
+    private static void addPuts(final SortedMap<String, Long> counts) {
+        final IntFunction<Map<String, Long>> copies = CopyWatchingLoader.copies();
+        for (final int bytes : new int[] {32, 1 << 10, 16 << 10}) {
+            final String name = "puts_1000.bytes_" + bytes;
+            counts.put(name + ".allocated_bytes", CommandAllocationMeter.perThousandPuts(bytes));
+            if (bytes <= 1 << 10) {
+                copies.apply(bytes).forEach((part, count) ->
+                        counts.put(name + "." + part + ".copies", count));
+            }
+        }
+    }
+
+    private static void addCommits(final SortedMap<String, Long> counts, final int nodes,
+            final int atOnce) {
+        // so rare a heartbeat that none falls among the commits
+        final VirtualCluster cluster = new VirtualCluster(
+                VirtualClusterSettings.of(nodes, 100_000, 200_000,
+                VirtualClusterSettings.Wire.of(0.05)));
+        cluster.until(cluster::isSettled);
+        cluster.pass(1_000_000_000);
+        final SimulatedNode leader = cluster.leader();
+        final UnsafeBuffer command = new UnsafeBuffer(ByteBuffer.allocate(PAYLOAD));
+        final long messages = cluster.sent();
+        final long bytes = cluster.sentBytes();
+        for (int i = 0; i < COMMANDS; i += atOnce) {
+            for (int j = 0; j < atOnce; j++) {
+                cluster.propose(leader, command);
+            }
+            final long last = leader.raft().lastIndex();
+            cluster.until(() -> leader.raft().commitIndex() >= last);
+            cluster.pass(1_000_000);
+        }
+        final String name = "commits_1000.nodes_" + nodes + ".at_once_" + atOnce;
+        counts.put(name + ".messages", cluster.sent() - messages);
+        counts.put(name + ".wire_bytes", cluster.sentBytes() - bytes);
+    }
+
+    /**
+     * Counts the syncs on disks that take a millisecond for each, while commands arrive at a fixed
+     * interval.
+     */
+    private static void addSyncs(final SortedMap<String, Long> counts, final int nodes,
+            final int inOneSync) {
+        final VirtualCluster cluster = new VirtualCluster(VirtualClusterSettings.of(nodes, 100_000,
+                200_000, VirtualClusterSettings.Wire.of(0.05)), SYNC_NS);
+        cluster.until(cluster::isSettled);
+        cluster.pass(1_000_000_000);
+        final SimulatedNode leader = cluster.leader();
+        final UnsafeBuffer command = new UnsafeBuffer(ByteBuffer.allocate(PAYLOAD));
+        final long before = cluster.syncs();
+        for (int i = 0; i < COMMANDS; i++) {
+            cluster.propose(leader, command);
+            final long last = leader.raft().lastIndex();
+            if (inOneSync == 1) {
+                cluster.until(() -> leader.raft().commitIndex() >= last);
+            }
+            cluster.pass(SYNC_NS / inOneSync);
+        }
+        cluster.pass(100 * SYNC_NS);
+        counts.put("commits_1000.nodes_" + nodes + ".in_one_sync_" + inOneSync + ".syncs",
+                cluster.syncs() - before);
+    }
+
+    private static void addElections(final SortedMap<String, Long> counts, final int nodes) {
+        final List<VirtualElectionResult> trials = VirtualElectionRunner.run(
+                VirtualClusterSettings.of(nodes, 50, 100, VirtualClusterSettings.Wire.of(1)),
+                ELECTIONS);
+        counts.put("elections_1000.nodes_" + nodes + ".rounds",
+                trials.stream().mapToLong(VirtualElectionResult::rounds).sum());
+        counts.put("elections_1000.nodes_" + nodes + ".messages",
+                trials.stream().mapToLong(VirtualElectionResult::messages).sum());
+    }
+}

@@ -1,0 +1,109 @@
+package io.quorate.benchmarks.virtual;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A cluster in virtual time. Times are nanoseconds.
+ *
+ * @param nodes        members, 1 to 15
+ * @param dead         followers that are down throughout; a majority must be left without them and
+ *                     the leader
+ * @param heartbeatNs  how often a leader is heard at least
+ * @param timeoutNsMin the shortest election timeout
+ * @param timeoutNsMax the longest
+ * @param wire         loss and delay of messages
+ * @param isUnequal    whether the survivors' logs end at different indexes, so that not all of them
+ *                     can be elected
+ * @param seed         decides all chance
+ */
+public record VirtualClusterSettings(int nodes, int dead, long heartbeatNs, long timeoutNsMin,
+        long timeoutNsMax, Wire wire, boolean isUnequal, long seed) {
+
+    /**
+     * Loss and delay of messages.
+     *
+     * @param delayNsMin  the shortest way between two members
+     * @param delayNsMax  the longest
+     * @param loss        the probability that a message is lost
+     * @param slowness    by how much longer what members of odd number say is under way
+     * @param drift       by what share the first member's clock is slow and the last one's fast
+     * @param voteDelayNs what every vote's answer is held back by: a defect to be found
+     */
+    public record Wire(long delayNsMin, long delayNsMax, double loss, double slowness,
+            double drift, long voteDelayNs) {
+        /** A network with the same delay for all messages, and no loss. */
+        public static Wire of(final double delayMs) {
+            return of(delayMs, delayMs);
+        }
+
+        /** Returns a lossless network whose delays are random between the two bounds. */
+        public static Wire of(final double delayMsMin, final double delayMsMax) {
+            return new Wire(nanos(delayMsMin), nanos(delayMsMax), 0, 1, 0, 0);
+        }
+
+        /** A copy that loses that share of the messages. */
+        public Wire losing(final double share) {
+            return new Wire(delayNsMin, delayNsMax, share, slowness, drift, voteDelayNs);
+        }
+
+        /** Returns a copy that is slower in one direction by the factor {@code times}. */
+        public Wire uneven(final double times) {
+            return new Wire(delayNsMin, delayNsMax, loss, times, drift, voteDelayNs);
+        }
+
+        /** A copy whose clocks drift apart by that share. */
+        public Wire drifting(final double share) {
+            return new Wire(delayNsMin, delayNsMax, loss, slowness, share, voteDelayNs);
+        }
+
+        /** A copy with a planted defect that delays votes. */
+        public Wire holdingVotes(final double millis) {
+            return new Wire(delayNsMin, delayNsMax, loss, slowness, drift, nanos(millis));
+        }
+    }
+
+    public VirtualClusterSettings {
+        if (nodes < 1 || nodes > 15 || dead < 0 || nodes - dead - 1 < nodes / 2 + 1) {
+            throw new IllegalArgumentException(nodes + " members of which " + dead
+                    + " are down have no majority without their leader");
+        }
+    }
+
+    /**
+     * The settings of the paper: all members alive with equal logs, and a heartbeat of half the
+     * shortest timeout.
+     */
+    public static VirtualClusterSettings of(final int nodes, final double timeoutMsMin,
+            final double timeoutMsMax, final Wire wire) {
+        return new VirtualClusterSettings(nodes, 0, nanos(timeoutMsMin / 2), nanos(timeoutMsMin),
+                nanos(timeoutMsMax), wire, false, 42);
+    }
+
+    /** A copy with another heartbeat interval. */
+    public VirtualClusterSettings heartbeatMs(final double heartbeatMs) {
+        return new VirtualClusterSettings(nodes, dead, nanos(heartbeatMs), timeoutNsMin,
+                timeoutNsMax, wire, isUnequal, seed);
+    }
+
+    /** A copy in which that many followers are down. */
+    public VirtualClusterSettings dead(final int followers) {
+        return new VirtualClusterSettings(nodes, followers, heartbeatNs, timeoutNsMin, timeoutNsMax,
+                wire, isUnequal, seed);
+    }
+
+    /** A copy whose logs have different lengths. */
+    public VirtualClusterSettings unequal() {
+        return new VirtualClusterSettings(nodes, dead, heartbeatNs, timeoutNsMin, timeoutNsMax,
+                wire, true, seed);
+    }
+
+    /** A copy with another seed. */
+    public VirtualClusterSettings seed(final long other) {
+        return new VirtualClusterSettings(nodes, dead, heartbeatNs, timeoutNsMin, timeoutNsMax,
+                wire, isUnequal, other);
+    }
+
+    public static long nanos(final double millis) {
+        return Math.round(millis * TimeUnit.MILLISECONDS.toNanos(1));
+    }
+}

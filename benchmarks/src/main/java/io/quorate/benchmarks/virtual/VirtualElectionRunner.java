@@ -1,0 +1,202 @@
+package io.quorate.benchmarks.virtual;
+
+import io.quorate.raft.Role;
+import io.quorate.sim.cluster.SimulatedNode;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * One election after another in one cluster: the leader crashes at any point of its heartbeat's
+ * interval with equal chance, the others elect a new one, the old one comes back.
+ */
+public final class VirtualElectionRunner {
+    private final VirtualClusterSettings settings;
+    private final VirtualCluster cluster;
+    private final UnsafeBuffer command = new UnsafeBuffer(ByteBuffer.allocate(Long.BYTES));
+    private final Role[] roles;
+    private final long[] terms;
+    private final long[] standingSince;
+    private final List<SimulatedNode> dead = new ArrayList<>();
+    private long faultNs;
+    private long suspectedNs;
+    private long stoodNs;
+    private long electedNs;
+    private long heardNs;
+    private SimulatedNode winner;
+
+    /** A cluster that has not started yet. */
+    public VirtualElectionRunner(final VirtualClusterSettings settings) {
+        this.settings = settings;
+        cluster = new VirtualCluster(settings);
+        roles = new Role[settings.nodes() + 1];
+        terms = new long[settings.nodes() + 1];
+        standingSince = new long[settings.nodes() + 1];
+        cluster.watch(this::onWorked);
+    }
+
+    /** Runs that many elections, and returns them in order. */
+    public static List<VirtualElectionResult> run(final VirtualClusterSettings settings,
+            final int elections) {
+        final VirtualElectionRunner all = new VirtualElectionRunner(settings);
+        final List<VirtualElectionResult> trials = new ArrayList<>(elections);
+        for (int i = 0; i < elections; i++) {
+            trials.add(all.next());
+        }
+        return trials;
+    }
+
+    /** Runs and measures the next election. */
+    public VirtualElectionResult next() {
+        final SimulatedNode victim = prepare();
+        final long oldTerm = victim.raft().term();
+        final long saidBefore = cluster.sent();
+        fault(victim);
+        cluster.until(() -> heardNs != 0);
+        final long said = cluster.sent() - saidBefore;
+        final SimulatedNode leader = winner;
+        final long term = leader.raft().term();
+        final VirtualElectionResult trial = trial((int) (term - oldTerm), said,
+                leader.raft().commitIndex());
+        recover(victim);
+        return trial;
+    }
+
+    /** Restarts all members with their logs; returns the nanoseconds until one leads. */
+    public long restartAll() {
+        return restartAll(0).electionNs();
+    }
+
+    /**
+     * Restarts all members with terms that differ by up to {@code apart}; the whole time counts as
+     * detection.
+     *
+     * @param apart by how many terms at most what the members remember differs
+     */
+    public VirtualElectionResult restartAll(final long apart) {
+        cluster.until(cluster::isSettled);
+        cluster.nodes().forEach(node -> node.crash(false));
+        final long term = cluster.raiseTerms(apart);
+        final long startNs = cluster.nowNs();
+        final long saidBefore = cluster.sent();
+        cluster.nodes().forEach(SimulatedNode::startIfDown);
+        cluster.until(() -> cluster.leader() != null);
+        return new VirtualElectionResult(cluster.nowNs() - startNs, 0, 0, 0, 0,
+                (int) (cluster.leader().raft().term() - term), cluster.sent() - saidBefore);
+    }
+
+    /**
+     * Counts the needless elections while the leader is alive and members pause now and then.
+     *
+     * @param pausesNs    how long, drawn from these
+     * @param perSecond   how often each member does
+     * @param virtualSeconds how long to watch
+     */
+    public int falseElections(final long[] pausesNs, final double perSecond,
+            final int virtualSeconds) {
+        cluster.until(cluster::isSettled);
+        final long termBefore = cluster.leader().raft().term();
+        final long endNs = cluster.nowNs() + virtualSeconds * 1_000_000_000L;
+        while (cluster.nowNs() < endNs && pausesNs.length > 0) {
+            final double mean = 1e9 / perSecond / settings.nodes();
+            cluster.pass((long) (-mean * Math.log(1 - cluster.random().nextDouble())) + 1);
+            cluster.nodes().get(cluster.random().nextInt(settings.nodes()))
+                    .stand(pausesNs[cluster.random().nextInt(pausesNs.length)], false);
+        }
+        cluster.until(cluster::isSettled);
+        return (int) (cluster.leader().raft().term() - termBefore);
+    }
+
+    private VirtualElectionResult trial(final int rounds, final long messages,
+            final long committed) {
+        final SimulatedNode leader = winner;
+        final long announcedNs = heardNs;
+        final long detectNs = suspectedNs - faultNs;
+        final long standNs = stoodNs - suspectedNs;
+        final long voteNs = electedNs - stoodNs;
+        cluster.until(() -> leader.raft().commitIndex() > committed
+                || leader.role() != Role.LEADER);
+        return new VirtualElectionResult(detectNs, standNs, voteNs, announcedNs - electedNs,
+                cluster.nowNs() - announcedNs, rounds, messages);
+    }
+
+    /**
+     * Runs until the leader is stable and all members are up to date, then to a random point
+     * between heartbeats.
+     */
+    private SimulatedNode prepare() {
+        dead.clear();
+        cluster.until(cluster::isSettled);
+        final SimulatedNode leader = cluster.leader();
+        for (final SimulatedNode node : cluster.nodes()) {
+            if (node != leader && dead.size() < settings.dead()) {
+                node.crash(false);
+                dead.add(node);
+            }
+        }
+        cluster.pass(2 * settings.heartbeatNs() + 4 * settings.wire().delayNsMax());
+        if (settings.isUnequal()) {
+            makeUnequal(leader);
+        }
+        final long sentBefore = cluster.sent();
+        cluster.until(() -> cluster.sent() > sentBefore);
+        cluster.pass(cluster.random().nextLong(settings.heartbeatNs()));
+        return leader;
+    }
+
+    /** Gives each follower one entry less than the previous one, while a majority keeps all. */
+    private void makeUnequal(final SimulatedNode leader) {
+        final List<SimulatedNode> followers = cluster.nodes().stream()
+                .filter(node -> node != leader && node.isUp()).toList();
+        for (int i = followers.size() - 1; i >= 1; i--) {
+            cluster.cutBulk(followers.get(i), true);
+            cluster.propose(leader, command);
+            cluster.pass(3 * settings.wire().delayNsMax() + 1);
+        }
+    }
+
+    private void fault(final SimulatedNode victim) {
+        suspectedNs = 0;
+        stoodNs = 0;
+        electedNs = 0;
+        heardNs = 0;
+        winner = null;
+        for (final SimulatedNode node : cluster.nodes()) {
+            roles[node.id()] = node.role();
+            cluster.cutBulk(node, false);
+        }
+        faultNs = cluster.nowNs();
+        victim.crash(false);
+    }
+
+    private void recover(final SimulatedNode victim) {
+        victim.startIfDown();
+        dead.forEach(SimulatedNode::startIfDown);
+        cluster.until(cluster::isSettled);
+    }
+
+    private void onWorked(final SimulatedNode node) {
+        final Role role = node.role();
+        final long nowNs = cluster.nowNs();
+        if (faultNs == 0 || heardNs != 0) {
+            return;
+        }
+        if (role != Role.FOLLOWER && role != Role.LEADER && suspectedNs == 0) {
+            suspectedNs = nowNs;
+        }
+        if (role == Role.LEADER && roles[node.id()] != Role.LEADER) {
+            electedNs = nowNs;
+            stoodNs = standingSince[node.id()];
+            winner = node;
+        } else if (role == Role.CANDIDATE
+                && (roles[node.id()] != Role.CANDIDATE || terms[node.id()] != node.raft().term())) {
+            standingSince[node.id()] = nowNs;
+        } else if (role == Role.FOLLOWER && winner != null && node.raft().leaderId() == winner.id()
+                && node.raft().term() == winner.raft().term()) {
+            heardNs = nowNs;
+        }
+        roles[node.id()] = role;
+        terms[node.id()] = node.raft().term();
+    }
+}

@@ -1,0 +1,80 @@
+package io.quorate.benchmarks.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.JvmFlags;
+import io.quorate.server.BadInputException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openjdk.jmh.runner.options.Options;
+
+class JmhLauncherTest {
+    @Test
+    void whatWasTypedReachesJmhUntouched() {
+        final Options options =
+                JmhLauncher.withFlags(JmhLauncher.parse("Failover", "-p", "heartbeatMs=10,50",
+                "-f", "3", "-i", "7", "-jvmArgsAppend", "-Xmx1g"), List.of()).build();
+
+        assertEquals(List.of("Failover"), options.getIncludes());
+        assertEquals(List.of("10", "50"), List.copyOf(options.getParameter("heartbeatMs").get()));
+        assertEquals(3, options.getForkCount().get());
+        assertEquals(7, options.getMeasurementIterations().get());
+        assertEquals(List.of("-Xmx1g"), List.copyOf(options.getJvmArgsAppend().get()));
+    }
+
+    @Test
+    void forksGetTheFlagsThatNobodyTyped() {
+        final Options options = JmhLauncher.withFlags(JmhLauncher.parse("Failover"), List.of())
+                .build();
+
+        final List<String> expected = new ArrayList<>(JvmFlags.list());
+        expected.add("-Dagrona.disable.bounds.checks=true");
+        assertEquals(expected, List.copyOf(options.getJvmArgsPrepend().get()));
+    }
+
+    @Test
+    void flagsThatWereTypedComeAfterOurs() {
+        final List<String> expected = new ArrayList<>(JmhLauncher.flags());
+        expected.addAll(List.of("-Dquorate.run=x", "-Dtyped=1"));
+
+        final Options options =
+                JmhLauncher.withFlags(JmhLauncher.parse("-jvmArgsPrepend", "-Dtyped=1"),
+                List.of("-Dquorate.run=x")).build();
+
+        assertEquals(expected, List.copyOf(options.getJvmArgsPrepend().get()));
+    }
+
+    @Test
+    void ourProfilersHaveShortNamesToo() {
+        assertEquals("io.quorate.benchmarks.profile.ElectionPhasesProfiler",
+                JmhLauncher.parse("Failover", "-prof", "phases").getProfilers().get(0).getKlass());
+        assertEquals("gc", JmhLauncher.parse("-prof", "gc").getProfilers().get(0).getKlass());
+    }
+
+    @Test
+    void questionsAreToldFromRuns() {
+        assertTrue(JmhLauncher.isQuestion(JmhLauncher.parse("-l")));
+        assertTrue(JmhLauncher.isQuestion(JmhLauncher.parse("-h")));
+        assertTrue(JmhLauncher.isQuestion(JmhLauncher.parse("-lprof")));
+    }
+
+    @Test
+    void whatJmhCannotParseIsBadInput() {
+        assertThrows(BadInputException.class, () -> JmhLauncher.parse("-f", "many"));
+    }
+
+    @Test
+    void aLockOfAnotherUserIsNamedWithItsOwner(@TempDir final Path folder) throws IOException {
+        final Path lock = Files.createFile(folder.resolve("jmh.lock"));
+
+        assertTrue(JmhLauncher.foreignLock(lock).startsWith("JMH's lock " + lock + " belongs to "
+                + Files.getOwner(lock).getName() + " and may not be opened"));
+    }
+}

@@ -1,0 +1,27 @@
+package io.quorate.benchmarks.rig;
+
+import io.quorate.benchmarks.cluster.Fault;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Timeout(120)
+class RigFaultInjectorTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"inline", "thread-per-node"})
+    void aLeaderWhoseDiskStallsIsReplaced(final String threading) {
+        final RigConfig config = Rigs.config("storage", "mapped",
+                "durability", "page-cache", "threading", threading,
+                "electionTimeoutMinMs", "1000", "electionTimeoutMaxMs", "1500");
+        try (ClusterRig rig =
+                ClusterRig.launch(config, RigFaultInjector.of(config, Fault.DISK_STALL))) {
+            final Member leader = rig.awaitLeader();
+
+            rig.strike(leader.id(), Fault.DISK_STALL);
+            rig.await("another leader", () -> rig.leader() != null && rig.leader() != leader);
+
+            rig.mend(leader.id(), Fault.DISK_STALL);
+            rig.verify();
+        }
+    }
+}

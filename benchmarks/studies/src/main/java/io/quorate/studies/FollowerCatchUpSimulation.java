@@ -1,0 +1,84 @@
+package io.quorate.studies;
+
+import io.quorate.benchmarks.virtual.VirtualCluster;
+import io.quorate.benchmarks.virtual.VirtualClusterSettings;
+import io.quorate.node.NodeCounter;
+import io.quorate.sim.cluster.SimulatedNode;
+import java.nio.ByteBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * One member after another is away for a while and comes back, in virtual time: it lacks entries,
+ * and gets them from its leader's log, or in their place its snapshot.
+ */
+final class FollowerCatchUpSimulation {
+    private static final int AT_ONCE = 100;
+    private static final int PAYLOAD = 32;
+
+    private final VirtualCluster cluster;
+    private final UnsafeBuffer command = new UnsafeBuffer(ByteBuffer.allocate(PAYLOAD));
+
+    /** A cluster whose state machines have so many bytes of state. */
+    FollowerCatchUpSimulation(final VirtualClusterSettings settings, final int stateBytes) {
+        cluster = new VirtualCluster(settings, 0, () -> new FixedSizeSnapshotState(stateBytes),
+                VirtualCluster.INGRESS);
+    }
+
+    /**
+     * Stops a follower, commits that many commands and restarts it; measures until it has applied
+     * all.
+     *
+     * @param isCompacted whether its leader has a snapshot in place of those commands by then
+     * @return nanoseconds
+     */
+    long next(final int commands, final boolean isCompacted) {
+        cluster.until(cluster::isSettled);
+        compactAll();
+        final SimulatedNode leader = cluster.leader();
+        final SimulatedNode away = cluster.nodes().stream().filter(node -> node != leader)
+                .findFirst().orElseThrow();
+        away.crash(false);
+        for (int i = 0; i < commands; i += AT_ONCE) {
+            commit(leader);
+        }
+        if (isCompacted) {
+            compact(leader);
+        }
+        cluster.pass(cluster.random().nextLong(cluster.settings().heartbeatNs()));
+        final long all = leader.raft().commitIndex();
+        final long fromNs = cluster.nowNs();
+        away.startIfDown();
+        cluster.until(() -> away.agent().appliedIndex() >= all);
+        if (isCompacted != snapshotIndex(away) >= all) {
+            throw new IllegalStateException("it was to come back by a "
+                    + (isCompacted ? "snapshot" : "log") + ", and came by the other");
+        }
+        return cluster.nowNs() - fromNs;
+    }
+
+    private void commit(final SimulatedNode leader) {
+        for (int i = 0; i < AT_ONCE; i++) {
+            cluster.propose(leader, command);
+        }
+        final long last = leader.raft().lastIndex();
+        cluster.until(() -> leader.agent().appliedIndex() >= last);
+    }
+
+    /** Compacts all logs, so that the entries of earlier trials do not fill the memory. */
+    private void compactAll() {
+        cluster.nodes().forEach(this::compact);
+    }
+
+    private void compact(final SimulatedNode node) {
+        final long applied = node.agent().appliedIndex();
+        if (snapshotIndex(node) < applied) {
+            node.agent().takeSnapshot();
+            node.wakeSoon();
+            cluster.until(() -> snapshotIndex(node) >= applied);
+        }
+    }
+
+    private static long snapshotIndex(final SimulatedNode node) {
+        return node.counters().get(NodeCounter.SNAPSHOT_INDEX);
+    }
+}

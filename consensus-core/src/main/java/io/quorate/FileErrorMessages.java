@@ -1,0 +1,72 @@
+package io.quorate;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+
+/**
+ * Completes the JDK's I/O errors. Those of an open file have a reason and no name, such as
+ * "Input/output error". Several of those that open a file have a name and no reason.
+ */
+@Internal
+public final class FileErrorMessages {
+    /** Work on one file. */
+    @FunctionalInterface
+    public interface Action {
+        /** Runs the file operation. */
+        void run() throws IOException;
+    }
+
+    private FileErrorMessages() {
+    }
+
+    /** Runs an action, and adds the name of its file to an error that has none. */
+    public static void on(final Path file, final Action action) throws IOException {
+        try {
+            action.run();
+        } catch (final IOException e) {
+            throw naming(file, e);
+        }
+    }
+
+    /**
+     * Returns {@code error} if it names a file; otherwise wraps it in an error that names
+     * {@code file}.
+     */
+    public static IOException naming(final Path file, final IOException error) {
+        if (error instanceof FileSystemException
+                || String.valueOf(error.getMessage()).contains(file.toString())) {
+            return error;
+        }
+        final IOException named = new FileSystemException(file.toString(), null, describe(error));
+        named.initCause(error);
+        return named;
+    }
+
+    /** Describes an error with its file, if it names one, and always with a reason. */
+    public static String describe(final IOException error) {
+        if (error instanceof FileSystemException ofFile && ofFile.getReason() == null) {
+            return ofFile.getMessage() + ": " + reasonOf(ofFile);
+        }
+        return error.getMessage() == null ? error.getClass().getSimpleName() : error.getMessage();
+    }
+
+    private static String reasonOf(final FileSystemException error) {
+        if (error instanceof AccessDeniedException) {
+            return "Permission denied";
+        } else if (error instanceof NoSuchFileException) {
+            return "No such file or directory";
+        } else if (error instanceof FileAlreadyExistsException) {
+            return "File exists";
+        } else if (error instanceof NotDirectoryException) {
+            return "Not a directory";
+        }
+        return error instanceof DirectoryNotEmptyException ? "Directory not empty"
+                : error.getClass().getSimpleName();
+    }
+}

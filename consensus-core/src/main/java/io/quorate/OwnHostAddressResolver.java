@@ -1,0 +1,76 @@
+package io.quorate;
+
+import io.quorate.port.TransportFactory.Peer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the address that other hosts mean by this host's name. Debian and Ubuntu enter that name in
+ * {@code /etc/hosts} as 127.0.1.1, where no other host could reach a member.
+ */
+@Internal
+public final class OwnHostAddressResolver {
+    private static final Pattern MEANT_AS_LOOPBACK =
+            Pattern.compile("[0-9.]+|.*:.*|(.*[.-])?(localhost|loopback)\\d?(\\..*)?");
+    private static final int ANY_PORT = 9;
+
+    /** Looks up the IP address of a host, which may take seconds. */
+    @FunctionalInterface
+    public interface Lookup {
+        /** The host's address. */
+        InetAddress find(String host) throws UnknownHostException;
+    }
+
+    private OwnHostAddressResolver() {
+    }
+
+    /**
+     * Returns the address at which all members reach a host. Normally that is {@code found}. If the
+     * name resolves to loopback while some member is on another host, it is the local address from
+     * which that member is reached. So a cluster on one host stays on loopback.
+     *
+     * @param found what the lookup has said for {@code host}
+     */
+    public static InetAddress forMembers(final String host, final InetAddress found,
+            final List<Peer> members, final Lookup names) {
+        if (!found.isLoopbackAddress()
+                || MEANT_AS_LOOPBACK.matcher(host.toLowerCase(Locale.ROOT)).matches()) {
+            return found;
+        }
+        for (final Peer member : members) {
+            final InetAddress local = localAddressTo(member, names);
+            if (local != null) {
+                return local;
+            }
+        }
+        return found;
+    }
+
+    /** The host of an address of the form {@code host:port}. */
+    public static String hostOf(final String address) {
+        return address.substring(0, Math.max(0, address.lastIndexOf(':')));
+    }
+
+    /**
+     * The local address from which a member is reached; null if it is on loopback, unknown or
+     * without a route. Sends nothing.
+     */
+    private static InetAddress localAddressTo(final Peer member, final Lookup names) {
+        try (DatagramSocket socket = new DatagramSocket()) {
+            final InetAddress remote = names.find(hostOf(member.address()));
+            if (remote.isLoopbackAddress()) {
+                return null;
+            }
+            socket.connect(remote, ANY_PORT);
+            return socket.getLocalAddress().isAnyLocalAddress() ? null : socket.getLocalAddress();
+        } catch (final IOException | UncheckedIOException unreachable) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package io.quorate;
+
+import java.util.concurrent.TimeUnit;
+
+/** Waits until a thread that was told to stop has ended. */
+@Internal
+public class ThreadJoiner {
+    private static final long LOOK_MS = 100;             // whether it is in System.exit
+
+    protected ThreadJoiner() {
+    }
+
+    /**
+     * Waits until a thread that was told to stop has ended. An interrupt does not end the wait, and
+     * is set again afterwards.
+     */
+    public static void awaitEnd(final Thread thread) {
+        boolean isInterrupted = false;
+        while (thread.isAlive()) {
+            try {
+                thread.join();
+            } catch (final InterruptedException e) {
+                isInterrupted = true;
+            }
+        }
+        if (isInterrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * Waits like {@link #awaitEnd} and returns true. Returns false if the thread has called
+     * {@link System#exit}: it never ends then, and a shutdown hook that waited for it would hang.
+     */
+    public static boolean awaitEndOrExit(final Thread thread) {
+        boolean isInterrupted = false;
+        while (thread.isAlive() && !isExiting(thread)) {
+            try {
+                TimeUnit.MILLISECONDS.timedJoin(thread, LOOK_MS);
+            } catch (final InterruptedException e) {
+                isInterrupted = true;
+            }
+        }
+        if (isInterrupted) {
+            Thread.currentThread().interrupt();
+        }
+        return !thread.isAlive();
+    }
+
+    private static boolean isExiting(final Thread thread) {
+        for (final StackTraceElement frame : thread.getStackTrace()) {
+            if (frame.getClassName().equals("java.lang.Shutdown")
+                    && frame.getMethodName().equals("exit")) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,110 @@
+package io.quorate.client;
+
+import io.quorate.port.ClientTransport;
+import io.quorate.wire.ClientReply;
+import io.quorate.wire.ClientRequest;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.IntHashSet;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Asks each member for the members, every {@value #PERIOD_MS} ms and soon after another leader was
+ * named. That keeps {@link KnownMembers} up to date, and shows at which address a member answers.
+ * It also keeps every connection open: transports connect when something is sent, which takes
+ * longer than an election. For one thread.
+ */
+final class MemberListPoller {
+    private static final int PERIOD_MS = 2_000;
+    private static final long PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(PERIOD_MS);
+    /** Short-lived clients, such as the command line, connect only to the members they need. */
+    private static final long DELAY_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final int POLLS_PER_LOOK = 16;        // at the clock
+    private static final long CORRELATION = Long.MIN_VALUE;      // no call has a number below 0
+    private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
+
+    private final ClientTransport transport;
+    private final KnownMembers members;
+    private final long responseNs;
+    private final NanoClock clock;
+    private final ClientRequest request = ClientRequest.allocated();
+    private final IntHashSet due = new IntHashSet();     // members that are still to be asked
+    private int polls;
+    private boolean isBegun;
+    private boolean isRoundWanted = true;
+    private long roundAtNs;
+    private long lookedNs;
+
+    /**
+     * Creates it; nothing is sent before {@link #tend}.
+     *
+     * @param responseNs the silence after which a member's other address is tried
+     */
+    MemberListPoller(final ClientTransport transport, final long clusterId,
+            final KnownMembers members, final long responseNs, final NanoClock clock) {
+        this.transport = transport;
+        this.members = members;
+        this.responseNs = responseNs;
+        this.clock = clock;
+        request.speaker(clusterId, 0, 0);
+        request.kind(ClientRequest.MEMBERS, 0).correlation(CORRELATION).session(0).seq(0, 0)
+                .body(NOTHING, 0, 0);
+    }
+
+    /**
+     * Whether a reply answers one of this object's requests for the members, rather than a call.
+     */
+    static boolean isReply(final ClientReply reply) {
+        return reply.correlation() == CORRELATION;
+    }
+
+    /** Schedules a request to all members soon, but not while a failover needs the processor. */
+    void askSoon() {
+        isRoundWanted = true;
+    }
+
+    /**
+     * Sends the requests for the member list that are due. Call it after every poll, once the
+     * cluster is known.
+     */
+    void tend(final long cluster) {
+        if (++polls % POLLS_PER_LOOK != 0) {
+            return;
+        }
+        final long nowNs = clock.nanoTime();
+        final long pauseNs = isBegun && nowNs - lookedNs > responseNs / 2 ? nowNs - lookedNs : 0;
+        lookedNs = nowNs;
+        final boolean isRound = beginsRound(nowNs);
+        request.cluster(cluster, true);
+        for (int i = 0; i < members.size(); i++) {
+            final KnownMember member = members.get(i);
+            member.onPause(pauseNs);
+            if (members.tryOtherAddress(member, nowNs, responseNs) || isRound) {
+                due.add(member.id);              // at the next look, when the transport knows
+            } else if (due.contains(member.id)) {
+                ask(member, nowNs);
+            }
+        }
+    }
+
+    private boolean beginsRound(final long nowNs) {
+        if (isRoundWanted && (!isBegun || roundAtNs - nowNs > DELAY_NS)) {
+            roundAtNs = nowNs + DELAY_NS;
+        }
+        isBegun = true;
+        isRoundWanted = false;
+        if (nowNs - roundAtNs < 0) {
+            return false;
+        }
+        roundAtNs = nowNs + PERIOD_NS;
+        return true;
+    }
+
+    private void ask(final KnownMember member, final long nowNs) {
+        member.onAsked(nowNs);
+        if (transport.send(member.id, request, NOTHING, 0, 0)) {
+            due.remove(member.id);
+        }
+    }
+}

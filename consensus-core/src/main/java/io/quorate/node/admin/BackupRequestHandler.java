@@ -1,0 +1,123 @@
+package io.quorate.node.admin;
+
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+import io.quorate.Quorate;
+import io.quorate.node.Outcome;
+import io.quorate.node.replies.ResponseRouter;
+import io.quorate.node.requests.IncomingRequest;
+import io.quorate.node.snapshots.SnapshotManager;
+import io.quorate.port.Snapshot;
+import io.quorate.port.StorageException;
+import io.quorate.raft.Raft;
+import io.quorate.wire.BackupSnapshotOffer;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Hands snapshots to clients that make a back-up, a piece for each request;
+ * {@link BackupSnapshotOffer} has the protocol. A snapshot stays on the disk while it is fetched,
+ * even if newer ones replace it. So that clients which have died cost little, only a few are held,
+ * and none for long after its last request. A client whose snapshot is gone begins again.
+ */
+final class BackupRequestHandler {
+    private static final int EXPORTS_MAX = 4;
+    private static final long UNUSED_NS_MAX = TimeUnit.MINUTES.toNanos(1);
+    private static final int PIECE_BYTES = 64 << 10;
+
+    private final long clusterId;
+    private final Raft raft;
+    private final SnapshotManager snapshots;
+    private final ResponseRouter router;
+    /** By the clients' numbers, the least recently used first. */
+    private final Map<Long, SnapshotExport> exports = new LinkedHashMap<>(EXPORTS_MAX, 1, true);
+    private long nowNs;
+
+    BackupRequestHandler(final Raft raft, final SnapshotManager snapshots,
+            final ResponseRouter router) {
+        clusterId = snapshots.clusterId();
+        this.raft = raft;
+        this.snapshots = snapshots;
+        this.router = router;
+    }
+
+    /** Drops the snapshots that nobody fetches any more. Allocates nothing while none is held. */
+    void onTime(final long timeNs) {
+        nowNs = timeNs;
+        if (!exports.isEmpty() && nowNs - oldest().getValue().usedNs() > UNUSED_NS_MAX) {
+            close(oldest().getKey());
+        }
+    }
+
+    private Map.Entry<Long, SnapshotExport> oldest() {
+        return exports.entrySet().iterator().next();
+    }
+
+    AdminReply answer(final IncomingRequest request) {
+        if (request.length() != BackupSnapshotOffer.REQUEST_LENGTH) {
+            return AdminReply.of(Outcome.UNSUPPORTED);
+        }
+        final long number = request.buffer().getLong(request.offset(), LITTLE_ENDIAN);
+        final long position =
+                request.buffer().getLong(request.offset() + Long.BYTES, LITTLE_ENDIAN);
+        final int pieceBytes = Math.min(PIECE_BYTES, router.longestReplyTo(request.requester()));
+        return switch (request.level()) {
+            case BackupSnapshotOffer.OPEN -> open(number, pieceBytes);
+            case BackupSnapshotOffer.READ -> read(exports.get(number), position, pieceBytes);
+            case BackupSnapshotOffer.CLOSE -> close(number);
+            default -> AdminReply.of(Outcome.UNSUPPORTED);
+        };
+    }
+
+    private AdminReply open(final long number, final int pieceBytes) {
+        if (snapshots.takesNone()) {
+            return AdminReply.refused("its state machine takes no snapshots, and a back-up is one;"
+                    + " implement snapshot(), beginRestore() and restore()");
+        }
+        if (!exports.containsKey(number) && exports.size() == EXPORTS_MAX) {
+            close(oldest().getKey());
+        }
+        final SnapshotExport export =
+                exports.computeIfAbsent(number, absent -> new SnapshotExport(raft, snapshots));
+        export.onUsed(nowNs);
+        export.prepare(snapshots.appliedIndex());
+        final Snapshot snapshot = export.snapshot();
+        return snapshot == null ? AdminReply.answered(export.progress(), "")
+                : answered(snapshot, new BackupSnapshotOffer(clusterId, snapshot.lastIndex(),
+                        snapshot.lastTerm(), snapshot.length(), snapshot.digest(), pieceBytes,
+                        Quorate.version()).encode());
+    }
+
+    private AdminReply read(final SnapshotExport export, final long position,
+            final int pieceBytes) {
+        if (export == null || export.snapshot() == null) {
+            return AdminReply.of(Outcome.ANSWERED);
+        }
+        export.onUsed(nowNs);
+        final Snapshot snapshot = export.snapshot();
+        if (position < 0 || position >= snapshot.length()) {
+            return AdminReply.refused("the snapshot has no byte " + position);
+        }
+        final byte[] piece = new byte[(int) Math.min(pieceBytes, snapshot.length() - position)];
+        try {
+            snapshot.read(position, new UnsafeBuffer(piece), 0, piece.length);
+            return answered(snapshot, piece);
+        } catch (final StorageException e) {
+            return AdminReply.refused(e.getMessage());   // no request stops a member
+        }
+    }
+
+    private static AdminReply answered(final Snapshot snapshot, final byte[] body) {
+        return new AdminReply(Outcome.ANSWERED, snapshot.lastIndex(), new UnsafeBuffer(body));
+    }
+
+    private AdminReply close(final long number) {
+        final SnapshotExport export = exports.remove(number);
+        if (export != null) {
+            export.close();
+        }
+        return AdminReply.of(Outcome.ANSWERED);
+    }
+}

@@ -1,0 +1,110 @@
+package io.quorate.node.apply;
+
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+import io.quorate.port.LogStorage;
+import io.quorate.session.SessionTable;
+import io.quorate.wire.EntryFrame;
+import io.quorate.wire.EntryType;
+import java.util.List;
+import org.agrona.collections.LongHashSet;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Entries that this member must not execute until the cluster has agreed to skip them. That
+ * decision is a later entry of the log, so a held entry waits until its decision is committed. It
+ * has the index of the held entry, and one more byte if the timers that expire with that entry are
+ * skipped too.
+ * <pre>
+ *   applied ──► │ held entry │ ... │ SKIP, names it │ ... commitIndex
+ * </pre>
+ * Skipped entries are remembered with the sessions, and so in snapshots. A member that has executed
+ * an entry which the others skip notices that, and stops.
+ */
+public final class EntriesAwaitingSkip {
+    private static final int RUN_BYTES = 64 << 10;
+    private static final long NONE = Long.MAX_VALUE;
+
+    private final LogStorage log;
+    private final SessionTable table;
+    private final long[] held;
+    private final LongHashSet decided = new LongHashSet();
+    private final LongHashSet withTimers = new LongHashSet();    // those of them
+    private final UnsafeBuffer run = new UnsafeBuffer(0, 0);
+    private long seenIndex;                      // decisions up to this entry are known
+    private long next = NONE;                    // the next entry to be skipped
+
+    EntriesAwaitingSkip(final LogStorage log, final SessionTable table, final List<Long> held) {
+        this.log = log;
+        this.table = table;
+        this.held = held.stream().mapToLong(Long::longValue).sorted().toArray();
+    }
+
+    /**
+     * Returns the last index that may be applied before a held entry blocks; the highest long if
+     * none does.
+     */
+    long limit(final long appliedIndex, final long commitIndex) {
+        next = NONE;
+        for (final long index : held) {
+            if (index > appliedIndex && index <= commitIndex) {
+                if (!isDecided(index, commitIndex)) {
+                    return index - 1;
+                }
+                next = Math.min(next, index);
+            }
+        }
+        return NONE;
+    }
+
+    private boolean isDecided(final long index, final long commitIndex) {
+        if (!decided.contains(index)) {
+            seenIndex = Math.max(seenIndex, index);
+            while (seenIndex < commitIndex) {
+                final long last = log.read(seenIndex + 1, commitIndex, RUN_BYTES, run);
+                for (int at = 0; at < run.capacity(); at += EntryFrame.frameLengthAt(run, at)) {
+                    if (EntryFrame.type(run, at) == EntryType.SKIP) {
+                        final long skipped = skipped(run, at + EntryFrame.HEADER_LENGTH);
+                        decided.add(skipped);
+                        if (EntryFrame.payloadLength(run, at) > Long.BYTES) {
+                            withTimers.add(skipped);
+                        }
+                    }
+                }
+                seenIndex = last;
+            }
+        }
+        return decided.contains(index);
+    }
+
+    private static long skipped(final UnsafeBuffer payload, final int at) {
+        return payload.getLong(at, LITTLE_ENDIAN);
+    }
+
+    /** The next entry that is skipped. */
+    long next() {
+        return next;
+    }
+
+    /** Notes that an entry is skipped; returns whether the timers that expire with it are too. */
+    boolean skip(final long index) {
+        table.skipped(index);
+        next = NONE;
+        for (final long other : held) {
+            next = other > index && decided.contains(other) ? Math.min(next, other) : next;
+        }
+        return withTimers.contains(index);
+    }
+
+    /** Checks, when a decision to skip is applied, that this member has skipped the named entry. */
+    void onDecision(final long index, final UnsafeBuffer payload, final int at) {
+        final long skipped = skipped(payload, at);
+        if (!table.hasSkipped(skipped)) {
+            throw new IllegalStateException("this member has executed entry " + skipped + ", which"
+                    + " the cluster agreed to skip (entry " + index + "): start it with"
+                    + " hold-entries = " + skipped + "; if it stops here again, a snapshot of its"
+                    + " own has that entry too: then replace its directory as after the loss of a"
+                    + " disk");
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package io.quorate.raft;
+
+import io.quorate.Internal;
+import io.quorate.port.Snapshot;
+import io.quorate.port.Storage;
+import io.quorate.port.VoteStore;
+import io.quorate.wire.EntryType;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+
+/**
+ * What each member of a cluster that is restored from a back-up starts with: the back-up's
+ * snapshot with the new members in it, and one entry behind it, a forced configuration in the next
+ * term. That entry tells state machines that a new history begins.
+ *
+ * <p>Both name the new cluster's identity as committed. So no member ever follows a leader of the
+ * original cluster, and none knows an address of it.
+ */
+@Internal
+public final class BackupRestoreBootstrap {
+    private final Configuration members;
+    private final long identity;
+
+    /** For the members of the settings, and a cluster identity other than 0. */
+    public BackupRestoreBootstrap(final RaftConfig config, final long identity) {
+        members = config.configuration();
+        this.identity = identity;
+    }
+
+    /** Whether the configuration block of a snapshot says that its cluster was upgraded. */
+    public static boolean isUpgraded(final DirectBuffer block, final int offset) {
+        return Configuration.isMarkedUpgraded(block, offset);
+    }
+
+    /** The configuration block of the restored snapshot. */
+    public DirectBuffer snapshotConfiguration(final boolean isUpgraded) {
+        final MutableDirectBuffer encoded = members.withClusterIdentity(identity, true).encode();
+        if (isUpgraded) {
+            Configuration.markUpgraded(encoded);
+        }
+        return encoded;
+    }
+
+    /**
+     * Starts a storage's empty log after its snapshot, with the forced configuration entry. Closing
+     * the storage makes that durable.
+     */
+    public void beginLog(final Storage disk) {
+        final Snapshot snapshot = disk.snapshots().newest();
+        final long term = snapshot.lastTerm() + 1;
+        final DirectBuffer entry = Configuration.forced(members.members())
+                .withClusterIdentity(identity, true).encode();
+        disk.votes().store(term, VoteStore.NOBODY, 0);
+        disk.log().resetTo(snapshot.lastIndex(), snapshot.lastTerm());
+        disk.log().append(term, EntryType.CONFIGURATION, entry, 0, entry.capacity());
+        disk.log().endBatch();
+    }
+}

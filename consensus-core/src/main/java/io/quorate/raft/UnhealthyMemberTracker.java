@@ -1,0 +1,83 @@
+package io.quorate.raft;
+
+import io.quorate.Internal;
+import io.quorate.wire.AppendEntries;
+import io.quorate.wire.MemberProblem;
+import java.util.Arrays;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The members that the leader cannot count on, and why. A leader sees them itself, and names one of
+ * them in each heartbeat round, in turn. So followers know them too, and a member that has lost its
+ * disk learns it, though it gets no entries. Only the node's thread may call this.
+ */
+@Internal
+public final class UnhealthyMemberTracker {
+    private final RaftState state;
+    private final RaftConfig config;
+    private final ProgressTracker tracker;
+    // by a member's tag
+    private final MemberProblem[] reported = new MemberProblem[AppendEntries.TAGS];
+    private final long[] reportedNs = new long[AppendEntries.TAGS];
+    private boolean isLeaderDegraded;
+
+    UnhealthyMemberTracker(final RaftState state, final RaftConfig config,
+            final ProgressTracker tracker) {
+        this.state = state;
+        this.config = config;
+        this.tracker = tracker;
+        Arrays.fill(reported, MemberProblem.NONE);
+    }
+
+    /** Records the troubled member that a leader's message names. */
+    void onAppendEntries(final AppendEntries message) {
+        isLeaderDegraded = message.isDegraded();
+        if (message.trouble() != MemberProblem.NONE) {
+            reported[message.troubledTag()] = message.trouble();
+            reportedNs[message.troubledTag()] = state.nowNs();
+        }
+    }
+
+    /**
+     * Whether a voter has been silent for the shortest election timeout, or lacks entries that were
+     * committed that long ago. Followers return what their leader reported last.
+     */
+    public boolean isDegraded() {
+        return state.role() == Role.LEADER ? tracker.isDegraded() : isLeaderDegraded;
+    }
+
+    /** Returns what is wrong with member {@code id}, as far as this member knows. */
+    public MemberProblem of(final int id) {
+        if (id == state.id() && state.isDisplaced()) {
+            return MemberProblem.DISPLACED;
+        }
+        if (state.role() == Role.LEADER) {
+            return tracker.troubleOf(id);
+        }
+        final int tag = AppendEntries.tagOf(id);
+        final long turnNs = config.electionTimeoutNsMax()
+                + state.configuration().members().size() * config.heartbeatNs();
+        return state.leaderId() == 0 || state.nowNs() - reportedNs[tag] > turnNs
+                || isAmbiguous(id) ? MemberProblem.NONE : reported[tag];
+    }
+
+    private boolean isAmbiguous(final int id) {
+        for (int i = 0; i < state.configuration().members().size(); i++) {
+            final int other = state.configuration().members().get(i).id();
+            if (other != id && AppendEntries.tagOf(other) == AppendEntries.tagOf(id)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** All members with which something is wrong, by id; allocates. */
+    public SortedMap<Integer, MemberProblem> all() {
+        final SortedMap<Integer, MemberProblem> all = new TreeMap<>();
+        all.put(state.id(), of(state.id()));
+        state.configuration().members().forEach(member -> all.put(member.id(), of(member.id())));
+        all.values().removeIf(trouble -> trouble == MemberProblem.NONE);
+        return all;
+    }
+}

@@ -1,0 +1,259 @@
+package io.quorate.sealing;
+
+import io.quorate.security.KeyList;
+import io.quorate.security.TrustedKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * The calling end of one stream: it makes handshakes, seals frames and opens replies. It sends a
+ * HELLO for each listed key of the member, as it cannot know which of them that has, and repeats
+ * them until one is answered. A new handshake follows each hour, after a suspension and when the
+ * responder asks for it; the present keys go on until it is done.
+ */
+public final class SealedStreamInitiator {
+    private static final long RENEW_NS = TimeUnit.HOURS.toNanos(1);
+    private static final long REPEAT_MIN_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long REPEAT_MAX_NS = TimeUnit.SECONDS.toNanos(1);
+    // A responder that has lost its answer takes the same HELLO for a recorded one, so a new one
+    // follows. Each lives twice as long: a crowded responder would only ever answer those before.
+    private static final long HELLO_LIFE_MIN_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long HELLO_LIFE_MAX_NS = TimeUnit.SECONDS.toNanos(40);
+    // How long replies under the keys before may still come.
+    private static final long LATE_REPLIES_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final int KEYS_TRIED_MAX = 4;
+    private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
+
+    private final SealingContext sealing;
+    private final HandshakeParties route;
+    private final byte[] payload;
+    private final List<InitiatorHello> unrefused = new ArrayList<>();
+    private List<InitiatorHello> hellos = List.of();
+    private CompletableFuture<List<InitiatorHello>> beginning;
+    private CompletableFuture<InitiatorHello.Outcome> finishing;
+    private SessionKeys keys;
+    private SessionKeys formerKeys;
+    private KeyList list;
+    private int suspensions;
+    private boolean isWanted = true;             // a handshake
+    private boolean isQuiet;
+    private boolean isConfirmationDue;
+    private int refusal = SealedFrameHeader.OTHER_KEY;
+    private int sent;                            // of the hellos, in this round
+    private long beginAtNs;
+    private long repeatAtNs;
+    private long repeatNs = REPEAT_MIN_NS;
+    private long helloLifeNs = HELLO_LIFE_MIN_NS;
+    private long keyedNs;
+
+    /** For a new stream. The payload is sealed into each HELLO, and may be played again. */
+    public SealedStreamInitiator(final SealingContext sealing, final HandshakeParties route,
+            final byte[] payload, final long nowNs) {
+        this.sealing = sealing;
+        this.route = route;
+        this.payload = payload.clone();
+        list = sealing.list();
+        suspensions = sealing.suspensions();
+        beginAtNs = nowNs;
+    }
+
+    /**
+     * Runs the next steps of a handshake. Call it several times a second.
+     *
+     * @return whether it should be called again at once, as a handshake is about to end
+     */
+    public boolean tend(final long nowNs, final HandshakeFrameSender toResponder) {
+        noticeChanges(nowNs);
+        if (finishing != null && finishing.isDone()) {
+            onFinished(finishing.join(), nowNs);
+        }
+        if (isConfirmationDue) {
+            isConfirmationDue = !toResponder.offer(sealing.sealed(), seal(NOTHING, 0, null, 0, 0));
+        }
+        if (isWanted && !isQuiet && finishing == null) {
+            call(nowNs, toResponder);
+        }
+        return beginning != null || finishing != null
+                || isWanted && !isQuiet && !unrefused.isEmpty() && repeatNs == REPEAT_MIN_NS;
+    }
+
+    private void noticeChanges(final long nowNs) {
+        if (list != sealing.list()) {
+            list = sealing.list();
+            keys = SessionKeys.ifListed(keys, list);
+            formerKeys = SessionKeys.ifListed(formerKeys, list);
+            isConfirmationDue &= keys != null;
+            if (keys == null) {
+                callAgain(nowNs);
+            }
+        }
+        isWanted |= suspensions != sealing.suspensions()
+                || keys != null && nowNs - keyedNs > RENEW_NS;
+        suspensions = sealing.suspensions();
+        if (formerKeys != null && nowNs - keyedNs > LATE_REPLIES_NS) {
+            formerKeys = null;
+        }
+    }
+
+    /** Begins a new handshake at once, as something has changed that may let it succeed. */
+    public void callAgain(final long nowNs) {
+        isWanted = true;
+        isQuiet = false;
+        beginAtNs = nowNs;
+    }
+
+    /**
+     * Stops repeating HELLOs, as the responder seems to have no key and would count each of them.
+     */
+    public void keepQuiet() {
+        isQuiet = true;
+    }
+
+    private void call(final long nowNs, final HandshakeFrameSender toResponder) {
+        if (beginning == null && nowNs - beginAtNs >= 0) {
+            beginAtNs = nowNs + helloLifeNs;
+            helloLifeNs = Math.min(2 * helloLifeNs, HELLO_LIFE_MAX_NS);
+            final List<TrustedKey> candidates = list.ofMember(route.to());
+            beginning = sealing.compute(route, () -> candidates.stream().limit(KEYS_TRIED_MAX)
+                    .map(key -> new InitiatorHello(route, sealing.keyring().own(), key, payload))
+                    .toList());
+        }
+        if (beginning != null && beginning.isDone()) {
+            onBegun(nowNs);
+        } else if (sent == hellos.size() && nowNs - repeatAtNs >= 0) {
+            sent = 0;
+            repeatNs = Math.min(2 * repeatNs, REPEAT_MAX_NS);
+            repeatAtNs = nowNs + repeatNs;
+        }
+        while (sent < hellos.size() && toResponder.offer(hellos.get(sent).frame(),
+                hellos.get(sent).frame().capacity())) {
+            sent++;
+        }
+    }
+
+    private void onBegun(final long nowNs) {
+        try {
+            hellos = beginning.join();
+        } catch (final CompletionException unusable) {
+            hellos = List.of();
+            sealing.warn(nowNs, unusable.getCause()::getMessage);
+        }
+        beginning = null;
+        unrefused.clear();
+        unrefused.addAll(hellos);
+        sent = 0;
+        repeatNs = REPEAT_MIN_NS;
+        repeatAtNs = nowNs + repeatNs;
+    }
+
+    /**
+     * Handles a frame that {@linkplain SealedFrameHeader#isResponse is a response}, if it is for
+     * this stream.
+     *
+     * @return whether it is an answer, which {@link #tend} will soon have checked
+     */
+    public boolean onResponse(final DirectBuffer frame, final int offset, final int length) {
+        final int keyId = SealedFrameHeader.keyIdOf(frame, offset);
+        final InitiatorHello hello = helloOf(keyId);
+        final int detail = SealedFrameHeader.detailOf(frame, offset);
+        if (SealedFrameHeader.typeOf(frame, offset, length) == SealedFrameHeader.ANSWER) {
+            if (hello == null || finishing != null) {
+                return false;
+            }
+            final byte[] answer = SealedFrameHeader.bodyOf(frame, offset, length);
+            finishing = sealing.compute(route, () -> hello.finish(answer));
+            return true;
+        }
+        if (detail == SealedFrameHeader.RENEW) {
+            isWanted |= SessionKeys.match(keys, keyId);
+        } else if (hello != null) {
+            unrefused.remove(hello);
+            refusal = Math.max(refusal, detail);
+            isQuiet = false;                     // it has keys, and its list may change
+        }
+        return false;
+    }
+
+    private InitiatorHello helloOf(final int keyId) {
+        for (final InitiatorHello hello : hellos) {
+            if (hello.keyId() == keyId) {
+                return hello;
+            }
+        }
+        return null;
+    }
+
+    private void onFinished(final InitiatorHello.Outcome outcome, final long nowNs) {
+        finishing = null;
+        if (outcome == null || SessionKeys.ifListed(outcome.keys(), list) == null) {
+            sealing.reject();
+            return;
+        }
+        formerKeys = keys;
+        keys = outcome.keys();
+        keyedNs = nowNs;
+        sealing.keyring().linkNumbers().put(route.clusterId(), route.from(), route.to(),
+                outcome.link());
+        isConfirmationDue = true;
+        isWanted = false;
+        isQuiet = false;
+        beginning = null;
+        helloLifeNs = HELLO_LIFE_MIN_NS;
+        beginAtNs = nowNs + REPEAT_MIN_NS;       // however often the responder asks
+        hellos = List.of();
+        unrefused.clear();
+        sent = 0;
+    }
+
+    /**
+     * Encrypts a message into {@link SealingContext#sealed}; returns the frame's length. Call it
+     * only once the stream has keys.
+     */
+    public int seal(final DirectBuffer head, final int headLength, final DirectBuffer body,
+            final int offset, final int length) {
+        return keys.sending.seal(head, headLength, body, offset, length, sealing.outgoing);
+    }
+
+    /**
+     * Decrypts a reply into {@link SealingContext#opened}; returns its length, or a negative value
+     * if the frame is rejected.
+     */
+    public int open(final DirectBuffer frame, final int offset, final int length) {
+        if (SealedFrameHeader.typeOf(frame, offset, length) != SealedFrameHeader.SEALED) {
+            return FrameCipher.REJECTED;
+        }
+        final int keyId = SealedFrameHeader.keyIdOf(frame, offset);
+        final SessionKeys named = SessionKeys.match(keys, keyId) ? keys : formerKeys;
+        return SessionKeys.match(named, keyId)
+                ? named.receiving.open(frame, offset, length, sealing.incoming)
+                : FrameCipher.REJECTED;
+    }
+
+    /**
+     * Returns the responder's authenticated key; null while there is none and the stream is not
+     * sealed.
+     */
+    public TrustedKey peer() {
+        return keys == null ? null : keys.peer();
+    }
+
+    /** Whether the HELLOs of the present handshake were sent. */
+    public boolean hasCalled() {
+        return sent > 0 && sent == hellos.size();
+    }
+
+    /** Why the two ends have no keys in common; null unless that is known. */
+    public String whyNoKeys() {
+        if (hellos.isEmpty() || !unrefused.isEmpty()) {
+            return keys == null && list.ofMember(route.to()).isEmpty()
+                    ? "security.keys has no key for it" : null;
+        }
+        return refusal == SealedFrameHeader.NOT_LISTED ? "its security.keys lacks this end's key"
+                : "its key is not the one that security.keys has for it";
+    }
+}

@@ -1,0 +1,237 @@
+package io.quorate.sealing;
+
+import io.quorate.security.KeyList;
+import io.quorate.security.TrustedKey;
+import java.util.ArrayDeque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+
+/**
+ * The called end of one stream: it answers handshakes and opens frames. The keys of a handshake
+ * replace the present ones only when a frame under them has come. It computes one handshake at a
+ * time, and pauses after a refused one, so a stream of junk costs little.
+ */
+public final class SealedStreamResponder {
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final int NOTICES_MAX = 4;
+
+    private final SealingContext sealing;
+    private final HandshakeParties route;
+    private final String address;
+    private final ArrayDeque<DirectBuffer> notices = new ArrayDeque<>(NOTICES_MAX);
+    private CompletableFuture<HandshakeAnswer> computing;
+    private HandshakeAnswer pending;               // answered; no frame under its keys has come yet
+    private boolean isAnswerDue;
+    private boolean isAnswerRepeated;
+    private SessionKeys keys;
+    private KeyList list;
+    private int suspensions;
+    private String refusal;
+    private long helloAtNs;                      // the earliest time for the next of each
+    private long noticeAtNs;
+
+    /** For the stream of that route, which comes from that address. */
+    public SealedStreamResponder(final SealingContext sealing, final HandshakeParties route,
+            final String address, final long nowNs) {
+        this.sealing = sealing;
+        this.route = route;
+        this.address = address;
+        list = sealing.list();
+        suspensions = sealing.suspensions();
+        helloAtNs = nowNs;
+        noticeAtNs = nowNs;
+    }
+
+    /**
+     * Decrypts a frame with the current session keys, or with those of a new handshake.
+     *
+     * @return the length of its message in {@link SealingContext#opened}, which may be 0;
+     *         negative if it is no such frame: pass it to {@link #onOther} then
+     */
+    public int open(final DirectBuffer frame, final int offset, final int length) {
+        if (SealedFrameHeader.typeOf(frame, offset, length) != SealedFrameHeader.SEALED) {
+            return FrameCipher.REJECTED;
+        }
+        final int keyId = SealedFrameHeader.keyIdOf(frame, offset);
+        if (SessionKeys.match(keys, keyId)) {
+            return keys.receiving.open(frame, offset, length, sealing.incoming);
+        }
+        final int opened = pending == null || pending.keyId != keyId ? FrameCipher.REJECTED
+                : pending.keys.receiving.open(frame, offset, length, sealing.incoming);
+        if (opened >= 0) {
+            keys = pending.keys;
+            pending = null;
+            isAnswerDue = false;
+        }
+        return opened;
+    }
+
+    /**
+     * Handles a HELLO, and counts any other frame as rejected. Call {@link #tend} soon afterwards.
+     */
+    public void onOther(final DirectBuffer frame, final int offset, final int length,
+            final long nowNs) {
+        final int type = SealedFrameHeader.typeOf(frame, offset, length);
+        if (type == SealedFrameHeader.HELLO) {
+            onHello(frame, offset, length, nowNs);
+            return;
+        }
+        sealing.reject();
+        if (type == SealedFrameHeader.SEALED && keys == null && pending == null
+                && nowNs - noticeAtNs >= 0) {
+            noticeAtNs = nowNs + PAUSE_NS;       // the stream has outlived this end's keys
+            notice(SealedFrameHeader.keyIdOf(frame, offset), SealedFrameHeader.RENEW);
+        }
+    }
+
+    private void onHello(final DirectBuffer frame, final int offset, final int length,
+            final long nowNs) {
+        final int keyId = SealedFrameHeader.keyIdOf(frame, offset);
+        final byte[] own = sealing.keyring().own().publicKey().bytes();
+        if (SealedFrameHeader.detailOf(frame, offset) != SealedFrameHeader.hintOf(own)) {
+            // usual while a list has two keys of this member
+            notice(keyId, SealedFrameHeader.OTHER_KEY);
+            refusal = refusal == null ? "it lists another key for this member" : refusal;
+        } else if (computing != null || SessionKeys.match(keys, keyId)) {
+            return;                              // the initiator repeats until it has the answer
+        } else if (nowNs - helloAtNs < 0) {
+            sealing.reject();
+        } else if (pending != null && pending.keyId == keyId) {
+            helloAtNs = nowNs + PAUSE_NS;
+            isAnswerDue = true;
+            isAnswerRepeated = true;
+        } else {
+            final byte[] hello = SealedFrameHeader.bodyOf(frame, offset, length);
+            computing = sealing.compute(route, () -> new HandshakeAnswer(sealing, route, keyId,
+                    hello));
+        }
+    }
+
+    private void notice(final int keyId, final int detail) {
+        notice(SealedFrameHeader.of(SealedFrameHeader.NOTICE, keyId, detail, new byte[0]));
+    }
+
+    private void notice(final DirectBuffer frame) {
+        if (notices.size() == NOTICES_MAX) {
+            notices.remove();
+        }
+        notices.add(frame);
+    }
+
+    /**
+     * Collects a computed handshake answer, drops keys that are no longer listed, and sends
+     * notices.
+     */
+    public void tend(final long nowNs, final HandshakeFrameSender toInitiator) {
+        if (computing != null && computing.isDone()) {
+            final HandshakeAnswer answer = computing.join();
+            computing = null;
+            onComputed(answer, nowNs);
+        }
+        if (list != sealing.list()) {
+            list = sealing.list();
+            keys = SessionKeys.ifListed(keys, list);
+            if (pending != null && SessionKeys.ifListed(pending.keys, list) == null) {
+                pending = null;
+                isAnswerDue = false;
+            }
+        }
+        if (suspensions != sealing.suspensions()) {
+            suspensions = sealing.suspensions();
+            if (keys != null) {
+                notice(keys.id(), SealedFrameHeader.RENEW);
+            }
+        }
+        while (!notices.isEmpty() && toInitiator.offer(notices.peek(), SealedFrameHeader.LENGTH)) {
+            notices.remove();
+        }
+    }
+
+    private void onComputed(final HandshakeAnswer answer, final long nowNs) {
+        if (answer.keys != null && (keys == null || isOfSamePeer(answer.keys))) {
+            pending = answer;
+            isAnswerDue = true;
+            isAnswerRepeated = false;
+            refusal = null;
+            list = null;                         // it may have changed meanwhile
+            return;
+        }
+        refusal = answer.keys == null ? answer.refusal : "its connection has another key already";
+        helloAtNs = nowNs + PAUSE_NS;
+        if (answer.keys == null && answer.frame != null) {
+            notice(answer.frame);
+        }
+        refuse(refusal, nowNs);
+    }
+
+    private boolean isOfSamePeer(final SessionKeys next) {
+        return next.peer().key().equals(keys.peer().key());
+    }
+
+    /** Counts a frame of this stream as rejected, and logs why. */
+    public void refuse(final String reason, final long nowNs) {
+        sealing.reject();
+        sealing.warn(nowNs, () -> "no sealed connection with "
+                + (route.isOfClient() ? "a client" : "what calls as member " + route.from())
+                + " at " + address + ": " + reason + "; if it belongs to the cluster, check"
+                + " security.key and security.keys at both ends");
+    }
+
+    /**
+     * Encrypts a reply into {@link SealingContext#sealed}; returns the frame's length. Call it only
+     * once the stream has keys.
+     */
+    public int seal(final DirectBuffer head, final int headLength, final DirectBuffer body,
+            final int offset, final int length) {
+        return keys.sending.seal(head, headLength, body, offset, length, sealing.outgoing);
+    }
+
+    /** Returns the payload of the HELLO that waits for its answer; null if none waits. */
+    public byte[] unanswered() {
+        return isAnswerDue ? pending.payload : null;
+    }
+
+    /**
+     * Whether the waiting HELLO was answered before, which means that the first answer has not
+     * arrived.
+     */
+    public boolean isAnswerRepeated() {
+        return isAnswerRepeated;
+    }
+
+    /** The frame that answers the {@link #unanswered} HELLO. */
+    public DirectBuffer answer() {
+        return pending.frame;
+    }
+
+    /** Notes that the {@link #answer} was sent, or will not be. */
+    public void onAnswered() {
+        isAnswerDue = false;
+    }
+
+    /** Whether {@link #tend} or the transport has something to do soon. */
+    public boolean isBusy() {
+        return computing != null || isAnswerDue;
+    }
+
+    /** Whether a notice waits to be sent. */
+    public boolean hasNotice() {
+        return !notices.isEmpty();
+    }
+
+    /** Whether a handshake is being computed, or was answered and is not confirmed yet. */
+    public boolean isShakingHands() {
+        return computing != null || pending != null;
+    }
+
+    /** Returns the initiator's authenticated key; null while there is none. */
+    public TrustedKey peer() {
+        return keys == null ? null : keys.peer();
+    }
+
+    /** Why the last HELLO was refused; null if none was. */
+    public String refusal() {
+        return refusal;
+    }
+}

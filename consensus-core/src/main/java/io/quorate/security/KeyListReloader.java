@@ -1,0 +1,156 @@
+package io.quorate.security;
+
+import io.quorate.ThreadJoiner;
+import java.lang.System.Logger.Level;
+import java.lang.System.Logger;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+
+/**
+ * The list of keys that is in force, and its replacement. While a member or a client uses a list
+ * that came from a file, a thread reads the file five times a second. It compares the text, since
+ * times of files can be coarse or preserved. A new text counts once it was read twice in a row, so
+ * that a file is not taken while it is being written.
+ */
+final class KeyListReloader {
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final Logger LOGGER = System.getLogger(KeyListReloader.class.getPackageName());
+
+    private final Path file;                             // null: the list is set in code
+    private final List<KeyListChangeGuard> guards = new CopyOnWriteArrayList<>();
+    private volatile KeyList list;
+    private volatile String refusal;                     // null: the file's list is in force
+    private volatile long refusals;
+    private volatile Thread reader;                      // null while nobody uses the list
+    private String textInForce;
+    private String lastText;
+
+    KeyListReloader(final KeyList list) {
+        file = null;
+        this.list = requireMembers("the list of keys", list);
+    }
+
+    KeyListReloader(final Path file) {
+        this.file = file;
+        textInForce = KeyFiles.readList(file);
+        list = requireMembers(file.toString(), KeyList.parse(file, textInForce));
+    }
+
+    private static KeyList requireMembers(final String what, final KeyList list) {
+        if (!list.hasMembers()) {
+            throw new KeyException(what + " has no member's key; add the line that"
+                    + " `quorate keygen FILE member N` prints for each member");
+        }
+        return list;
+    }
+
+    KeyList list() {
+        return list;
+    }
+
+    String refusal() {
+        return refusal;
+    }
+
+    long refusals() {
+        return refusals;
+    }
+
+    /** Replaces the list of keys by one from the program; throws if the list comes from a file. */
+    synchronized void replace(final KeyList next) {
+        if (file != null) {
+            throw new IllegalStateException("this list comes from " + file + "; change that file");
+        }
+        try {
+            adopt("the new list of keys", next);
+        } catch (final KeyException e) {
+            refusals = refusals + 1;
+            throw e;
+        }
+    }
+
+    private void adopt(final String what, final KeyList next) {
+        requireMembers(what, next);
+        for (final KeyListChangeGuard guard : guards) {
+            final String objection = guard.objection(list, next);
+            if (objection != null) {
+                throw new KeyException(what + " " + objection);
+            }
+        }
+        LOGGER.log(Level.INFO, what + " is in force: added " + namesOnlyIn(next, list)
+                + ", withdrawn " + namesOnlyIn(list, next));
+        list = next;
+    }
+
+    private static String namesOnlyIn(final KeyList one, final KeyList other) {
+        final String names = one.keys().stream().filter(key -> !other.contains(key))
+                .map(key -> key.name() + " (" + key.rightText() + ")")
+                .collect(Collectors.joining(", "));
+        return names.isEmpty() ? "none" : names;
+    }
+
+    /**
+     * Registers the guard of a member or client that uses the list. The first one makes this read
+     * the file at once, as it may have changed meanwhile.
+     */
+    synchronized void addUser(final KeyListChangeGuard guard) {
+        if (file != null && reader == null) {
+            read(true);
+            reader = new Thread(this::run, "quorate-keys");
+            reader.setDaemon(true);
+            reader.start();
+        }
+        guards.add(guard);
+    }
+
+    /** Unregisters a user's guard. The thread that reads the file ends with the last user. */
+    void removeUser(final KeyListChangeGuard guard) {
+        final Thread ending;
+        synchronized (this) {
+            guards.remove(guard);
+            ending = guards.isEmpty() ? reader : null;
+            reader = guards.isEmpty() ? null : reader;
+        }
+        if (ending != null) {
+            LockSupport.unpark(ending);
+            ThreadJoiner.awaitEnd(ending);
+        }
+    }
+
+    private void run() {
+        while (Thread.currentThread().equals(reader)) {
+            read(false);
+            Thread.interrupted();                        // only the last user ends this thread
+            LockSupport.parkNanos(POLL_NS);
+        }
+    }
+
+    /**
+     * Reads the file once. A refused text is tried again at each call, as a guard may drop its
+     * objection.
+     */
+    synchronized void read(final boolean isAtOnce) {
+        try {
+            final String text = KeyFiles.readList(file);
+            final boolean isSteady = isAtOnce || text.equals(lastText);
+            lastText = text;
+            if (isSteady && !text.equals(textInForce)) {
+                adopt(file.toString(), KeyList.parse(file, text));
+                textInForce = text;
+            }
+            if (text.equals(textInForce)) {
+                refusal = null;
+            }
+        } catch (final KeyException e) {
+            if (!e.getMessage().equals(refusal)) {
+                refusal = e.getMessage();
+                refusals = refusals + 1;
+                LOGGER.log(Level.WARNING, "the old list of keys stays in force: " + refusal);
+            }
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package io.quorate.shard;
+
+import io.quorate.port.Transport;
+import io.quorate.port.TransportCounters;
+import io.quorate.security.ClearText;
+import io.quorate.security.TrustedKey;
+import java.util.List;
+import java.util.concurrent.locks.Lock;
+import java.util.function.Supplier;
+
+/** Answers a group's questions about the connections that all groups share, under their lock. */
+abstract class SharedConnectionsView implements Transport {
+    final Transport shared;
+    private final Lock sharedLock;
+    private final boolean isFirst;
+
+    SharedConnectionsView(final Transport shared, final Lock lock, final boolean isFirst) {
+        this.isFirst = isFirst;
+        this.shared = shared;
+        sharedLock = lock;
+    }
+
+    @Override
+    public boolean isSealing() {
+        return shared.isSealing();
+    }
+
+    @Override
+    public TrustedKey clientKey(final long client) {
+        sharedLock.lock();
+        try {
+            return shared.clientKey(client);
+        } finally {
+            sharedLock.unlock();
+        }
+    }
+
+    @Override
+    public String clientAddress(final long client) {
+        return locked(() -> shared.clientAddress(client));
+    }
+
+    @Override
+    public TrustedKey memberKey(final int memberId) {
+        return locked(() -> shared.memberKey(memberId));
+    }
+
+    /**
+     * The unencrypted connections. Only the first group reports them, so that a member warns once.
+     */
+    @Override
+    public List<ClearText> clearText() {
+        return isFirst ? locked(shared::clearText) : List.of();
+    }
+
+    /** Returns the transport counters of the whole node, not just of this group. */
+    @Override
+    public TransportCounters counters() {
+        sharedLock.lock();
+        try {
+            return shared.counters();
+        } finally {
+            sharedLock.unlock();
+        }
+    }
+
+    private <T> T locked(final Supplier<T> question) {
+        sharedLock.lock();
+        try {
+            return question.get();
+        } finally {
+            sharedLock.unlock();
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package io.quorate.sim.checks;
+
+import io.quorate.raft.Role;
+import io.quorate.sim.Fault;
+import io.quorate.sim.cluster.SimulatedNode;
+import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.sim.faults.LongOutages;
+import io.quorate.sim.settings.RunParameters;
+import io.quorate.sim.settings.SeededRandom;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The rule of the date, in runs that let hours pass. Every member applies a command at the same
+ * date, which never runs backwards. With trouble over, all wall clocks are kept right but one,
+ * which is a day wrong. Then commands have the right date, also after quiet hours and a restart of
+ * each member in turn, and after an outage of all.
+ */
+public final class CommandDateChecker {
+    private static final long TOLERANCE_MS = 2_000;
+    private static final long DAY_MS = 24 * 3_600_000L;
+
+    private final SimulationContext sim;
+    private final boolean isOn;
+    private final Map<Long, Long> datesMs = new HashMap<>();     // by index
+    private long newestMs = Long.MIN_VALUE;
+    private long originMs;                               // the right date when the run began
+    private int wrongId;                                 // 0 if all clocks are right
+    private long wrongByMs;
+    private boolean isSynchronized;
+    private String after;                                // what came before; null while not checked
+
+    CommandDateChecker(final SimulationContext sim) {
+        this.sim = sim;
+        isOn = sim.faults.has(Fault.LONG_OUTAGE) || sim.faults.has(Fault.QUIET_HOURS);
+    }
+
+    /** Whether the state machines of this run are told the date. */
+    public boolean isOn() {
+        return isOn;
+    }
+
+    /** Whether this checker now sets the wall clocks, so that exactly one of them is wrong. */
+    public boolean keepsClocks() {
+        return isSynchronized;
+    }
+
+    /** Checks the date that a state machine had been given when it applied a command. */
+    public void onApply(final SimulatedNode node, final long index, final long dateMs) {
+        final Long firstMs = datesMs.putIfAbsent(index, dateMs);
+        if (firstMs == null) {
+            onFirstApply(index, dateMs);
+        } else if (firstMs != dateMs) {
+            sim.checks.fail("date: node {} applied the entry at {} at the date {}, and another at"
+                    + " {}", node.id(), index, dateMs, firstMs);
+        }
+    }
+
+    private void onFirstApply(final long index, final long dateMs) {
+        if (dateMs < newestMs) {
+            sim.checks.fail("date: it runs back by {} ms at entry {}", newestMs - dateMs, index);
+        }
+        newestMs = dateMs;
+        if (after != null && Math.abs(dateMs - rightMs()) > TOLERANCE_MS) {
+            sim.checks.fail("date: after {}, the command at {} is {} ms behind the clocks of a"
+                    + " majority", after, index, rightMs() - dateMs);
+        }
+    }
+
+    private long rightMs() {
+        return originMs + sim.outages.elapsedMs();
+    }
+
+    /** Lets hours pass in a cluster that is healed, and checks the commands after them. */
+    void run(final LivenessChecker liveness) {
+        final LongOutages outages = sim.outages;
+        if (!isOn || !sim.nodes.stream().allMatch(node -> node.raft().upgrade().isInLog())) {
+            return;
+        }
+        beginSynchronizing();
+        liveness.goesOn(sim.nodes);
+        if (sim.faults.has(Fault.QUIET_HOURS)) {
+            outages.passQuietHours();
+            restartInTurn(liveness);
+            check(liveness, "quiet hours");
+        }
+        if (outages.isOn()) {
+            outages.strike();
+            check(liveness, "an outage");
+        }
+        isSynchronized = false;
+    }
+
+    private void restartInTurn(final LivenessChecker liveness) {
+        for (final SimulatedNode node : sim.nodes) {
+            if (sim.outages.canRestart()) {
+                node.stop();
+                node.start();
+            }
+            liveness.await("a leader that has committed", () -> sim.nodes.stream().anyMatch(
+                    any -> any.role() == Role.LEADER && any.id() == node.raft().leaderId()
+                            && node.agent().appliedIndex() == any.raft().lastIndex()));
+        }
+    }
+
+    /**
+     * Checks the dates of commands, from the first command on. If configuration files have outdated
+     * addresses, it first waits until all members have found each other: until then a leader may
+     * rightly know only its own clock.
+     */
+    private void check(final LivenessChecker liveness, final String what) {
+        if (sim.network.addresses.isOn()) {
+            liveness.awaitLeader(sim.nodes);
+            liveness.pass(LivenessChecker.TIMEOUTS * sim.conditions.cluster().electionNsMax());
+        }
+        after = what;
+        liveness.goesOn(sim.nodes);
+        after = null;
+    }
+
+    /** Chooses as the correct date one that neither the log nor any clock has passed yet. */
+    private void beginSynchronizing() {
+        final long latestMs = sim.nodes.stream().mapToLong(node -> node.clock().wallMs()).max()
+                .orElseThrow();
+        originMs = Math.max(latestMs, newestMs) + TOLERANCE_MS - sim.outages.elapsedMs();
+        final SeededRandom random = sim.faults.random(Fault.QUIET_HOURS);
+        wrongId = sim.nodes.size() < 3 ? 0 : 1 + random.below(sim.nodes.size());
+        wrongByMs = random.chance(0.5) ? DAY_MS : -DAY_MS;
+        isSynchronized = true;
+        synchronize();
+    }
+
+    private void synchronize() {
+        if (isSynchronized) {
+            for (final SimulatedNode node : sim.nodes) {
+                node.clock().stepWall(rightMs() + (node.id() == wrongId ? wrongByMs : 0)
+                        - node.clock().wallMs());
+            }
+            sim.time.after(RunParameters.SECONDS, this::synchronize);
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package io.quorate.sim.checks;
+
+import io.quorate.node.ChangeAnswer;
+import io.quorate.node.NodeCounter;
+import io.quorate.raft.ChangeState;
+import io.quorate.raft.Configuration;
+import io.quorate.raft.MembershipChange;
+import io.quorate.sim.Fault;
+import io.quorate.sim.cluster.SimulatedNode;
+import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.sim.faults.SlowRestores;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Checks that a slow restore of a snapshot aborts no change of members. After the faults have
+ * ended, it removes a member, lets it fall behind and adds it again.
+ */
+final class SlowRestoreChecker {
+    private static final int ATTEMPTS = 20;
+    private static final int GRACE_TIMEOUTS = 100;
+
+    private final SimulationContext sim;
+    private final LivenessChecker liveness;
+    private final long timeoutNs;
+
+    SlowRestoreChecker(final SimulationContext sim, final LivenessChecker liveness) {
+        this.sim = sim;
+        this.liveness = liveness;
+        timeoutNs = sim.conditions.cluster().electionNsMax();
+    }
+
+    /** Checks a slow restore, except in runs whose members change all the time. */
+    void run() {
+        if (!sim.faults.has(Fault.SLOW_RESTORE) || sim.nodes.size() == 1 || sim.churn.isOn()) {
+            return;
+        }
+        final Configuration all = sim.node(1).raft().configuration();
+        final SimulatedNode member = sim.node(all.members().stream()
+                .min(Comparator.comparingInt(Configuration.Member::priority)).orElseThrow().id());
+        final List<SimulatedNode> others = sim.nodes.stream().filter(n -> n != member).toList();
+        change(others, member, MembershipChange.of(all, 0).remove(member.id()));
+        liveness.pass(2 * timeoutNs);                    // the leader sends it no more
+        liveness.goesOn(others);
+        others.forEach(node -> node.agent().takeSnapshot());
+        liveness.pass(2 * timeoutNs);
+        sim.slowRestores.choose(member);
+        change(others, member, MembershipChange.of(all, 0));
+        sim.slowRestores.choose(null);
+        liveness.goesOn(sim.nodes);
+    }
+
+    /** Repeats a change of members until it is done, as the leader may still change. */
+    private void change(final List<SimulatedNode> members, final SimulatedNode member,
+            final MembershipChange wanted) {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            final SimulatedNode leader = liveness.awaitLeader(members);
+            final CompletableFuture<ChangeAnswer> answer = leader.agent().change(
+                    new MembershipChange(leader.agent().membership().index(), wanted.members()));
+            leader.wakeSoon();
+            liveness.await("the end of a change of members",
+                    GRACE_TIMEOUTS + (int) (SlowRestores.RESTORE_NS_MAX / timeoutNs),
+                    answer::isDone);
+            if (answer.join().isDone()) {
+                return;
+            }
+            if (answer.join().state() == ChangeState.ABORTED && isRestoring(member)) {
+                sim.checks.fail("restore: with trouble over, a change was aborted while node {}"
+                        + " restored its snapshot", member.id());
+            }
+            liveness.pass(timeoutNs);
+        }
+        sim.checks.fail("I13 liveness: with trouble over, {} attempts to remove or add node {}"
+                + " have failed: {}", ATTEMPTS, member.id(), sim.describe());
+    }
+
+    private static boolean isRestoring(final SimulatedNode node) {
+        return node.agent().appliedIndex() + 1 < node.counters().get(NodeCounter.FIRST_INDEX);
+    }
+}

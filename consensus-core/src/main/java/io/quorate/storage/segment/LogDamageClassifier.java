@@ -1,0 +1,189 @@
+package io.quorate.storage.segment;
+
+import io.quorate.port.StorageException;
+import io.quorate.wire.EntryFrame;
+import java.util.List;
+import org.agrona.BitUtil;
+import org.agrona.DirectBuffer;
+
+/**
+ * Examines a batch that is not whole or does not continue the log, and tells a torn tail from
+ * damage.
+ *
+ * <p>A torn tail is what a power failure leaves of batches that were not durable yet. So no later
+ * header may say that the lost entries were durable. In a file that was full of zeros, a sector of
+ * the batch, or of one before it, must still be zero. In a used file a lost sector may hold
+ * anything; there the host must have restarted since, and the hard state must not call the entries
+ * durable either. Anything else is damage that only other members can repair: cutting it off could
+ * lose entries that this member has acknowledged.
+ */
+final class LogDamageClassifier {
+    private static final int SECTOR = 512;
+    private static final long KNOWN_DURABLE = Long.MIN_VALUE;
+
+    private final LogRecovery recovery;
+    private final SealedSegment segment;
+    private final DirectBuffer memory;
+    private final int at;
+    private final boolean isPublished;
+
+    /**
+     * Examines what should have continued the log; everything before it is recovered.
+     *
+     * @param at the position of the bad batch, or behind the last good one
+     * @param isPublished whether the segment says that a batch was published at {@code at}
+     */
+    LogDamageClassifier(final LogRecovery recovery, final SealedSegment segment, final int at,
+            final boolean isPublished) {
+        this.isPublished = isPublished;
+        this.recovery = recovery;
+        this.segment = segment;
+        this.memory = segment.memory();
+        this.at = at;
+    }
+
+    /**
+     * Whether a power failure explains the bad batch and everything after it.
+     *
+     * @param end the end of the last good batch in the segment
+     * @param newer the segments after it
+     */
+    boolean isTornTail(final PreviousRunInfo lastRun, final int end,
+            final List<SealedSegment> newer) {
+        long missing = missingBy(segment, end, recovery.lastIndex() + 1);
+        for (final SealedSegment other : newer) {
+            missing = missingBy(other, 0, missing);
+        }
+        if (missing == KNOWN_DURABLE) {
+            return false;
+        }
+        if (!lastRun.hasUsedFiles()) {
+            return looksTorn();
+        }
+        final boolean isKept = lastRun.keptIndex() > 0 && missing <= lastRun.keptIndex();
+        return lastRun.mayHaveLostPower() && !isKept && !hasForeignStart();
+    }
+
+    /**
+     * Whether a segment starts with a published header that does not belong there. A power failure
+     * cannot cause that: a reused file begins with a length of 0, and its first header lies within
+     * one sector.
+     */
+    private boolean hasForeignStart() {
+        return isPublished && at == 0 && !recovery.belongsHere(segment, at);
+    }
+
+    /**
+     * Returns the lowest missing index according to the batch headers of segment {@code other}, or
+     * {@link #KNOWN_DURABLE}.
+     */
+    private long missingBy(final SealedSegment other, final int from, final long missingBefore) {
+        final DirectBuffer there = other.memory();
+        long missing = missingBefore;
+        for (int position = from; position < there.capacity() && missing != KNOWN_DURABLE;
+                position += EntryFrame.ALIGNMENT) {
+            if (recovery.belongsHere(other, position)) {
+                missing = Math.min(missing, recovery.firstMissing(
+                        Batch.firstIndex(there, position), Batch.termBefore(there, position)));
+                if (Batch.durableIndex(there, position) >= missing) {
+                    missing = KNOWN_DURABLE;
+                }
+            }
+        }
+        return missing;
+    }
+
+    /** Whether some sector was never written, as after a power failure. */
+    private boolean looksTorn() {
+        if (!isPublished) {
+            return true;                     // only zeros, or never published
+        }
+        if (!Batch.claims(memory, at)) {
+            return hasUnwrittenSector(at, at + Batch.HEADER_LENGTH, memory.capacity());
+        }
+        if (!recovery.belongsHere(segment, at) || Batch.end(memory, at) < 0) {
+            return false;
+        }
+        if (Batch.holdsWholeEntries(memory, at)) {
+            return true;                     // what came before it never arrived
+        }
+        final int bad = firstBadFrame();
+        return bad >= 0 && hasUnwrittenSector(bad, endOfFrame(bad), Batch.end(memory, at));
+    }
+
+    /**
+     * The position of the first frame that is not whole, of those that the header announces; -1 if
+     * all are whole.
+     */
+    private int firstBadFrame() {
+        final int end = Batch.end(memory, at);
+        final long last = Batch.lastIndex(memory, at);
+        int position = at + Batch.HEADER_LENGTH;
+        long index = Batch.firstIndex(memory, at);
+        while (index <= last) {
+            final int length = EntryFrame.check(memory, position, end, index);
+            if (length < 0) {
+                return position;
+            }
+            index += EntryFrame.count(memory, position);
+            position += length;
+        }
+        return -1;
+    }
+
+    /**
+     * The end of a frame by its own length field; the end of its header if that length is
+     * impossible.
+     */
+    private int endOfFrame(final int position) {
+        final int room = Batch.end(memory, at) - position - EntryFrame.HEADER_LENGTH;
+        if (room < 0) {
+            return position;                 // the batch's length is wrong, and was never zero
+        }
+        final int length = EntryFrame.payloadLength(memory, position);
+        return position + (length < 0 || length > room ? EntryFrame.HEADER_LENGTH
+                : EntryFrame.frameLength(length));
+    }
+
+    /**
+     * Whether some sector of the range holds only zeros up to its end, counted from the sector's
+     * start or from {@code from}, whichever is later.
+     */
+    private boolean hasUnwrittenSector(final int from, final int to, final int limit) {
+        int start = from;
+        while (start < to) {
+            final int next = Math.min(BitUtil.align(start + 1, SECTOR), limit);
+            if (Batch.isZero(memory, start, next)) {
+                return true;
+            }
+            start = next;
+        }
+        return false;
+    }
+
+    /**
+     * Creates the exception that describes the damage to the operator.
+     *
+     * @param numberBefore number of the segment before; 0 if there is none
+     */
+    StorageException exception(final int numberBefore) {
+        final long next = recovery.lastIndex() + 1;
+        if (isAfterGap()) {
+            return new StorageException(recovery.missing(numberBefore, segment.number())
+                    + ", so entries " + next + " to " + (Batch.firstIndex(memory, at) - 1)
+                    + " of the log are missing; nothing was changed: put the file back as it was,"
+                    + " or " + recovery.advice().restore());
+        }
+        return new StorageException(segment.file() + " is damaged at byte " + at + ", at entry "
+                + next + " of the log, so entries " + recovery.firstIndex() + " to "
+                + recovery.lastIndex() + " can be read; nothing was changed: "
+                + recovery.advice().restore());
+    }
+
+    /** Whether the segment itself is good but begins with a later entry than it should. */
+    private boolean isAfterGap() {
+        return isPublished && at == segment.published(0) && recovery.belongsHere(segment, at)
+                && Batch.end(memory, at) >= 0 && Batch.holdsWholeEntries(memory, at)
+                && Batch.firstIndex(memory, at) > recovery.lastIndex() + 1;
+    }
+}

@@ -1,0 +1,27 @@
+package io.quorate.wire;
+
+import io.quorate.Internal;
+
+/** Why a leader cannot count on a member. It has two bits in {@link AppendEntries}. */
+@Internal
+public enum MemberProblem {
+    /** Nothing is wrong. */
+    NONE,
+    /** A voter has not answered for the shortest election timeout. */
+    SILENT,
+    /** A voter lacks entries that were committed that long ago. */
+    BEHIND,
+    /** A member answers with another storage than the one that the log names. */
+    DISPLACED;
+
+    private static final MemberProblem[] ALL = values();
+
+    @SuppressWarnings("EnumOrdinal")
+    int code() {
+        return ordinal();
+    }
+
+    static MemberProblem of(final int code) {
+        return ALL[code];
+    }
+}

@@ -1,0 +1,79 @@
+package io.quorate.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.quorate.port.ClientTransport;
+import io.quorate.port.Transport;
+import io.quorate.port.TransportFactory.Peer;
+import io.quorate.wire.Message;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Test;
+
+class MemberListPollerTest {
+    private final List<Integer> asked = new ArrayList<>();
+    private int connecting;              // the member that accepts no request yet
+    private long nowNs;
+    private final MemberListPoller standby = new MemberListPoller(new Members(), 7,
+            new KnownMembers(List.of(new Peer(1, ""), new Peer(2, ""), new Peer(3, "")), true),
+            TimeUnit.SECONDS.toNanos(1), () -> nowNs);
+
+    /** Records which members get requests. */
+    private final class Members implements ClientTransport {
+        @Override
+        public boolean send(final int member, final Message message, final DirectBuffer body,
+                final int offset, final int length) {
+            return member != connecting && asked.add(member);
+        }
+
+        @Override
+        public int poll(final Transport.FrameHandler handler, final int limit) {
+            return 0;
+        }
+
+        @Override
+        public int frameCapacity() {
+            return 1024;
+        }
+
+        @Override
+        public void close() {
+            // nothing to close
+        }
+    }
+
+    private void pass(final int milliseconds) {
+        for (int ms = 0; ms < milliseconds; ms++) {
+            nowNs += TimeUnit.MILLISECONDS.toNanos(1);
+            standby.tend(11);
+        }
+    }
+
+    @Test
+    void everyMemberIsContactedSoonAndThenPeriodically() {
+        pass(300);
+        assertEquals(List.of(1, 2, 3), asked);
+        pass(1_500);
+        assertEquals(3, asked.size());
+        pass(700);
+        assertEquals(List.of(1, 2, 3, 1, 2, 3), asked);
+    }
+
+    @Test
+    void aMemberThatAcceptsNoRequestYetIsTriedAgainAndHoldsUpNoOther() {
+        connecting = 1;
+        pass(300);
+        assertEquals(List.of(2, 3), asked);
+        connecting = 0;
+        pass(100);
+        assertEquals(List.of(2, 3, 1), asked);
+    }
+
+    @Test
+    void aShortLivedClientConnectsToNoSecondMember() {
+        pass(80);
+        assertEquals(List.of(), asked);
+    }
+}

@@ -1,0 +1,145 @@
+package io.quorate.locks;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.quorate.locks.protocol.CoordinatorRequest;
+import io.quorate.locks.protocol.CoordinatorResponse;
+import io.quorate.locks.protocol.KeyChange;
+import io.quorate.locks.protocol.Opcode;
+import io.quorate.locks.protocol.ResponseStatus;
+import io.quorate.locks.protocol.WatchedKeys;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Passes the changes of keys to a {@link Watcher}. It asks for those after its version, and asks
+ * again only when the watcher has taken them, so it holds one reply at most. It needs no session.
+ */
+final class KeyChangePoller implements Registration {
+    /** A third of the time for which the cluster keeps the changes. */
+    private static final long RENEW_NS = TimeUnit.SECONDS.toNanos(200);
+
+    private final CoordinatorConnection connection;
+    private final WatchedKeys keys;
+    private final Watcher watcher;
+    private final Set<String> reported = new TreeSet<>();        // keys that the watcher has
+    private long version;                                        // 0: it needs the state
+    private volatile boolean isClosed;
+
+    KeyChangePoller(final CoordinatorConnection connection, final WatchedKeys keys,
+            final long version, final Watcher watcher) {
+        this.connection = connection;
+        this.keys = keys;
+        this.version = version;
+        this.watcher = watcher;
+    }
+
+    void start() {
+        register();
+        connection.after(RENEW_NS, this::renew);
+    }
+
+    private CoordinatorRequest request(final Opcode op) {
+        return CoordinatorRequest.of(op).withName(keys.encode());
+    }
+
+    private boolean isOpen() {
+        return !isClosed;
+    }
+
+    private void register() {
+        connection.command(request(Opcode.WATCH), this::isOpen, response -> {
+            if (response.status() == ResponseStatus.OK) {
+                next();
+            } else {
+                onRefusal(response);
+            }
+        });
+    }
+
+    private void renew() {
+        if (isOpen()) {
+            connection.command(request(Opcode.WATCH), this::isOpen,
+                    response -> connection.after(RENEW_NS, this::renew));
+        }
+    }
+
+    private void next() {
+        if (isClosed) {
+            return;
+        }
+        if (version == 0) {
+            new WatchedKeysReader(connection, keys, this::isOpen, this::onState, this::onRefusal)
+                    .start();
+        } else {
+            connection.await(request(Opcode.CHANGES).withNumber(version),
+                    response -> response.body().length > 0, this::isOpen, this::onChanges);
+        }
+    }
+
+    private void onChanges(final CoordinatorResponse response) {
+        if (response.status() != ResponseStatus.OK) {
+            onRefusal(response);
+            return;
+        }
+        final List<Change> changes = new ArrayList<>();
+        for (final KeyChange change : KeyChange.decode(response.body())) {
+            final String key = new String(change.key(), UTF_8);
+            changes.add(new Change(key, change.value(), change.version()));
+            version = change.version();
+            if (change.value() == null) {
+                reported.remove(key);
+            } else {
+                reported.add(key);
+            }
+        }
+        connection.deliver(() -> changes.forEach(change -> tell(() -> watcher.onChange(change))),
+                this::next);
+    }
+
+    private void onState(final List<KeyChange> present, final long stateVersion) {
+        final List<String> names = present.stream().map(at -> new String(at.key(), UTF_8)).toList();
+        names.forEach(reported::remove);
+        final int last = reported.size() + present.size() - 1;
+        final List<Change> all = new ArrayList<>();
+        for (final String gone : reported) {
+            all.add(new Change(gone, null, all.size() == last ? stateVersion : 0));
+        }
+        for (int i = 0; i < present.size(); i++) {
+            all.add(new Change(names.get(i), present.get(i).value(),
+                    all.size() == last ? stateVersion : 0));
+        }
+        final State state = new State(List.copyOf(all.subList(reported.size(), all.size())),
+                List.copyOf(all.subList(0, reported.size())), stateVersion);
+        reported.clear();
+        reported.addAll(names);
+        version = stateVersion;
+        connection.deliver(() -> tell(() -> watcher.onState(state)), this::next);
+    }
+
+    private void tell(final Runnable call) {
+        if (isOpen()) {
+            SystemScheduler.logged("the watcher of " + keys, call);
+        }
+    }
+
+    private void onRefusal(final CoordinatorResponse response) {
+        switch (response.status()) {
+            case NOT_WATCHED -> register();
+            case UNKNOWN_VERSION -> {
+                version = 0;
+                next();
+            }
+            default -> connection.deliver(() -> tell(() -> watcher.onFailure(
+                    "the watch of " + keys + " has ended: " + response.text())), this::close);
+        }
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+    }
+}

@@ -1,0 +1,57 @@
+package io.quorate.locks;
+
+import io.quorate.locks.protocol.CoordinatorRequest;
+import io.quorate.locks.protocol.CoordinatorResponse;
+import io.quorate.locks.protocol.Opcode;
+import io.quorate.locks.protocol.ResponseStatus;
+import java.lang.System.Logger.Level;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Tells an observer who holds a lock, whenever that differs from what it was told last. */
+final class LockHolderWatch implements Registration {
+    /** A token that no lock has. */
+    static final long UNKNOWN = -1;
+
+    private final CoordinatorConnection connection;
+    private final String name;
+    private final Consumer<Optional<Holder>> observer;
+    private long token = UNKNOWN;
+    private volatile boolean isClosed;
+
+    LockHolderWatch(final CoordinatorConnection connection, final String name,
+            final Consumer<Optional<Holder>> observer) {
+        this.connection = connection;
+        this.name = name;
+        this.observer = observer;
+    }
+
+    static Optional<Holder> holderOf(final CoordinatorResponse response) {
+        return response.number() == 0 ? Optional.empty()
+                : Optional.of(new Holder(response.text(), response.number()));
+    }
+
+    void start() {
+        if (!isClosed) {
+            connection.await(CoordinatorRequest.of(Opcode.HOLDER).withName(name)
+                    .withNumber(token),
+                    response -> response.number() != token, () -> !isClosed, this::onResponse);
+        }
+    }
+
+    private void onResponse(final CoordinatorResponse response) {
+        if (response.status() != ResponseStatus.OK) {
+            SystemScheduler.LOGGER.log(Level.WARNING,
+                    "'" + name + "' is no longer observed: " + response.text());
+            return;
+        }
+        token = response.number();
+        connection.deliver(() -> SystemScheduler.logged("the observer of '" + name + "'",
+                () -> observer.accept(holderOf(response))), this::start);
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+    }
+}

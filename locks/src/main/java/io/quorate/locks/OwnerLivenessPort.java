@@ -1,0 +1,104 @@
+package io.quorate.locks;
+
+import io.quorate.liveness.TcpLivenessFactory;
+import io.quorate.locks.state.SessionOwnerMonitor;
+import io.quorate.port.Liveness;
+import io.quorate.port.TransportException;
+import io.quorate.port.TransportFactory.Peer;
+import io.quorate.port.TransportFactory;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The TCP port by which members notice the end of this process. Its sessions share it. Members take
+ * a closed port for a death, so it stays open until the last of them is closed.
+ */
+final class OwnerLivenessPort implements AutoCloseable {
+    private static final int ATTEMPTS = 3;               // another process may take a free port
+    private static final Map<Place, OwnerLivenessPort> OPEN = new HashMap<>();
+
+    /** Where to listen; port 0 is any. */
+    record Place(InetSocketAddress address, boolean isUnshared) {
+    }
+
+    final int id;
+    final InetSocketAddress address;
+    private final Place place;
+    private final Liveness link;
+    private int users;
+
+    private OwnerLivenessPort(final Place place) throws IOException {
+        this.place = place;
+        id = 1 + new SecureRandom().nextInt(Integer.MAX_VALUE - 1);
+        address = place.address.getPort() != 0 ? place.address : freePort(place.address);
+        link = new TcpLivenessFactory()
+                .open(new TransportFactory.Settings("", SessionOwnerMonitor.LINK_ID,
+                id, List.of(new Peer(id, textOf(address))), Map.of()), 0, place.isUnshared);
+    }
+
+    private static InetSocketAddress freePort(final InetSocketAddress any) throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, any.getAddress())) {
+            return new InetSocketAddress(any.getAddress(), socket.getLocalPort());
+        }
+    }
+
+    /**
+     * Returns the shared listener at {@code place}, opening it if needed. Each caller must close it
+     * once.
+     */
+    static OwnerLivenessPort open(final Place place) throws IOException {
+        synchronized (OPEN) {
+            for (int attempt = 1; !OPEN.containsKey(place); attempt++) {
+                try {
+                    OPEN.put(place, new OwnerLivenessPort(place));
+                } catch (final TransportException e) {
+                    if (attempt == ATTEMPTS) {
+                        throw new IOException(String.valueOf(e.getCause()), e);
+                    }
+                }
+            }
+            OPEN.get(place).users++;
+            return OPEN.get(place);
+        }
+    }
+
+    /**
+     * Returns this host's address on the route to {@code member}; loopback if the member has no
+     * network address.
+     */
+    static InetAddress localAddressTo(final String member) throws IOException {
+        final int colon = member.lastIndexOf(':');
+        if (colon <= 0) {
+            return InetAddress.getLoopbackAddress();
+        }
+        try (DatagramSocket socket = new DatagramSocket()) {         // it sends nothing
+            socket.connect(new InetSocketAddress(member.substring(0, colon), 1));
+            return socket.getLocalAddress();
+        }
+    }
+
+    /** Formats an address as members expect it: the IP address without a scope, and the port. */
+    static String textOf(final InetSocketAddress address) {
+        final String host = address.getAddress().getHostAddress().replaceFirst("%.*", "");
+        return (address.getAddress() instanceof Inet6Address ? "[" + host + "]" : host) + ":"
+                + address.getPort();
+    }
+
+    @Override
+    public void close() {
+        synchronized (OPEN) {
+            if (--users == 0) {
+                OPEN.remove(place);
+                link.close();
+            }
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package io.quorate.locks.protocol;
+
+/**
+ * The kinds of {@link CoordinatorRequest}s, with the fields that each uses. The log has their
+ * ordinals, so new ones go to the end.
+ */
+public enum Opcode {
+    /** Query: whether the cluster takes these requests. */
+    CHECK,
+    /** Opens a session: owner {@code name}, timeout {@code ms}, listener {@code number, body}. */
+    OPEN,
+    /** Starts the timeout of a {@code session} again. */
+    KEEP_ALIVE,
+    /** Ends a {@code session}. */
+    CLOSE,
+    /** Ends a {@code session}, as a member has proof that its owner's process has ended. */
+    OWNER_DIED,
+    /** Queues claim {@code number} of a {@code session} for the lock {@code name}. */
+    LOCK,
+    /** The same, but only if the lock is free. */
+    TRY_LOCK,
+    /** Removes claim {@code number} of a {@code session}, whether it holds, waits or comes late. */
+    UNLOCK,
+    /** Query: the token of claim {@code number} of a {@code session}; waits {@code ms} for it. */
+    TURN,
+    /** Query: who holds lock {@code name}; waits {@code ms} while its token is {@code number}. */
+    HOLDER,
+    /**
+     * Applies {@code body} to the store, if {@code number} is 0 or the token of lock {@code name}.
+     * A key that it puts goes with the {@code session}, or after {@code ms}, unless those are 0.
+     */
+    WRITE,
+    /** Query: asks the store {@code body}. */
+    READ,
+    /** Applies {@code body} to the service, if {@code number} is the token of lock {@code name}. */
+    GUARDED,
+    /** Has the changes of the {@link WatchedKeys} {@code name} kept, for ten minutes from now. */
+    WATCH,
+    /** Query: the changes of keys {@code name} after version {@code number}; waits {@code ms}. */
+    CHANGES,
+    /** Query: the next keys and values of the keys {@code name}, behind the key {@code body}. */
+    PAGE
+}

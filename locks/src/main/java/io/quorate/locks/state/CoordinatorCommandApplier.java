@@ -1,0 +1,212 @@
+package io.quorate.locks.state;
+
+import io.quorate.locks.protocol.CoordinatorRequest;
+import io.quorate.locks.protocol.CoordinatorResponse;
+import io.quorate.locks.protocol.Opcode;
+import io.quorate.locks.protocol.ResponseStatus;
+import io.quorate.locks.protocol.WatchedKeys;
+import io.quorate.locks.state.LockTable.Claim;
+import io.quorate.port.GrowingStateMachine;
+import io.quorate.port.SenderListener;
+import io.quorate.port.StateMachine;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Applies the coordinator's commands to its tables. A client that gets no answer may send any
+ * command about sessions, locks and feeds again.
+ */
+public final class CoordinatorCommandApplier {
+    /** The most characters of an owner's name, a lock's name and a watched prefix. */
+    public static final int NAME_LENGTH_MAX = 512;
+    public static final long TIMEOUT_MS_MIN = 100;
+    public static final long TIMEOUT_MS_MAX = 86_400_000;
+    static final CoordinatorResponse MALFORMED =
+            CoordinatorResponse.refused("the request is malformed, or from a newer"
+            + " version of Quorate than the members'");
+
+    private final CoordinatorTables tables;
+    private final StateMachine service;
+    private final GrowingStateMachine growingService;    // null if it does not tell its size
+
+    public CoordinatorCommandApplier(final CoordinatorTables tables, final StateMachine service) {
+        this.tables = tables;
+        this.service = service;
+        growingService = service.ability(GrowingStateMachine.class);
+    }
+
+    /**
+     * Applies a command, and returns the length of the reply.
+     *
+     * @param request null if it is malformed
+     * @param client  the sender, as a {@link SenderListener} is told
+     */
+    public int apply(final long index, final CoordinatorRequest request, final String client,
+            final MutableDirectBuffer reply) {
+        if (request == null || request.name().length() > NAME_LENGTH_MAX + 1) {
+            return MALFORMED.write(reply, tables.version());
+        }
+        final int length = switch (request.op()) {
+            case WRITE -> write(index, request, client, reply);
+            case GUARDED -> isHeld(request) ? pass(service, index, request, reply)
+                    : CoordinatorResponse.of(ResponseStatus.NOT_HELD)
+                    .write(reply, tables.version());
+            default -> execute(request, client).write(reply, tables.version());
+        };
+        tables.listenIfNeeded();
+        return length;
+    }
+
+    private CoordinatorResponse execute(final CoordinatorRequest request, final String client) {
+        return switch (request.op()) {
+            case OPEN -> open(request, client);
+            case WATCH -> CoordinatorResponse.ok(
+                    tables.feeds.watch(WatchedKeys.decode(request.name())).version());
+            case KEEP_ALIVE, CLOSE, OWNER_DIED, LOCK, TRY_LOCK, UNLOCK -> {
+                final SessionTable.Entry session = sessionOf(request, client);
+                yield session == null ? CoordinatorResponse.of(ResponseStatus.NO_SESSION)
+                        : execute(request, session);
+            }
+            default -> MALFORMED;
+        };
+    }
+
+    /**
+     * Returns the session that a command names; null if it has ended or is not the sender's. Only a
+     * member may report that a session's owner has died.
+     */
+    private SessionTable.Entry sessionOf(final CoordinatorRequest request, final String client) {
+        final SessionTable.Entry session = tables.sessions.find(request.session());
+        return session != null
+                && client.equals(request.op() == Opcode.OWNER_DIED
+                ? SenderListener.MEMBER
+                        : session.client) ? session : null;
+    }
+
+    private CoordinatorResponse open(final CoordinatorRequest request, final String client) {
+        final SessionOwnerAddress address = new SessionOwnerAddress((int) request.number(),
+                new UnsafeBuffer(request.body()).getStringWithoutLengthUtf8(0,
+                        request.body().length));
+        if (request.ms() < TIMEOUT_MS_MIN || request.ms() > TIMEOUT_MS_MAX || !address.isValid()) {
+            return MALFORMED;
+        }
+        final long id = tables.versions.next();
+        tables.sessions.open(
+                new SessionTable.Entry(id, request.name(), client, request.ms(), address));
+        return CoordinatorResponse.ok(id);
+    }
+
+    private CoordinatorResponse execute(final CoordinatorRequest request,
+            final SessionTable.Entry session) {
+        switch (request.op()) {
+            case KEEP_ALIVE -> tables.sessions.keepAlive(session);
+            case CLOSE, OWNER_DIED -> tables.sessions.end(session);
+            case UNLOCK -> unlock(session, request.number());
+            default -> {
+                return lock(session, request);
+            }
+        }
+        return CoordinatorResponse.ok(0);
+    }
+
+    /**
+     * Queues a claim for a lock. Each claim number is accepted only once, so a claim that arrives
+     * after its own withdrawal does not block the lock.
+     */
+    private CoordinatorResponse lock(final SessionTable.Entry session,
+            final CoordinatorRequest request) {
+        final Claim known = tables.locks.find(session.id, request.number());
+        if (known != null) {
+            return CoordinatorResponse.ok(known.token);
+        }
+        if (request.number() <= session.lastClaim) {
+            return CoordinatorResponse.of(ResponseStatus.NO_CLAIM);
+        }
+        session.lastClaim = request.number();
+        if (request.op() == Opcode.TRY_LOCK
+                && tables.locks.holder(request.name()) != null) {
+            return CoordinatorResponse.of(ResponseStatus.NOT_HELD);
+        }
+        final Claim claim = new Claim(session.id, request.number(), request.name());
+        tables.locks.enqueue(claim);
+        return CoordinatorResponse.ok(claim.token);
+    }
+
+    private void unlock(final SessionTable.Entry session, final long number) {
+        session.lastClaim = Math.max(session.lastClaim, number);
+        final Claim claim = tables.locks.find(session.id, number);
+        if (claim != null) {
+            tables.locks.release(claim);
+        }
+    }
+
+    private boolean isHeld(final CoordinatorRequest request) {
+        return request.number() != 0 && tables.locks.token(request.name()) == request.number();
+    }
+
+    private int write(final long index, final CoordinatorRequest request, final String client,
+            final MutableDirectBuffer reply) {
+        if (request.number() != 0 && !isHeld(request)) {
+            return CoordinatorResponse.of(ResponseStatus.NOT_HELD).write(reply, tables.version());
+        }
+        if (request.session() != 0) {
+            if (sessionOf(request, client) == null) {
+                return CoordinatorResponse.of(ResponseStatus.NO_SESSION)
+                        .write(reply, tables.version());
+            }
+            tables.onPut = key -> tables.lifetimes.bindToSession(key, request.session());
+        } else if (request.ms() > 0) {
+            tables.onPut = key -> tables.lifetimes.expireAfter(key, request.ms());
+        }
+        tables.listenIfNeeded();
+        final int length = pass(tables.store, index, request, reply);
+        tables.onPut = null;
+        return length;
+    }
+
+    private int pass(final StateMachine target, final long index, final CoordinatorRequest request,
+            final MutableDirectBuffer reply) {
+        final int length = target.apply(index, new UnsafeBuffer(request.body()), 0,
+                request.body().length, reply);
+        return length < 0 ? length : CoordinatorResponse.ok(0)
+                .writeTail(reply, length, tables.version());
+    }
+
+    /**
+     * Returns the most bytes that a command adds to tables, store and service; 0 for null, which
+     * stands for a malformed command.
+     */
+    public long addedBytes(final CoordinatorRequest request) {
+        if (request == null) {
+            return 0;
+        }
+        final UnsafeBuffer body = new UnsafeBuffer(request.body());
+        return switch (request.op()) {
+            case OPEN -> SessionTable.SESSION_BYTES;
+            case LOCK, TRY_LOCK -> LockTable.bytesOf(request.name());
+            case WATCH -> ChangeFeedTable.bytesOf(WatchedKeys.decode(request.name()));
+            case WRITE -> tables.store.addedBytes(body, 0, body.capacity())
+                    + (request.session() == 0 && request.ms() <= 0 ? 0
+                            : EphemeralKeyTable.LIFETIME_BYTES + body.capacity());
+            case GUARDED -> growingService == null ? 0
+                    : growingService.addedBytes(body, 0, body.capacity());
+            default -> 0;
+        };
+    }
+
+    /** Returns how many bytes of the current state a command replaces with those that it adds. */
+    public long replacedBytes(final CoordinatorRequest request) {
+        if (request == null) {
+            return 0;
+        }
+        final UnsafeBuffer body = new UnsafeBuffer(request.body());
+        return switch (request.op()) {
+            case WATCH -> tables.feeds.find(WatchedKeys.decode(request.name())) == null ? 0
+                    : addedBytes(request);
+            case WRITE -> tables.store.replacedBytes(body, 0, body.capacity());
+            case GUARDED -> growingService == null ? 0
+                    : growingService.replacedBytes(body, 0, body.capacity());
+            default -> 0;
+        };
+    }
+}

@@ -1,0 +1,154 @@
+package io.quorate.locks.state;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.quorate.locks.protocol.CoordinatorRequest;
+import io.quorate.locks.protocol.CoordinatorResponse;
+import io.quorate.locks.protocol.KeyChange;
+import io.quorate.locks.protocol.Opcode;
+import io.quorate.locks.protocol.ResponseStatus;
+import io.quorate.locks.protocol.WatchedKeys;
+import io.quorate.locks.state.LockTable.Claim;
+import io.quorate.port.WaitingStateMachine.Wait;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Answers the coordinator's queries from its tables, and tells which of them wait. */
+public final class CoordinatorQueryHandler {
+    /** A reply takes no further change beyond this, so that it delays nobody else. */
+    private static final int BATCH_BYTES = 32 << 10;
+
+    private final CoordinatorTables tables;
+
+    public CoordinatorQueryHandler(final CoordinatorTables tables) {
+        this.tables = tables;
+    }
+
+    /** Returns what a query must wait for; null if it can be answered now or is malformed. */
+    public Wait waitOf(final CoordinatorRequest query) {
+        final Object topic = query == null || isBehind(query) ? null : topicOf(query);
+        return topic == null ? null : new Wait(topic, query.ms());
+    }
+
+    private boolean isBehind(final CoordinatorRequest query) {
+        return tables.version() < query.seen();
+    }
+
+    private Object topicOf(final CoordinatorRequest query) {
+        return switch (query.op()) {
+            case TURN -> {
+                final Claim claim = tables.locks.find(query.session(), query.number());
+                yield claim != null && claim.token == 0 ? claim : null;
+            }
+            case HOLDER -> tables.locks.token(query.name()) == query.number()
+                    ? new LockTable.HolderOf(query.name()) : null;
+            case CHANGES -> {
+                final KeyChangeFeed feed = tables.feeds.find(WatchedKeys.decode(query.name()));
+                yield feed != null && feed.version() == query.number() ? feed : null;
+            }
+            default -> null;
+        };
+    }
+
+    /**
+     * Writes the reply to {@code query}, and returns its length. Null stands for a malformed query.
+     */
+    public int answer(final CoordinatorRequest query, final MutableDirectBuffer reply) {
+        if (query != null && query.op() == Opcode.READ) {
+            final int length = tables.store.query(new UnsafeBuffer(query.body()), 0,
+                    query.body().length, reply);
+            return CoordinatorResponse.ok(0).writeTail(reply, length, tables.version());
+        }
+        final CoordinatorResponse response = query == null ? CoordinatorCommandApplier.MALFORMED
+                : isBehind(query) ? CoordinatorResponse.of(ResponseStatus.BEHIND)
+                : answer(query, reply.capacity() - CoordinatorResponse.TAIL_LENGTH);
+        return response.write(reply, tables.version());
+    }
+
+    private CoordinatorResponse answer(final CoordinatorRequest query, final int room) {
+        return switch (query.op()) {
+            case CHECK -> CoordinatorResponse.ok(0);
+            case TURN -> turn(query);
+            case HOLDER -> holder(query.name());
+            case CHANGES, PAGE -> {
+                final KeyChangeFeed feed = tables.feeds.find(WatchedKeys.decode(query.name()));
+                yield feed == null ? CoordinatorResponse.of(ResponseStatus.NOT_WATCHED)
+                        : query.op() == Opcode.PAGE
+                        ? page(feed, query.body(), new Batch(room))
+                        : changes(feed, query.number(), new Batch(room));
+            }
+            default -> CoordinatorCommandApplier.MALFORMED;
+        };
+    }
+
+    private CoordinatorResponse turn(final CoordinatorRequest query) {
+        if (tables.sessions.find(query.session()) == null) {
+            return CoordinatorResponse.of(ResponseStatus.NO_SESSION);
+        }
+        final Claim claim = tables.locks.find(query.session(), query.number());
+        return claim == null ? CoordinatorResponse.of(ResponseStatus.NO_CLAIM)
+                : CoordinatorResponse.ok(claim.token);
+    }
+
+    private CoordinatorResponse holder(final String name) {
+        final Claim holder = tables.locks.holder(name);
+        return holder == null ? CoordinatorResponse.ok(0)
+                : CoordinatorResponse.of(ResponseStatus.OK, holder.token,
+                tables.sessions.find(holder.session).owner.getBytes(UTF_8));
+    }
+
+    private static CoordinatorResponse changes(final KeyChangeFeed feed, final long version,
+            final Batch batch) {
+        if (!feed.knows(version)) {
+            return CoordinatorResponse.of(ResponseStatus.UNKNOWN_VERSION);
+        }
+        for (final KeyChange change : feed.after(version)) {
+            if (!batch.add(change)) {
+                break;
+            }
+        }
+        return batch.response(ResponseStatus.OK, feed);
+    }
+
+    private CoordinatorResponse page(final KeyChangeFeed feed, final byte[] after,
+            final Batch batch) {
+        final byte[] prefix = feed.keys.bytes();
+        final boolean isWhole = tables.store.scan(prefix, after,
+                (key, value) -> (feed.keys.isPrefix() || Arrays.equals(key, prefix))
+                        && batch.add(new KeyChange(0, key, value)));
+        return batch.response(isWhole || !feed.keys.isPrefix() ? ResponseStatus.OK
+                : ResponseStatus.MORE, feed);
+    }
+
+    /** The changes of one reply. */
+    private static final class Batch {
+        private final List<KeyChange> changes = new ArrayList<>();
+        private final int room;
+        private int length;
+        private int refusedLength;
+
+        Batch(final int room) {
+            this.room = room;
+        }
+
+        boolean add(final KeyChange change) {
+            if (length >= BATCH_BYTES || length + change.length() > room) {
+                refusedLength = change.length();
+                return false;
+            }
+            length += change.length();
+            return changes.add(change);
+        }
+
+        CoordinatorResponse response(final ResponseStatus status, final KeyChangeFeed feed) {
+            return changes.isEmpty() && refusedLength > 0
+                    ? CoordinatorResponse.refused("a key and its value need a reply of "
+                            + (refusedLength + CoordinatorResponse.TAIL_LENGTH)
+                            + " bytes; raise max-reply in the members' files")
+                    : CoordinatorResponse.of(status, feed.version(), KeyChange.encode(changes));
+        }
+    }
+}

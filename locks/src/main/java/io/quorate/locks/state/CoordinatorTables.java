@@ -1,0 +1,155 @@
+package io.quorate.locks.state;
+
+import io.quorate.kv.KeyValue;
+import io.quorate.kv.KeyValueStore;
+import io.quorate.port.Timers;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Creates the tables of the coordinator, and connects them with each other and with the store. */
+public final class CoordinatorTables implements KeyValueStore.Listener {
+    final KeyValueStore store;
+    final VersionSequence versions = new VersionSequence();
+    final SessionTable sessions;
+    final LockTable locks;
+    final EphemeralKeyTable lifetimes;
+    final ChangeFeedTable feeds;
+    /** Receives each key that is put, after its former lifetime has ended; null for none. */
+    Consumer<byte[]> onPut;
+    private final CoordinatorTimers deadlines = new CoordinatorTimers();
+    private final UnsafeBuffer unreadReply = new UnsafeBuffer(new byte[Long.BYTES]);
+    private Consumer<Object> waker = topic -> {};
+
+    public CoordinatorTables(final KeyValueStore store, final SessionOwnerMonitor monitor) {
+        this.store = store;
+        sessions = new SessionTable(deadlines, monitor, this::onSessionEnded);
+        locks = new LockTable(versions, this::wake);
+        lifetimes = new EphemeralKeyTable(versions, deadlines, this::delete);
+        feeds = new ChangeFeedTable(versions, deadlines, this::wake);
+    }
+
+    public void useTimers(final Timers timers) {
+        deadlines.use(timers);
+    }
+
+    public void useWaker(final Consumer<Object> nodeWaker) {
+        waker = nodeWaker;
+    }
+
+    private void wake(final Object topic) {
+        waker.accept(topic);
+    }
+
+    public void onTime(final long timeMs) {
+        versions.onTime(timeMs);
+    }
+
+    /** Handles an expired timer; returns false if the timer does not belong to the tables. */
+    public boolean onTimer(final long id) {
+        final boolean isOwn = deadlines.expire(id);
+        listenIfNeeded();
+        return isOwn;
+    }
+
+    /**
+     * Ends all sessions and feeds when the cluster goes on from an earlier state, as their clients
+     * may have seen changes that this state lacks.
+     */
+    public void onNewHistory() {
+        feeds.removeAll();
+        sessions.all().forEach(sessions::end);
+    }
+
+    private void onSessionEnded(final SessionTable.Entry session) {
+        lifetimes.onSessionEnded(session.id);
+        locks.releaseAll(session.id);
+    }
+
+    private void delete(final byte[] key) {
+        final byte[] command = KeyValue.delete(key);
+        store.apply(Long.MAX_VALUE, new UnsafeBuffer(command), 0, command.length, unreadReply);
+    }
+
+    /**
+     * Listens to the store's changes only when needed, as while a key is watched or has a lifetime.
+     */
+    void listenIfNeeded() {
+        store.listen(onPut == null && feeds.isEmpty() && lifetimes.isEmpty() ? null : this);
+    }
+
+    @Override
+    public void onPut(final DirectBuffer buffer, final int keyOffset, final int keyLength,
+            final int valueLength) {
+        lifetimes.onChange(buffer, keyOffset, keyLength);
+        feeds.onChange(buffer, keyOffset, keyLength, valueLength);
+        if (onPut != null) {
+            onPut.accept(ChangeFeedTable.copy(buffer, keyOffset, keyLength));
+        }
+    }
+
+    @Override
+    public void onDelete(final DirectBuffer buffer, final int keyOffset, final int keyLength) {
+        lifetimes.onChange(buffer, keyOffset, keyLength);
+        feeds.onChange(buffer, keyOffset, keyLength, -1);
+    }
+
+    /** The newest token or version; 0 while the tables were never used. */
+    public long version() {
+        return versions.last();
+    }
+
+    /**
+     * Estimates the bytes that the tables use, without the store. All members get the same number.
+     */
+    public long usedBytes() {
+        return sessions.usedBytes() + locks.usedBytes() + lifetimes.usedBytes()
+                + feeds.usedBytes();
+    }
+
+    /** Empties the tables, but not the store. */
+    void clear() {
+        versions.restore(0);
+        deadlines.clear();
+        sessions.clear();
+        locks.clear();
+        lifetimes.clear();
+        feeds.clear();
+        listenIfNeeded();
+    }
+
+    /** The tables as bytes, without the store. */
+    byte[] encode() {
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (DataOutputStream out = new DataOutputStream(bytes)) {
+            out.writeLong(versions.last());
+            sessions.write(out);
+            locks.write(out);
+            lifetimes.write(out);
+            feeds.write(out);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+
+    /** Fills empty tables with what {@link #encode} has written. */
+    void decode(final byte[] bytes) {
+        try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
+            versions.restore(in.readLong());
+            sessions.read(in);
+            locks.read(in);
+            lifetimes.read(in);
+            feeds.read(in);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        listenIfNeeded();
+    }
+}

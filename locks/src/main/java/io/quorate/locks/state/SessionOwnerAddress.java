@@ -1,0 +1,19 @@
+package io.quorate.locks.state;
+
+import java.util.regex.Pattern;
+
+/**
+ * Where the process of a session's owner listens, so that members notice its end.
+ *
+ * @param id      a random number that the listener shows, so that no other is taken for it
+ * @param address an IP address and a port; empty if the owner does not listen
+ */
+record SessionOwnerAddress(int id, String address) {
+    private static final Pattern LITERAL =
+            Pattern.compile("(\\d{1,3}(\\.\\d{1,3}){3}|\\[[0-9a-fA-F:.]{2,45}]):\\d{1,5}");
+
+    /** Whether the address is empty, or is a literal IP address and port with a positive id. */
+    boolean isValid() {
+        return address.isEmpty() || id > 0 && LITERAL.matcher(address).matches();
+    }
+}

@@ -1,0 +1,104 @@
+package io.quorate.results;
+
+import java.util.List;
+
+/**
+ * A bound that Quorate has set itself, and the figure that is held against it. A figure is a ratio
+ * of two that were measured in one run, as little else holds on another machine or another day; or
+ * it is a time in seconds that must hold on any machine. The name of a figure that is meant for
+ * one machine alone ends in that.
+ *
+ * @param figure    what was divided by what, or how long it took
+ * @param isAtLeast whether the figure must not be lower than the bound; else not higher
+ * @param bound     the bound
+ * @param measured  the figure
+ * @param interval  its 95 % interval; null where it is not known
+ */
+public record PerformanceTarget(String figure, boolean isAtLeast, double bound, double measured,
+        Interval interval) {
+    /** Whether a figure keeps to its bound. */
+    public enum Verdict {
+        /** The whole interval does. */
+        MET("met"),
+        /** The whole interval does not. */
+        MISSED("missed"),
+        /** The interval holds the bound: more forks would settle it. One fork has no interval. */
+        OPEN("open");
+
+        private final String word;
+
+        Verdict(final String word) {
+            this.word = word;
+        }
+
+        @Override
+        public String toString() {
+            return word;
+        }
+    }
+
+    /** A figure without an interval: it is taken for exact. */
+    public PerformanceTarget(final String figure, final boolean isAtLeast, final double bound,
+            final double measured) {
+        this(figure, isAtLeast, bound, measured, null);
+    }
+
+    /**
+     * Creates a target for the figure {@code measured}. The interval of {@code forks} is scaled so
+     * that its estimate is that figure.
+     */
+    public static PerformanceTarget of(final String figure, final boolean isAtLeast,
+            final double bound, final double measured, final ForkEstimate forks) {
+        final Interval span = forks.interval();
+        final double shift = measured / span.estimate();
+        return new PerformanceTarget(figure, isAtLeast, bound, measured,
+                new Interval(measured, shift * span.low(), shift * span.high()));
+    }
+
+    /** Whether the measured figure meets the bound, ignoring its confidence interval. */
+    public boolean isMet() {
+        return isMetBy(measured);
+    }
+
+    private boolean isMetBy(final double value) {
+        return isAtLeast ? value >= bound : value <= bound;
+    }
+
+    /**
+     * Judges the confidence interval against the bound, or the figure alone if it has no interval.
+     */
+    public Verdict verdict() {
+        if (interval == null) {
+            return isMet() ? Verdict.MET : Verdict.MISSED;
+        }
+        if (isMetBy(interval.low()) && isMetBy(interval.high())) {
+            return Verdict.MET;
+        }
+        return isMetBy(interval.low()) || isMetBy(interval.high()) ? Verdict.OPEN : Verdict.MISSED;
+    }
+
+    /** A table with a row and a verdict for each bar. */
+    public static TextTable table(final List<PerformanceTarget> bars) {
+        final boolean hasIntervals = bars.stream().anyMatch(bar -> bar.interval != null);
+        final TextTable table = new TextTable().left("bar").right("needed").right("measured");
+        if (hasIntervals) {
+            table.right("95 % interval");
+        }
+        table.left("verdict");
+        for (final PerformanceTarget bar : bars) {
+            final String needed = (bar.isAtLeast ? ">= " : "<= ") + FigureFormat.ratio(bar.bound);
+            if (hasIntervals) {
+                table.row(bar.figure, needed, FigureFormat.ratio(bar.measured), bar.reach(),
+                        bar.verdict());
+            } else {
+                table.row(bar.figure, needed, FigureFormat.ratio(bar.measured), bar.verdict());
+            }
+        }
+        return table;
+    }
+
+    private String reach() {
+        return interval == null ? "-" : Double.isInfinite(interval.high()) ? "one fork"
+                : FigureFormat.ratio(interval.low()) + " .. " + FigureFormat.ratio(interval.high());
+    }
+}

@@ -1,0 +1,93 @@
+package io.quorate.server;
+
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a client verb prints. Standard output gets the answer: text for people, or with {@code
+ * --json} one object when the verb ends. Standard error gets reasons, warnings and progress. A verb
+ * gives both forms of its answer, and need not know which one is wanted.
+ */
+final class CommandOutput {
+    private final PrintWriter out;
+    private final PrintWriter err;
+    private final boolean isJson;
+    private final Json answer = new Json();
+    private final Map<String, List<Object>> lists = new HashMap<>();
+
+    CommandOutput(final PrintWriter out, final PrintWriter err, final boolean isJson) {
+        this.out = out;
+        this.err = err;
+        this.isJson = isJson;
+    }
+
+    /** Prints a line of the answer for people, at once. */
+    void print(final String text) {
+        if (!isJson) {
+            out.println(text);
+            out.flush();
+        }
+    }
+
+    /** Prints a table of the answer for people. */
+    void print(final Columns table) {
+        if (!isJson) {
+            table.print(out);
+        }
+    }
+
+    /** Sets a field of the JSON answer; {@link Json} lists the allowed values. */
+    void set(final String name, final Object value) {
+        answer.with(name, value);
+    }
+
+    /**
+     * Appends to a list in the JSON answer. If the list may stay empty, set the field to an empty
+     * list first.
+     */
+    void add(final String name, final Object element) {
+        if (isJson) {
+            final List<Object> list = lists.computeIfAbsent(name, absent -> new ArrayList<>());
+            list.add(element);
+            answer.with(name, list);
+        }
+    }
+
+    /** Prints one event of a running verb at once, in the chosen format. */
+    void event(final String text, final Json object) {
+        out.println(isJson ? object : text);
+        out.flush();
+    }
+
+    /** Whether writing to standard output has failed, as when the reader of its pipe has ended. */
+    boolean isBroken() {
+        return out.checkError();
+    }
+
+    /** Prints a reason, a warning or progress. */
+    void note(final String words) {
+        out.flush();
+        err.println(words);
+        err.flush();
+    }
+
+    /** Ends the output of a verb that has succeeded. */
+    void endAsDone() {
+        end(new Json().with("ok", true));
+    }
+
+    /** Ends the output of a verb that has failed, keeping the fields set so far. */
+    void endAsFailed(final CommandFailureCode failure, final String message) {
+        end(new Json().with("ok", false).with("error", failure).with("message", message));
+    }
+
+    private void end(final Json verdict) {
+        if (isJson) {
+            out.println(verdict.withAll(answer));
+        }
+        out.flush();
+    }
+}

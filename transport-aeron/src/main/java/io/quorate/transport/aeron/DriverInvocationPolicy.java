@@ -1,0 +1,131 @@
+package io.quorate.transport.aeron;
+
+import io.aeron.Aeron;
+import org.agrona.concurrent.AgentInvoker;
+
+/**
+ * Decides when polling a transport also runs its Aeron client and the invoked media driver, which
+ * all transports of a loop may share. Each run costs system calls, so a poll runs the driver only
+ * if
+ * <ul>
+ * <li>no other transport has run it since the last poll of this one,
+ * <li>much data is on its way, or more than one datagram for this transport, or
+ * <li>the poll received nothing and messages wait to be sent.
+ * </ul>
+ * One run delivers one datagram to each receiver. Where two wait for a leader, the second comes
+ * with the next run: the first has completed its majority.
+ */
+final class DriverInvocationPolicy {
+    private static final int NEWS_MAX = 100;
+    private static final int POLLS_PER_CHECK = 4;         // between two checks of the driver's news
+
+    private final AeronDriver driver;
+    private final AgentInvoker client;
+    private final int receiver;
+    private long seenRuns;
+    private boolean isFresh;
+    private int polls;
+    private boolean isRefused;        // the newest message was refused: it will be resent soon
+
+    /** For the transport of that member, or of a client (0). */
+    DriverInvocationPolicy(final AeronDriver driver, final Aeron aeron, final int receiver) {
+        this.receiver = receiver;
+        this.driver = driver;
+        client = aeron.conductorAgentInvoker();
+        seenRuns = driver.runs();
+    }
+
+    /**
+     * Runs the driver before a poll, if it has not run lately or data waits; returns the work done.
+     */
+    int beforePoll() {
+        polls++;
+        final boolean isDue = driver.runs() == seenRuns && !isFresh || driver.isBusy()
+                || driver.pending(receiver) > 1;
+        final int work = isDue ? runDriver() : skip();
+        return work + (isCheckDue() ? runClient() : 0);
+    }
+
+    /** Whether this poll should also run the occasional checks of state that seldom changes. */
+    boolean isCheckDue() {
+        return polls % POLLS_PER_CHECK == 0;
+    }
+
+    /**
+     * Sends what was offered, after a poll that received nothing; returns 0 if another poll would
+     * not help. A transport with its own driver reads no socket here, as its next wait detects
+     * incoming data.
+     */
+    int afterEmptyPoll() {
+        if (driver.hasToSend() && !driver.selector().hasOneClient()) {
+            return runDriver();
+        }
+        flush();
+        return 0;
+    }
+
+    /**
+     * Sends what was offered, unless another transport uses the driver. Members on one loop send
+     * together when the driver next runs.
+     */
+    void flush() {
+        if (driver.hasToSend() && driver.selector().hasOneClient()) {
+            driver.send();
+            seenRuns = driver.runs();
+        }
+    }
+
+    /** Records whether a message was accepted or refused for now; returns {@code isTaken}. */
+    boolean sent(final boolean isTaken) {
+        isRefused |= !isTaken;
+        return isTaken;
+    }
+
+    /** Waits for the driver's sockets; the next poll runs the driver. False if it can't wait. */
+    boolean await(final long timeoutNs) {
+        if (isRefused) {
+            isRefused = false;
+            return false;
+        }
+        if (!driver.isSettled() && driver.selector().hasOneClient()) {
+            driver.send();                       // else it would wait for the next message
+        }
+        final boolean isIdle = !driver.hasToSend() && !driver.isBusy();
+        final boolean hasWaited = driver.selector().await(isIdle ? timeoutNs : 0);
+        isFresh = false;
+        seenRuns = driver.runs();
+        polls = POLLS_PER_CHECK - 1;
+        return hasWaited;
+    }
+
+    private int runDriver() {
+        int work = 0;
+        int moved;
+        do {
+            moved = driver.run();                          // 0 while another thread runs it
+            work += moved;
+            // Else datagrams would queue up in a socket.
+        } while (moved > 0 && driver.pending(receiver) > 1);
+        seenRuns = driver.runs();
+        isFresh = true;
+        return work;
+    }
+
+    private int skip() {
+        isFresh = driver.runs() != seenRuns;
+        seenRuns = driver.runs();
+        return 0;
+    }
+
+    /**
+     * Runs the Aeron client to handle the driver's pending events, which the driver broadcasts to
+     * all clients.
+     */
+    private int runClient() {
+        int news = 0;
+        while (client.invoke() > 0 && news < NEWS_MAX) {
+            news++;
+        }
+        return news;
+    }
+}
