@@ -36,14 +36,14 @@ class FileErrorMessagesTest {
                 FileErrorMessages.describe(new AccessDeniedException(FILE.toString())));
         assertEquals("00000007.log: ClosedChannelException",
                 FileErrorMessages.describe(FileErrorMessages.naming(FILE,
-                new ClosedChannelException())));
+                        new ClosedChannelException())));
     }
 
     @Test
     void aFullDiskIsStillKnownOnceItsErrorHasAName() {
         assertTrue(OsErrorClassifier
                 .isDiskFull(FileErrorMessages.naming(FILE,
-                new IOException("No space left on device"))));
+                        new IOException("No space left on device"))));
     }
 
     @Test

@@ -28,7 +28,7 @@ class OsErrorClassifierTest {
         assertFalse(OsErrorClassifier.isDiskFull(quota));
         assertTrue(OsErrorClassifier.isDiskFull(
                 FileErrorMessages.naming(Path.of("log"),
-                new OsErrorClassifier.NoRoomException(quota))));
+                        new OsErrorClassifier.NoRoomException(quota))));
     }
 
     @Test

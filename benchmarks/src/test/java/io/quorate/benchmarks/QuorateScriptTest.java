@@ -44,7 +44,7 @@ class QuorateScriptTest {
         Files.copy(Path.of("..", "quorate"), home.resolve("quorate"));
         age(write(home.resolve("pom.xml"), ""));
         for (final String module : List.of("consensus-core", "transport-aeron",
-                "storage-chronicle", "server", "results", "examples", "benchmarks")) {
+                "storage-chronicle", "locks", "server", "results", "examples", "benchmarks")) {
             age(write(home.resolve(module).resolve("pom.xml"), ""));
         }
         age(write(home.resolve("benchmarks/src/main/Source.java"), ""));

@@ -57,8 +57,8 @@ final class HandshakeAnswer {
         final LivenessLinkTokens.Pair link = numbers.give(initiator.key(), route.from());
         frame = SealedFrameHeader.of(SealedFrameHeader.ANSWER, keyId, 0,
                 handshake.writeSecond(OwnKey.generate(),
-                ByteBuffer.allocate(2 * Long.BYTES).putLong(link.ofWatcher())
-                        .putLong(link.ofMember()).array()));
+                        ByteBuffer.allocate(2 * Long.BYTES).putLong(link.ofWatcher())
+                                .putLong(link.ofMember()).array()));
         final NoiseHandshake.Keys both = handshake.split();
         keys = new SessionKeys(keyId, both.ofResponder, both.ofInitiator, initiator, route.from());
     }

@@ -80,7 +80,7 @@ public final class ShardedClient implements AutoCloseable {
             final UnaryOperator<ClientBuilder> settings) {
         final SharedLivenessLinks links = cluster.wire().hasLinks()
                 ? new SharedLivenessLinks(Adapters.liveness(cluster.wire().link()),
-                cluster.clusterId())
+                        cluster.clusterId())
                 : null;
         final SharedClientTransport transport =
                 new SharedClientTransport(new SingleGroupClientTransport(cluster.clusterId()));

@@ -74,7 +74,7 @@ public final class TypedClient implements AutoCloseable {
         final byte[] payload = encode(command, used);
         final CompletableFuture<?> check = checked.containsAll(used) ? null
                 : TypedCommandPrecheck.send(client,
-                RequestFormat.check(StoredNames.of(type), payload))
+                        RequestFormat.check(StoredNames.of(type), payload))
                         .thenAccept(answer -> onChecked(answer, used));
         return order.submit(wrap.apply(RequestFormat.call(StoredNames.of(type), payload)), check)
                 .thenApply(answer -> decode(unwrap.apply(answer.bytes()), reply));

@@ -27,7 +27,7 @@ class ProofOfEndTest {
     private final CompletableFuture<InetSocketAddress> answer = new CompletableFuture<>();
     private final TcpLiveness watcher = TcpLiveness.watch(CLUSTER, Keyring.OFF,
             address -> address.startsWith("mute") ? answer.join()
-            : PeerAddressResolver.resolve(address));
+                    : PeerAddressResolver.resolve(address));
 
     @AfterEach
     void closeAll() {

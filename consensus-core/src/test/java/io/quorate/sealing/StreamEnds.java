@@ -35,12 +35,13 @@ final class StreamEnds {
     StreamEnds(final Keyring ofInitiator, final Keyring ofResponder, final HandshakeParties route) {
         calling = new SealingContext(ofInitiator, new TransportCounters(),
                 new SealingContext.Environment(
-                computations::add, computations::add, () -> nowNs / 1_000_000 + callerSleptMs,
-                () -> {}, warnings::add));
+                        computations::add, computations::add, () -> nowNs / 1_000_000
+                                + callerSleptMs,
+                        () -> {}, warnings::add));
         called = new SealingContext(ofResponder, counters,
                 new SealingContext.Environment(computations::add,
-                computations::add, () -> nowNs / 1_000_000 + calledSleptMs, () -> {},
-                warnings::add));
+                        computations::add, () -> nowNs / 1_000_000 + calledSleptMs, () -> {},
+                        warnings::add));
         initiator = new SealedStreamInitiator(calling, route, new byte[] {42}, nowNs);
         respondAs(route);
     }

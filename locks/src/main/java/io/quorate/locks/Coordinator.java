@@ -51,7 +51,7 @@ public final class Coordinator extends ForwardingStateMachine
             CloseableStateMachine {
     private static final CoordinatorResponse NOT_UPGRADED =
             CoordinatorResponse.refused("the cluster is not upgraded;"
-            + " run \"quorate client FILE upgrade\" once all members have this build");
+                    + " run \"quorate client FILE upgrade\" once all members have this build");
 
     private final KeyValueStore ownStore;                // null if the service is the store
     private final SessionOwnerMonitor monitor = new SessionOwnerMonitor();

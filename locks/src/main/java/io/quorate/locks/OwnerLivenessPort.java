@@ -41,7 +41,7 @@ final class OwnerLivenessPort implements AutoCloseable {
         address = place.address.getPort() != 0 ? place.address : freePort(place.address);
         link = new TcpLivenessFactory()
                 .open(new TransportFactory.Settings("", SessionOwnerMonitor.LINK_ID,
-                id, List.of(new Peer(id, textOf(address))), Map.of()), 0, place.isUnshared);
+                        id, List.of(new Peer(id, textOf(address))), Map.of()), 0, place.isUnshared);
     }
 
     private static InetSocketAddress freePort(final InetSocketAddress any) throws IOException {

@@ -200,7 +200,7 @@ public final class Session implements AutoCloseable {
     public Registration observe(final String name, final Consumer<Optional<Holder>> observer) {
         final LockHolderWatch observation =
                 new LockHolderWatch(connection, LockNameValidator.check("a lock's name", name),
-                observer);
+                        observer);
         return register(observation, observation::start);
     }
 

@@ -113,7 +113,7 @@ public final class SessionBuilder {
             return OwnerLivenessPort.open(new OwnerLivenessPort.Place(bound != null ? bound
                     : new InetSocketAddress(OwnerLivenessPort.localAddressTo(
                             UninterruptibleWaits.forCall(client.members()).configuration().members()
-                            .get(0)
+                                    .get(0)
                                     .address()), 0), isUnshared));
         } catch (final IOException e) {
             if (bound != null) {

@@ -47,7 +47,7 @@ public final class Store {
     public Optional<byte[]> getBytes(final String key) {
         return Optional.ofNullable(KeyValue.value(
                 replyOf(read(CoordinatorRequest.of(Opcode.READ)
-                .withBody(KeyValue.get(key))))));
+                        .withBody(KeyValue.get(key))))));
     }
 
     /** Sets the value of a key, which does not expire. */
@@ -143,7 +143,7 @@ public final class Store {
         try {
             return CoordinatorConnection.decode(
                     UninterruptibleWaits.forCall(client.read(ReadLevel.LINEARIZABLE,
-                    query.encode())).bytes());
+                            query.encode())).bytes());
         } catch (final ClientException e) {
             if (e.outcome() == Outcome.UNSUPPORTED) {
                 throw new IllegalStateException(CoordinatorConnection.NO_COORDINATOR, e);

@@ -242,7 +242,7 @@ class SessionTest {
                 QuorateClient other = QuorateClient.of(plain)) {
             assertEquals(CoordinatorConnection.NO_COORDINATOR,
                     assertThrows(IllegalStateException.class,
-                    () -> Session.open(other, "anna")).getMessage());
+                            () -> Session.open(other, "anna")).getMessage());
             assertThrows(IllegalStateException.class, () -> Store.of(other).put("key", "value"));
         }
     }

@@ -70,13 +70,13 @@ final class SimulatedOwner implements LeadershipCampaign.Callbacks {
         final LockRequest next = new LockRequest(lease, LOCK);
         next.request(world.random.nextInt(5) == 0 ? Opcode.TRY_LOCK
                 : Opcode.LOCK, () -> {
-            if (next.token() != 0) {
-                rules.onGranted(LOCK, name, next.token());
-                work(next, world.random.nextInt(6));
-            } else {
-                connection.after(world.someMs(0, 100), this::lock);
-            }
-        });
+                    if (next.token() != 0) {
+                        rules.onGranted(LOCK, name, next.token());
+                        work(next, world.random.nextInt(6));
+                    } else {
+                        connection.after(world.someMs(0, 100), this::lock);
+                    }
+                });
         connection.after(world.someMs(0, 4_000), () -> {         // as tryLock with a timeout
             if (next.token() == 0 && !next.isReleased()) {
                 next.release(() -> {});

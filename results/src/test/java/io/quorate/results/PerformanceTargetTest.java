@@ -23,7 +23,7 @@ class PerformanceTargetTest {
     void aSingleForkLeavesABarOpen() {
         final PerformanceTarget bar = new PerformanceTarget("share", false, 1.5, 1.2,
                 ForkEstimate.of(1.2)
-                .interval());
+                        .interval());
         assertEquals(PerformanceTarget.Verdict.OPEN, bar.verdict());
         assertEquals("one fork",
                 TextTable.read(PerformanceTarget.table(List.of(bar)).toString()).get(0)

@@ -49,7 +49,7 @@ public final class BackupCommand extends Verb {
             } catch (final ConfigException | BackupException e) {
                 final CommandFailureCode failure =
                         e instanceof ConfigException ? CommandFailureCode.BAD_INPUT
-                        : CommandFailureCode.FAILED;
+                                : CommandFailureCode.FAILED;
                 out.endAsFailed(failure, e.getMessage());
                 out.note("quorate: " + e.getMessage());
                 return failure.exitCode(isJson);

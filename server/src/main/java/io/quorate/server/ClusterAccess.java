@@ -96,8 +96,9 @@ final class ClusterAccess {
             } catch (final IllegalStateException e) {
                 throw shards() == 1 ? e : new CommandFailedException(CommandFailureCode.of(e),
                         "shard " + next
-                        + " of " + shards() + ": " + e.getMessage() + "; the shards before it are"
-                        + " done, run the command again for the others");
+                                + " of " + shards() + ": " + e.getMessage()
+                                + "; the shards before it are"
+                                + " done, run the command again for the others");
             }
         }
     }

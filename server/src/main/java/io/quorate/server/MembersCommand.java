@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 
 /** {@code quorate client FILE members}: prints the configuration. */
 @Command(name = "members", subcommands = {MembershipChangeCommand.Add.class,
-        MembershipChangeCommand.Remove.class,
+    MembershipChangeCommand.Remove.class,
     MembershipChangeCommand.Move.class, MembershipChangeCommand.Promote.class,
     MembershipChangeCommand.Demote.class}, header = "Prints who the members are, or changes it.",
         customSynopsis = "quorate client FILE members [add|remove|move|promote|demote ...]",

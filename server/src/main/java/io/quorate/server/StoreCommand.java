@@ -39,10 +39,10 @@ abstract class StoreCommand extends ClientVerb {
             case OK -> out.print(value == null ? "ok" : value);
             case NOT_FOUND ->
                 throw new CommandFailedException(CommandFailureCode.NO_SUCH_KEY,
-                "there is no such key");
+                        "there is no such key");
             case MISMATCH -> throw new CommandFailedException(CommandFailureCode.MISMATCH,
                     value == null
-                    ? "the value is another, or there is none" : "the value is " + value);
+                            ? "the value is another, or there is none" : "the value is " + value);
             case FULL -> throw new IllegalStateException("the store is FULL: until the cluster is"
                     + " upgraded it holds " + KeyValueStore.OLD_KEYS_MAX + " keys, each with its"
                     + " value in " + KeyValueStore.OLD_BYTES_MAX + " bytes; run \"quorate client"

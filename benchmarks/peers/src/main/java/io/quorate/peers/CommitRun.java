@@ -84,7 +84,7 @@ final class CommitRun {
             }
             final LatencyLoop loop =
                     new LatencyLoop(PeerLoadTarget.ofOpenLoop(peer), rate, config.window(),
-                    payload);
+                            payload);
             run(loop, plan.warmUpNs());
             run(loop, plan.measureNs());
             answered += loop.offered();

@@ -81,8 +81,8 @@ final class FailoverTable {
     List<String> errors(final PeerKind kind) {
         return Stream.of(ElectionTimingPreset.values())
                 .flatMap(setting -> results.get(kind).stream()
-                .map(fork -> fork.failoverError(setting)).filter(error -> !error.isEmpty())
-                .map(error -> "ERROR in failovers, " + setting.label() + ": " + error))
+                        .map(fork -> fork.failoverError(setting)).filter(error -> !error.isEmpty())
+                        .map(error -> "ERROR in failovers, " + setting.label() + ": " + error))
                 .distinct().toList();
     }
 }

@@ -46,7 +46,7 @@ final class PeerTables {
     String text() {
         final TextTable bars =
                 PerformanceTarget.table(new PeerPerformanceGoals(plan, figures, failovers)
-                .held());
+                        .held());
         if (isOfGroups()) {
             return "\n" + new MultiGroupResultTable(plan, results, figures).table() + notes();
         }
@@ -89,7 +89,7 @@ final class PeerTables {
                 FigureFormat.of(CommitResultsByPeer.median(forks, CommitMeasurement::bytesPerOp)));
         cells.add(
                 FigureFormat.of(CommitResultsByPeer.median(forks,
-                CommitMeasurement::cpuNsPerOp) / 1e3));
+                        CommitMeasurement::cpuNsPerOp) / 1e3));
         if (kind.hasLayouts()) {
             cells.add(fastest.layout());
         }

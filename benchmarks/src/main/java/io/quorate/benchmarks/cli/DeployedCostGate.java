@@ -42,7 +42,7 @@ final class DeployedCostGate {
                 counts.replaceAll((name, count) -> count + count / (isWritten(name) ? 5 : 2));
                 BaselineCountsFile.write(file,
                         "At most so much may a thousand commits cost deployed"
-                        + " members: quorate gate --deployed", counts);
+                                + " members: quorate gate --deployed", counts);
                 out.println(counts.size() + " limits kept in " + file);
                 return ExitCode.OK;
             }

@@ -105,7 +105,7 @@ final class GateCommand extends Verb {
             if (isUpdate) {
                 BaselineCountsFile.write(file,
                         "What the protocol costs, counted in virtual time: quorate"
-                        + " gate --exact", counts);
+                                + " gate --exact", counts);
                 out().println(counts.size() + " numbers kept in " + file);
                 out().flush();
                 return ExitCode.OK;

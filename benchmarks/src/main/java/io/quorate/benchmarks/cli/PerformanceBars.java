@@ -45,7 +45,7 @@ final class PerformanceBars {
             return ofTitle.equals(title) && params.entrySet().stream().allMatch(param ->
                     param.getValue().equals(recorded.getOrDefault(param.getKey(),
                     JmhParamsConverter.ADDED_LATER.getOrDefault(param.getKey(),
-                    param.getValue()))));
+                            param.getValue()))));
         }
     }
 

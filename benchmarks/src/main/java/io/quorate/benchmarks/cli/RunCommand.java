@@ -160,8 +160,9 @@ final class RunCommand extends Verb {
     private static AsyncProfilerSetup flameGraphs() {
         return AsyncProfilerSetup.ofThisHost()
                 .orElseThrow(() -> new BadInputException("--flame does not"
-                + " work on this host: async-profiler has no library for it, or may not sample;"
-                + " \"quorate doctor\" lists what works"));
+                        + " work on this host: async-profiler has no library for it, or may"
+                        + " not sample;"
+                        + " \"quorate doctor\" lists what works"));
     }
 
     /**

@@ -295,7 +295,7 @@ final class RunSummary {
                         .equals("latency")
                         && JmhParamsConverter.recordedNames(prefix, series.params())
                                 .contains(JmhParamsConverter.name(prefix, other.params())))
-                                .findFirst();
+                .findFirst();
     }
 
     private Optional<Histogram> latency(final Series series) {

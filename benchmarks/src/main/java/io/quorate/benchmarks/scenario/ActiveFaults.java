@@ -52,7 +52,7 @@ final class ActiveFaults {
         }
         return scenario.steps().stream()
                 .filter(step -> step.atNs() >= strike.atNs()
-                && step instanceof ScenarioStep.Mend mend
+                        && step instanceof ScenarioStep.Mend mend
                         && (mend.target().equals(target) || mend.target().equals("all")))
                 .mapToLong(step -> step.atNs() - strike.atNs()).findFirst()
                 .orElse(2 * scenario.lengthNs());

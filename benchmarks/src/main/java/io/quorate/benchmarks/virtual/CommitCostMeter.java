@@ -58,7 +58,7 @@ public final class CommitCostMeter {
         // so rare a heartbeat that none falls among the commits
         final VirtualCluster cluster = new VirtualCluster(
                 VirtualClusterSettings.of(nodes, 100_000, 200_000,
-                VirtualClusterSettings.Wire.of(0.05)));
+                        VirtualClusterSettings.Wire.of(0.05)));
         cluster.until(cluster::isSettled);
         cluster.pass(1_000_000_000);
         final SimulatedNode leader = cluster.leader();

@@ -20,7 +20,7 @@ class JmhLauncherTest {
     void whatWasTypedReachesJmhUntouched() {
         final Options options =
                 JmhLauncher.withFlags(JmhLauncher.parse("Failover", "-p", "heartbeatMs=10,50",
-                "-f", "3", "-i", "7", "-jvmArgsAppend", "-Xmx1g"), List.of()).build();
+                        "-f", "3", "-i", "7", "-jvmArgsAppend", "-Xmx1g"), List.of()).build();
 
         assertEquals(List.of("Failover"), options.getIncludes());
         assertEquals(List.of("10", "50"), List.copyOf(options.getParameter("heartbeatMs").get()));
@@ -46,7 +46,7 @@ class JmhLauncherTest {
 
         final Options options =
                 JmhLauncher.withFlags(JmhLauncher.parse("-jvmArgsPrepend", "-Dtyped=1"),
-                List.of("-Dquorate.run=x")).build();
+                        List.of("-Dquorate.run=x")).build();
 
         assertEquals(expected, List.copyOf(options.getJvmArgsPrepend().get()));
     }

@@ -30,7 +30,7 @@ class SavedFilesTest {
     void aScenarioMeansTheSameInAnyUnicodeEncoding(final String charset) throws IOException {
         assertEquals(ScenarioFinder.of("leader-lost"),
                 ScenarioFinder.of(save("leader-lost", ScenarioFinder.text("leader-lost"),
-                charset)));
+                        charset)));
     }
 
     @ParameterizedTest

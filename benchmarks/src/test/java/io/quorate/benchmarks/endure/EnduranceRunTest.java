@@ -24,7 +24,7 @@ class EnduranceRunTest {
     void aKillALostDiskAndARestoredCopyTakeNothingThatWasAcknowledged() {
         final EnduranceRun endurance =
                 new EnduranceRun(new EnduranceRun.Plan(Duration.ofMinutes(20), 3, 7,
-                "mapped", "10s..15s", Duration.ofMinutes(5), directory), lines::add);
+                        "mapped", "10s..15s", Duration.ofMinutes(5), directory), lines::add);
 
         assertTrue(endurance.run(), () -> String.join("\n", lines));
 

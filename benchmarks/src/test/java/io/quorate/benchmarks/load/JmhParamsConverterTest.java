@@ -22,7 +22,7 @@ class JmhParamsConverterTest {
     void aNameLeavesOutWhatSaysNoMoreThanItsAbsence() {
         assertEquals("commit_nodes=3",
                 JmhParamsConverter.name("commit", Map.of("nodes", "3", "dir", "",
-                "client", "in-process", "roundTripMs", "0", "breakers", "off")));
+                        "client", "in-process", "roundTripMs", "0", "breakers", "off")));
         assertEquals("commit_cluster=far-away.properties",
                 JmhParamsConverter.name("commit", Map.of("cluster", "far/away.properties")));
         assertEquals("commit_client=network",

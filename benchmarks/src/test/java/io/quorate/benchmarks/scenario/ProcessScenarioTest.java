@@ -187,7 +187,7 @@ class ProcessScenarioTest {
         final Set<ProcessHandle> before = children();
         final ClusterUnderTest target =
                 ScenarioClusterFactory.processes(ScenarioFileParser.parse("struck",
-                "struck", STRUCK.formatted(SHORT, "none", "fault = \"kill9\"")));
+                        "struck", STRUCK.formatted(SHORT, "none", "fault = \"kill9\"")));
         target.close();
 
         target.mend(1, Fault.KILL9);

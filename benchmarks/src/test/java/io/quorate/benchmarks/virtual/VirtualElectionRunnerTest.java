@@ -32,7 +32,7 @@ class VirtualElectionRunnerTest {
                 new ElectionModel(nodes, nodes - 1, min, max, min / 2, 0.05, 0);
         final ElectionStatistics found =
                 ElectionStatistics.of(VirtualClusterSettings.of(nodes, min, max, Wire.of(0.05)),
-                2000);
+                        2000);
 
         assertEquals(model.expected(), found.mean(), 0.05 * model.expected());
     }

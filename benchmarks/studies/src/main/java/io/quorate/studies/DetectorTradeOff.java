@@ -38,7 +38,7 @@ public final class DetectorTradeOff {
             final DisturbanceKind weather, final int hours, final int deaths, final long seed) {
         final LeaderDetectorSimulation living =
                 new LeaderDetectorSimulation(contender.detector(seed),
-                new SeededDisturbances(weather, seed), ComparedDetector.HEARTBEAT_NS, seed);
+                        new SeededDisturbances(weather, seed), ComparedDetector.HEARTBEAT_NS, seed);
         living.pass(hours * HOUR_NS);
         final double[] detectMs = new double[deaths];
         for (int i = 0; i < deaths; i++) {
@@ -52,7 +52,7 @@ public final class DetectorTradeOff {
             final long seed) {
         final LeaderDetectorSimulation dying =
                 new LeaderDetectorSimulation(contender.detector(seed),
-                new SeededDisturbances(weather, seed), ComparedDetector.HEARTBEAT_NS, seed);
+                        new SeededDisturbances(weather, seed), ComparedDetector.HEARTBEAT_NS, seed);
         final double phase = new SplittableRandom(~seed).nextDouble();
         final long diesNs = WARM_NS + (long) (phase * WARM_NS);
         dying.dies(diesNs);

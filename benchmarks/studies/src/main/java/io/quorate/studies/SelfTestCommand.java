@@ -35,7 +35,7 @@ final class SelfTestCommand extends Verb {
             final MeasurementSelfTest test = new MeasurementSelfTest(scratch);
             final List<MeasurementSelfTest.Outcome> outcomes =
                     List.of(test.equalThings(comparisons),
-                    test.plantedDelay(), test.plantedStall());
+                            test.plantedDelay(), test.plantedStall());
             final TextTable table = new TextTable().left("control").left("found").left("");
             outcomes.forEach(outcome -> table.row(outcome.what(), outcome.found(),
                     outcome.passes() ? "as it must be" : "WRONG"));

@@ -95,7 +95,7 @@ public final class ThesisQuestionExperiments {
     private ElectionStatistics newcomer(final String name, final boolean isForwarding) {
         final LeaderDiscoverySimulation clients =
                 new LeaderDiscoverySimulation(calm, VirtualClusterSettings.nanos(1000),
-                isForwarding);
+                        isForwarding);
         return times(name, CLIENTS_MAX, clients::newcomer);
     }
 
@@ -113,7 +113,7 @@ public final class ThesisQuestionExperiments {
         final List<VirtualElectionResult> trials = VirtualElectionRunner.run(settings, elections)
                 .stream()
                 .map(trial -> new VirtualElectionResult(trial.establishNs(), 0, 0, 0, 0,
-                trial.rounds(), 0))
+                        trial.rounds(), 0))
                 .toList();
         return told("once the leader is heard, " + name, ElectionStatistics.of(trials));
     }

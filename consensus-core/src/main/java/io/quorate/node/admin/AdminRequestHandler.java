@@ -167,7 +167,7 @@ public final class AdminRequestHandler {
                 whole(request, 0, new UnsafeBuffer(ReportCodec.encodeCounters(counters::get)));
             case ReportCodec.REPORT_LEVEL ->
                 whole(request, 0,
-                new UnsafeBuffer(ReportCodec.encode(ProcessReportCollector.report())));
+                        new UnsafeBuffer(ReportCodec.encode(ProcessReportCollector.report())));
             case SecurityStatusCodec.LEVEL -> whole(request, 0,
                     new UnsafeBuffer(SecurityStatusCodec.encode(pipeline.guard.status())));
             default -> status();

@@ -65,7 +65,7 @@ public final class DutyCycle {
         onLost = raft::onConnectionLost;
         admin = new AdminRequestHandler(config.self(),
                 new AdminRequestHandler.Parts(raft, storage.log(),
-                pipeline, peerAddresses, apply.snapshots, counters, this::explain), limits);
+                        pipeline, peerAddresses, apply.snapshots, counters, this::explain), limits);
         pipeline.requests.adminHandler(admin::take);
         health = new HealthPolicy(HealthLimits.off(), raft, config, nowNs);
         counterPublisher = new CounterPublisher(counters, raft, storage, transport, pipeline,

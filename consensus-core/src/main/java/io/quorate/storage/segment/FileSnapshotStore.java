@@ -81,7 +81,7 @@ final class FileSnapshotStore implements SnapshotStore {
             StorageLogger.warn("a snapshot of entry " + current.lastIndex()
                     + " was given up, as " + directory.path() + " cannot take it ("
                     + FileErrorMessages.describe(FileErrorMessages.naming(directory.unfinished(),
-                    e))
+                            e))
                     + "); the log is kept whole meanwhile: make room or check the"
                     + " disk; it is tried again in " + pauseNs / FIRST_PAUSE_NS + " s");
             notBeforeNs = System.nanoTime() + pauseNs;

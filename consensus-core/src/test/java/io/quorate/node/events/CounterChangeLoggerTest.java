@@ -18,7 +18,7 @@ class CounterChangeLoggerTest {
     private final List<String> logged = new ArrayList<>();
     private final CounterChangeLogger events =
             new CounterChangeLogger(id -> counters.getOrDefault(id, 0L), 0,
-            () -> "explained", (level, text) -> logged.add(level + " " + text));
+                    () -> "explained", (level, text) -> logged.add(level + " " + text));
 
     @Test
     void refusalsAreLoggedOnceASecond() {

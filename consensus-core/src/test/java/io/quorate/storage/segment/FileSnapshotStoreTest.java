@@ -186,7 +186,7 @@ class FileSnapshotStoreTest {
         begin(true);
         final SnapshotDirectory found =
                 new SnapshotDirectory(snapshots(), SnapshotBytes.CLUSTER,
-                DamagedStorageAdvice.REJOIN);
+                        DamagedStorageAdvice.REJOIN);
         found.scan();
         final HardState before = new HardState();
         before.countOpening(Durability.PAGE_CACHE, HostBootId.UNKNOWN);

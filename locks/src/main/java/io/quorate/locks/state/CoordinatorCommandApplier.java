@@ -23,7 +23,7 @@ public final class CoordinatorCommandApplier {
     public static final long TIMEOUT_MS_MAX = 86_400_000;
     static final CoordinatorResponse MALFORMED =
             CoordinatorResponse.refused("the request is malformed, or from a newer"
-            + " version of Quorate than the members'");
+                    + " version of Quorate than the members'");
 
     private final CoordinatorTables tables;
     private final StateMachine service;
@@ -50,7 +50,7 @@ public final class CoordinatorCommandApplier {
             case WRITE -> write(index, request, client, reply);
             case GUARDED -> isHeld(request) ? pass(service, index, request, reply)
                     : CoordinatorResponse.of(ResponseStatus.NOT_HELD)
-                    .write(reply, tables.version());
+                            .write(reply, tables.version());
             default -> execute(request, client).write(reply, tables.version());
         };
         tables.listenIfNeeded();
@@ -79,7 +79,7 @@ public final class CoordinatorCommandApplier {
         final SessionTable.Entry session = tables.sessions.find(request.session());
         return session != null
                 && client.equals(request.op() == Opcode.OWNER_DIED
-                ? SenderListener.MEMBER
+                        ? SenderListener.MEMBER
                         : session.client) ? session : null;
     }
 

@@ -77,7 +77,7 @@ public final class CoordinatorQueryHandler {
                 final KeyChangeFeed feed = tables.feeds.find(WatchedKeys.decode(query.name()));
                 yield feed == null ? CoordinatorResponse.of(ResponseStatus.NOT_WATCHED)
                         : query.op() == Opcode.PAGE
-                        ? page(feed, query.body(), new Batch(room))
+                                ? page(feed, query.body(), new Batch(room))
                         : changes(feed, query.number(), new Batch(room));
             }
             default -> CoordinatorCommandApplier.MALFORMED;
@@ -97,7 +97,7 @@ public final class CoordinatorQueryHandler {
         final Claim holder = tables.locks.holder(name);
         return holder == null ? CoordinatorResponse.ok(0)
                 : CoordinatorResponse.of(ResponseStatus.OK, holder.token,
-                tables.sessions.find(holder.session).owner.getBytes(UTF_8));
+                        tables.sessions.find(holder.session).owner.getBytes(UTF_8));
     }
 
     private static CoordinatorResponse changes(final KeyChangeFeed feed, final long version,

@@ -55,7 +55,7 @@ final class ClientConnections implements AeronResources {
         this.sealing = sealing;
         frameCapacity =
                 mtu - DataHeaderFlyweight.HEADER_LENGTH - (sealing == null ? 0
-                : SealedFrameHeader.OVERHEAD);
+                        : SealedFrameHeader.OVERHEAD);
         driver = connection.driver();
         invocations = new DriverInvocationPolicy(driver, connection.aeron(), 0);
     }

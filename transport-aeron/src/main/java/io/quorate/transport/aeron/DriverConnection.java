@@ -48,7 +48,7 @@ final class DriverConnection implements AutoCloseable {
                 : null;
         applicationClients =
                 driver.isInvoked() ? new ForeignAeronClientDetector(aeron, driver.selector())
-                : null;
+                        : null;
     }
 
     private Aeron.Context context(final String name) {

@@ -69,7 +69,7 @@ final class MemberConnections implements AeronResources {
         this.sealing = sealing;
         frameCapacity =
                 mtu - DataHeaderFlyweight.HEADER_LENGTH - (sealing == null ? 0
-                : SealedFrameHeader.OVERHEAD);
+                        : SealedFrameHeader.OVERHEAD);
     }
 
     /** Sets which peers are connected at first, and how new and moved ones are connected. */
