@@ -75,8 +75,9 @@ final class IndexedSegment extends LogChunk {
                 return false;
             }
             isDeleted = true;
+            // Under the lock: a sync may pass over this segment only once it is durably gone.
+            FileErrorMessages.on(segment.file(), segment::delete);
         }
-        FileErrorMessages.on(segment.file(), segment::delete);
         free();
         return true;
     }
