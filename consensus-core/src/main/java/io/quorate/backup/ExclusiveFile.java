@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -41,7 +42,7 @@ final class ExclusiveFile implements AutoCloseable {
         }
         try {
             file.channel = FileChannel.open(path, Set.of(CREATE, WRITE), ownerOnly(path));
-            if (file.channel.tryLock() == null) {
+            if (file.channel.tryLock() == null || !Files.exists(path)) {    // or renamed since
                 throw inUse(path, other);
             }
             return file;

@@ -25,7 +25,8 @@ public final class UnfinishedRestoreMarker {
     public static void requireNone(final Path directory) {
         if (directory != null && Files.exists(in(directory))) {
             throw new ConfigException(directory + " holds a back-up that is not restored"
-                    + " completely; wait for the restore, or give the same command again");
+                    + " completely; wait for the restore, or give the same command again, after"
+                    + " moving away any directory that it calls not empty");
         }
     }
 }
