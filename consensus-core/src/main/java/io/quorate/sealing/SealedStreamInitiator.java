@@ -23,7 +23,7 @@ public final class SealedStreamInitiator {
     // A responder that has lost its answer takes the same HELLO for a recorded one, so a new one
     // follows. Each lives twice as long: a crowded responder would only ever answer those before.
     private static final long HELLO_LIFE_MIN_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final long HELLO_LIFE_MAX_NS = TimeUnit.SECONDS.toNanos(40);
+    static final long HELLO_LIFE_MAX_NS = TimeUnit.SECONDS.toNanos(40);
     // How long replies under the keys before may still come.
     private static final long LATE_REPLIES_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int KEYS_TRIED_MAX = 4;
@@ -229,7 +229,9 @@ public final class SealedStreamInitiator {
         }
         final int keyId = SealedFrameHeader.keyIdOf(frame, offset);
         final SessionKeys named = SessionKeys.match(keys, keyId) ? keys : formerKeys;
+        // The end of a replaced connection still opens replies, and is no longer tended.
         return SessionKeys.match(named, keyId)
+                && (list == sealing.list() || SessionKeys.ifListed(named, sealing.list()) != null)
                 ? named.receiving.open(frame, offset, length, sealing.incoming)
                 : FrameCipher.REJECTED;
     }

@@ -30,6 +30,8 @@ public final class SealedStreamResponder {
     private String refusal;
     private long helloAtNs;                      // the earliest time for the next of each
     private long noticeAtNs;
+    private long otherKeyAtNs;
+    private long pendingUntilNs;                 // no initiator repeats its HELLO for longer
 
     /** For the stream of that route, which comes from that address. */
     public SealedStreamResponder(final SealingContext sealing, final HandshakeParties route,
@@ -41,6 +43,7 @@ public final class SealedStreamResponder {
         suspensions = sealing.suspensions();
         helloAtNs = nowNs;
         noticeAtNs = nowNs;
+        otherKeyAtNs = nowNs;
     }
 
     /**
@@ -90,14 +93,12 @@ public final class SealedStreamResponder {
         final int keyId = SealedFrameHeader.keyIdOf(frame, offset);
         final byte[] own = sealing.keyring().own().publicKey().bytes();
         if (SealedFrameHeader.detailOf(frame, offset) != SealedFrameHeader.hintOf(own)) {
-            // usual while a list has two keys of this member
-            notice(keyId, SealedFrameHeader.OTHER_KEY);
-            refusal = refusal == null ? "it lists another key for this member" : refusal;
+            onHelloForAnotherKey(keyId, nowNs);
         } else if (computing != null || SessionKeys.match(keys, keyId)) {
             return;                              // the initiator repeats until it has the answer
         } else if (nowNs - helloAtNs < 0) {
             sealing.reject();
-        } else if (pending != null && pending.keyId == keyId) {
+        } else if (pending != null && pending.keyId == keyId && nowNs - pendingUntilNs < 0) {
             helloAtNs = nowNs + PAUSE_NS;
             isAnswerDue = true;
             isAnswerRepeated = true;
@@ -106,6 +107,21 @@ public final class SealedStreamResponder {
             computing = sealing.compute(route, () -> new HandshakeAnswer(sealing, route, keyId,
                     hello));
         }
+    }
+
+    /**
+     * Tells the initiator to try its next key, which is usual while a list has two for this member.
+     * No key is needed to cause this, so more than a few in a row are only counted.
+     */
+    private void onHelloForAnotherKey(final int keyId, final long nowNs) {
+        final long aheadNs = Math.max(0, otherKeyAtNs - nowNs);
+        if (aheadNs >= PAUSE_NS) {
+            sealing.reject();
+            return;
+        }
+        otherKeyAtNs = nowNs + aheadNs + PAUSE_NS / NOTICES_MAX;
+        notice(keyId, SealedFrameHeader.OTHER_KEY);
+        refusal = refusal == null ? "it lists another key for this member" : refusal;
     }
 
     private void notice(final int keyId, final int detail) {
@@ -151,6 +167,7 @@ public final class SealedStreamResponder {
     private void onComputed(final HandshakeAnswer answer, final long nowNs) {
         if (answer.keys != null && (keys == null || isOfSamePeer(answer.keys))) {
             pending = answer;
+            pendingUntilNs = nowNs + SealedStreamInitiator.HELLO_LIFE_MAX_NS;
             isAnswerDue = true;
             isAnswerRepeated = false;
             refusal = null;

@@ -137,6 +137,19 @@ class RightsTest {
     }
 
     @Test
+    void aKeyWhoseRightIsRaisedIsNotRefusedMeanwhile() {
+        start();
+        final QuorateClient shop = cluster.connect("shop", 1);
+        submit(shop, "x");
+
+        cluster.keyrings.get(1)
+                .replace(KeyedCluster.LIST.without(KeyedCluster.key("shop").publicKey())
+                        .with(KeyedCluster.client("shop", Right.ADMIN)));
+
+        assertEquals("shop:y", submit(shop, "y"));
+    }
+
+    @Test
     void aWithdrawnKeyHasNoRightAlthoughItsConnectionLasts() {
         start();
         final QuorateClient shop = cluster.connect("shop", 1);

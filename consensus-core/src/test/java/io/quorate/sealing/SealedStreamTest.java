@@ -15,6 +15,7 @@ import io.quorate.security.TrustedKey;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -146,6 +147,47 @@ class SealedStreamTest {
         assertEquals(List.of(), ends.received);
         assertNull(ends.responder.peer());
         assertNull(ends.initiator.peer());
+    }
+
+    @Test
+    void aReplyUnderAWithdrawnKeyIsRejectedByAnEndThatIsNoLongerTended() {
+        ends.run(50);
+        final UnsafeBuffer reply = new UnsafeBuffer(new byte[8]);
+        final int first = ends.responder.seal(reply, 8, null, 0, 0);
+        assertEquals(8, ends.initiator.open(ends.called.sealed(), 0, first));
+
+        one.replace(KEYS.list().without(KEYS.member(2).publicKey()));
+        ends.calling.tend(ends.nowNs);
+        final int second = ends.responder.seal(reply, 8, null, 0, 0);
+
+        assertTrue(ends.initiator.open(ends.called.sealed(), 0, second) < 0);
+    }
+
+    @Test
+    void aRecordedHelloIsAnsweredNoLongerThanAnInitiatorRepeatsIt() {
+        final byte[] hello = ends.run(50).recorded.get(0);
+        final StreamEnds restarted = new StreamEnds(one, KEYS.ofMember(2, REQUIRED), ROUTE);
+        restarted.deliver(hello);
+        restarted.runResponder();
+
+        restarted.nowNs += SealedStreamInitiator.HELLO_LIFE_MAX_NS;
+        restarted.deliver(hello);
+        assertNull(restarted.responder.unanswered());
+        restarted.runResponder();
+
+        assertEquals(1, restarted.counters.rejected());
+    }
+
+    @Test
+    void aFloodOfHellosForAnotherKeyIsCountedAndNotAnswered() {
+        final byte[] hello = new StreamEnds(one, two, ROUTE).run(50).recorded.get(0);
+        final StreamEnds other = new StreamEnds(one, KEYS.ofMember(3, REQUIRED), ROUTE);
+
+        for (int i = 0; i < 100; i++) {
+            other.deliver(hello);
+        }
+
+        assertEquals(96, other.counters.rejected());
     }
 
     @Test

@@ -77,8 +77,7 @@ public final class AccessControl {
      */
     public Denial checkClient(final long client, final TrustedKey key,
             final ClientRequest request) {
-        final Right held =
-                key == null ? ofClearText : keyring.list().contains(key) ? key.right() : null;
+        final Right held = key == null ? ofClearText : listedRight(key);
         final Right needed = RequiredRights.of(request.kind(), request.level(), request.session());
         final String name = key == null ? SenderListener.UNKNOWN : key.name();
         if (held == null || !held.includes(needed)) {
@@ -89,6 +88,12 @@ public final class AccessControl {
             logOrder(who(name) + place(client), request);
         }
         return null;
+    }
+
+    /** Returns the key's right by the newest list, which its connection may not have seen yet. */
+    private Right listedRight(final TrustedKey key) {
+        final TrustedKey listed = keyring.list().find(key.key());
+        return listed != null && listed.name().equals(key.name()) ? listed.right() : null;
     }
 
     /**
