@@ -4,6 +4,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotView;
+import java.nio.ByteBuffer;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableDirectByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -33,6 +34,13 @@ final class KeyValueSnapshot implements SnapshotView {
     KeyValueSnapshot(final OffHeapHashTable table) {
         this.table = table;
         pages = table.freeze();
+    }
+
+    /** Returns a record that has this one entry. */
+    static UnsafeBuffer recordOf(final byte[] key, final byte[] value) {
+        return new UnsafeBuffer(ByteBuffer.allocate(ENTRY_HEAD + key.length + value.length)
+                .order(LITTLE_ENDIAN).putInt(key.length).putInt(value.length).put(key).put(value)
+                .array());
     }
 
     /** Passes each entry of a record to the handler. */

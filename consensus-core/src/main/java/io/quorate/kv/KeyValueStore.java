@@ -3,6 +3,7 @@ package io.quorate.kv;
 import io.quorate.kv.KeyValue.Status;
 import io.quorate.port.CloseableStateMachine;
 import io.quorate.port.GrowingStateMachine;
+import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
 import io.quorate.port.UpgradeListener;
@@ -161,6 +162,15 @@ public final class KeyValueStore
     private Iterable<StoredKey> keysFromPrefix() {
         return after.compareTo(prefix) < 0 ? table.keys().tailSet(prefix, true)
                 : table.keys().tailSet(after, false);
+    }
+
+    /** Writes all entries as records for {@link #restore}, also while a snapshot is under way. */
+    public void writeAll(final SnapshotSink sink) {
+        scan(new byte[0], new byte[0], (key, value) -> {
+            final UnsafeBuffer record = KeyValueSnapshot.recordOf(key, value);
+            sink.put(record, 0, record.capacity());
+            return true;
+        });
     }
 
     /**

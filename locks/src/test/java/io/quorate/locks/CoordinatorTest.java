@@ -3,6 +3,7 @@ package io.quorate.locks;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
@@ -13,9 +14,11 @@ import io.quorate.locks.protocol.CoordinatorResponse;
 import io.quorate.locks.protocol.KeyChange;
 import io.quorate.locks.protocol.Opcode;
 import io.quorate.locks.protocol.ResponseStatus;
+import io.quorate.locks.protocol.WatchedKeys;
 import io.quorate.port.NodeState;
 import io.quorate.port.PersistentStateMachine;
 import io.quorate.port.SenderListener;
+import io.quorate.port.SnapshotView;
 import io.quorate.port.TimerStateMachine;
 import io.quorate.port.Timers;
 import java.lang.management.ManagementFactory;
@@ -195,6 +198,29 @@ class CoordinatorTest {
 
         assertEquals("node", state.getStringWithoutLengthAscii(0, state.capacity()));
         assertEquals("anna", after.holder("l").text());
+    }
+
+    @Test
+    void aServiceWithADatabaseCommitsTheKeysWhileASnapshotIsWritten() {
+        final Database database = new Database();
+        final Member before = new Member(database);
+        before.apply(put("kept").withSession(before.open("anna", 1_000)));
+        try (SnapshotView view = before.coordinator.snapshot()) {
+            assertNotNull(view);
+            before.coordinator.ability(PersistentStateMachine.class).onCheckpoint(1,
+                    (target, offset) -> 0);
+        }
+        final Member after = new Member(database);
+
+        after.coordinator.ability(PersistentStateMachine.class).committedState();
+
+        assertEquals("value", KeyValue.text(after.query(CoordinatorRequest.of(Opcode.READ)
+                .withBody(KeyValue.get("kept"))).body()));
+    }
+
+    @Test
+    void theNameOfAWatchIsNeverCutInsideACharacter() {
+        assertEquals("x", WatchedKeys.decode(Character.toString(0x1F600) + "x").text());
     }
 
     @Test

@@ -6,7 +6,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 public record WatchedKeys(String text, boolean isPrefix) {
     /** Decodes what {@link #encode} has written; accepts any text. */
     public static WatchedKeys decode(final String name) {
-        return new WatchedKeys(name.isEmpty() ? "" : name.substring(1), !name.startsWith("="));
+        return new WatchedKeys(name.isEmpty() ? "" : name.substring(name.offsetByCodePoints(0, 1)),
+                !name.startsWith("="));
     }
 
     /** Encodes these keys for the name field of a {@link CoordinatorRequest}. */

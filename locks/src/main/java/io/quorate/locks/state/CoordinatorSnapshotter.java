@@ -69,12 +69,13 @@ public final class CoordinatorSnapshotter implements SnapshotPart {
 
     /** Writes all snapshot records except the service's to {@code sink}, in one go. */
     void writeOwn(final SnapshotSink sink) {
-        try (SnapshotView view = new Sequence(ownViews())) {
-            boolean isDone = false;
-            while (!isDone) {
-                isDone = view.write(sink, Integer.MAX_VALUE);
-            }
+        final byte[] encoded = tables.encode();
+        sink.put(MARK, 0, MARK.capacity());
+        sink.put(new UnsafeBuffer(encoded), 0, encoded.length);
+        if (hasOwnStore) {
+            tables.store.writeAll(sink);         // a snapshot may have the store's only view
         }
+        sink.put(EMPTY, 0, 0);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.quorate.locks.state;
 
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -10,10 +11,13 @@ import java.util.regex.Pattern;
  */
 record SessionOwnerAddress(int id, String address) {
     private static final Pattern LITERAL =
-            Pattern.compile("(\\d{1,3}(\\.\\d{1,3}){3}|\\[[0-9a-fA-F:.]{2,45}]):\\d{1,5}");
+            Pattern.compile("(\\d{1,3}(\\.\\d{1,3}){3}|\\[[0-9a-fA-F:.]{2,45}]):(\\d{1,5})");
+    private static final int PORT_MAX = 65_535;
 
     /** Whether the address is empty, or is a literal IP address and port with a positive id. */
     boolean isValid() {
-        return address.isEmpty() || id > 0 && LITERAL.matcher(address).matches();
+        final Matcher literal = LITERAL.matcher(address);
+        return address.isEmpty() || id > 0 && literal.matches()
+                && Integer.parseInt(literal.group(literal.groupCount())) <= PORT_MAX;
     }
 }
