@@ -232,8 +232,8 @@ public final class SealedStreamInitiator {
         // The end of a replaced connection still opens replies, and is no longer tended.
         return SessionKeys.match(named, keyId)
                 && (list == sealing.list() || SessionKeys.ifListed(named, sealing.list()) != null)
-                ? named.receiving.open(frame, offset, length, sealing.incoming)
-                : FrameCipher.REJECTED;
+                        ? named.receiving.open(frame, offset, length, sealing.incoming)
+                        : FrameCipher.REJECTED;
     }
 
     /**

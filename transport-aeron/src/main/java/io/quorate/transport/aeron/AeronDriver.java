@@ -338,7 +338,7 @@ public final class AeronDriver implements AutoCloseable {
         }
     }
 
-    /** Whether messages wait until an invoked driver runs and sends them. */
+    /** Whether messages are queued for the next run of a driver in invoker mode. */
     boolean hasToSend() {
         return hasToSend;
     }

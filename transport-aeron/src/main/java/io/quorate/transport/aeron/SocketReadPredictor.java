@@ -42,7 +42,7 @@ final class SocketReadPredictor {
         readableAfter = wait;
     }
 
-    /** Records that this driver sends a datagram to the socket. */
+    /** Records that this driver has sent a datagram to this socket, which is one of its own. */
     void onSent(final long nowNs) {
         expected++;
         sentNs = nowNs;
