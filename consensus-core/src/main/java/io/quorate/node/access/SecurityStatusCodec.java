@@ -1,21 +1,15 @@
 package io.quorate.node.access;
 
+import io.quorate.node.health.StatusBodyCodec;
 import io.quorate.security.ClearText;
 import io.quorate.security.SecurityMode;
 import io.quorate.security.SecurityStatus;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A {@link SecurityStatus} as the body of a reply. It begins with a 0 where a status begins with
- * the member's id: a member that does not know the request answers with its status.
- */
+/** A {@link SecurityStatus} as the body of a reply. */
 public final class SecurityStatusCodec {
     /** The level of a request for the status that asks for this instead. */
     public static final int LEVEL = 4;
@@ -25,9 +19,7 @@ public final class SecurityStatusCodec {
 
     /** Encodes the status as the body of a reply. */
     public static byte[] encode(final SecurityStatus status) {
-        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (DataOutputStream out = new DataOutputStream(bytes)) {
-            out.writeInt(0);
+        return StatusBodyCodec.encode(out -> {
             out.writeUTF(status.members().name());
             out.writeUTF(status.clients().name());
             out.writeUTF(status.key());
@@ -43,22 +35,16 @@ public final class SecurityStatusCodec {
                 out.writeInt(id);
             }
             out.writeUTF(status.refusal());
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return bytes.toByteArray();
+        });
     }
 
     /** Decodes a reply; returns {@link SecurityStatus#OFF} for the reply of an old build. */
     public static SecurityStatus decode(final byte[] body) {
-        try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(body))) {
-            return in.readInt() != 0 ? SecurityStatus.OFF
-                    : new SecurityStatus(SecurityMode.valueOf(in.readUTF()),
-                            SecurityMode.valueOf(in.readUTF()), in.readUTF(), in.readInt(),
-                            readClearText(in), readIds(in), in.readUTF());
-        } catch (final IOException e) {
-            throw new IllegalArgumentException("a member's state of security is cut short", e);
-        }
+        return StatusBodyCodec.decode(body,
+                in -> new SecurityStatus(SecurityMode.valueOf(in.readUTF()),
+                        SecurityMode.valueOf(in.readUTF()), in.readUTF(), in.readInt(),
+                        readClearText(in), readIds(in), in.readUTF()),
+                () -> SecurityStatus.OFF, "a member's state of security is cut short");
     }
 
     private static List<ClearText> readClearText(final DataInputStream in) throws IOException {

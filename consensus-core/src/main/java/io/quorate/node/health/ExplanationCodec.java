@@ -6,20 +6,13 @@ import io.quorate.node.Explanation.Finding;
 import io.quorate.node.Explanation.Subject;
 import io.quorate.node.Explanation;
 import io.quorate.node.MemberStatus;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * An {@link Explanation} as the body of a reply to a client. It begins with a 0 where a status
- * begins with the member's id: a member that does not know the request answers with its status.
- */
+/** An {@link Explanation} as the body of a reply to a client. */
 public final class ExplanationCodec {
     /** The level of a request for the status that asks for the explanation instead. */
     public static final int LEVEL = 1;
@@ -29,9 +22,7 @@ public final class ExplanationCodec {
 
     /** Encodes the explanation as the body of a reply. */
     public static byte[] encode(final Explanation explanation) {
-        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (DataOutputStream out = new DataOutputStream(bytes)) {
-            out.writeInt(0);
+        return StatusBodyCodec.encode(out -> {
             out.writeUTF(explanation.node());
             out.writeUTF(explanation.cluster().name());
             out.writeInt(explanation.findings().size());
@@ -44,29 +35,25 @@ public final class ExplanationCodec {
                     out.writeUTF(detail.sentence());
                 }
             }
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return bytes.toByteArray();
+        });
     }
 
     /** Reads a reply; a status becomes an explanation without findings. */
     public static Explanation decode(final byte[] body) {
-        try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(body))) {
-            if (in.readInt() != 0) {
-                final MemberStatus status = MemberStatus.of(body);
-                return new Explanation(status.toString(), status.cluster(), List.of());
-            }
-            final String node = in.readUTF();
-            final ClusterHealth cluster = ClusterHealth.valueOf(in.readUTF());
-            final List<Finding> findings = new ArrayList<>();
-            for (int left = in.readInt(); left > 0; left--) {
-                findings.add(new Finding(subject(in.readUTF()), in.readUTF(), details(in)));
-            }
-            return new Explanation(node, cluster, findings);
-        } catch (final IOException e) {
-            throw new IllegalArgumentException("a member's explanation is cut short", e);
+        return StatusBodyCodec.decode(body, ExplanationCodec::explanation, () -> {
+            final MemberStatus status = MemberStatus.of(body);
+            return new Explanation(status.toString(), status.cluster(), List.of());
+        }, "a member's explanation is cut short");
+    }
+
+    private static Explanation explanation(final DataInputStream in) throws IOException {
+        final String node = in.readUTF();
+        final ClusterHealth cluster = ClusterHealth.valueOf(in.readUTF());
+        final List<Finding> findings = new ArrayList<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            findings.add(new Finding(subject(in.readUTF()), in.readUTF(), details(in)));
         }
+        return new Explanation(node, cluster, findings);
     }
 
     /** Parses a subject. An unknown one, from a newer build, counts as health. */
