@@ -23,11 +23,6 @@ import org.agrona.concurrent.AgentTerminationException;
  * new agent. The agent is the production node, run when something has arrived or is due.
  */
 public final class SimulatedNode {
-    private static final int CYCLES_MAX = 4;             // in one event, while there is work
-    /** A node whose cycles do nothing although something is due idles longer each time. */
-    private static final long IDLE_NS_MIN = 20 * RunParameters.MICROS;
-    private static final long IDLE_NS_MAX = 2 * RunParameters.MILLIS;
-
     private final SimulationContext sim;
     private final int id;
     private final SeededRandom random;
@@ -39,15 +34,14 @@ public final class SimulatedNode {
     private final ReadClients readers;
     private final CrashPoints crashPoints;
     private final LeaderPause leaderPause = new LeaderPause();
+    private final RandomDutyCycleRunner runner;
     private NodeAgent agent;                             // null while no process runs
     private NodeCounters counters;                       // of its present life
     private SimulatedTransport wire;
     private NodeSubmitters submitters;
     private boolean isClockStopped;
     private long cycleBeganNs;                           // by its own clock
-    private long slownessNs;                             // that each duty cycle takes longer
     private long blockedUntilNs;                         // in one call of its state machine
-    private long idleNs = IDLE_NS_MIN;
     private int lives;                                   // over all its disks
     private boolean isAway;                              // it starts only when an operator says so
 
@@ -63,6 +57,7 @@ public final class SimulatedNode {
         disk = new SimulatedDisk(sim, this, random.fork());
         clock = new SimulatedClock(sim.time, random.fork(), sim.conditions.driftPpmMax());
         alarm = new WakeUpTimer(sim.time, this::onWake);
+        runner = new RandomDutyCycleRunner(this, random, alarm, leaderPause);
         sim.has(Fault.CLOCK_DRIFT, clock.drifts());
         sim.has(Fault.CLOCK_WRAP, clock.wraps());
     }
@@ -168,12 +163,12 @@ public final class SimulatedNode {
         blockedUntilNs = sim.time.nowNs() + durationNs;
     }
 
-    private boolean isBlocked() {
+    boolean isBlocked() {
         return blockedUntilNs > sim.time.nowNs();
     }
 
     public void slow(final long byNs) {
-        slownessNs = byNs;
+        runner.slow(byNs);
     }
 
     public boolean isPaused() {
@@ -218,51 +213,9 @@ public final class SimulatedNode {
         if (sim.exact != null) {
             BusyDutyCycleRunner.run(this, wire, alarm);
             sim.exact.onWorked(this);
-            return;
+        } else {
+            runner.run(wire);
         }
-        final int work = work();
-        final long spentNs = clock.spent();
-        if (agent == null) {
-            return;
-        }
-        if (spentNs > 0) {
-            sim.struck(Fault.SLOW_WORK, this);
-            alarm.stand(spentNs);
-        }
-        if (work > 0) {
-            wakeSoon();
-        } else if (wire.wasRefused()) {
-            alarm.after(random.between(50 * RunParameters.MICROS, 4 * RunParameters.MILLIS));
-        }
-        final long dueNs = agent.nextDeadlineNs() - clock.nanoTime();
-        idleNs = work > 0 || dueNs > 0 ? IDLE_NS_MIN : Math.min(2 * idleNs, IDLE_NS_MAX);
-        alarm.after(Math.max(idleNs, dueNs + dueNs / 64)
-                + random.between(0, 100 * RunParameters.MICROS));
-    }
-
-    /**
-     * Runs a duty cycle, and further cycles while there is surely more work. Other work often waits
-     * for the next event, as on a busy machine.
-     */
-    private int work() {
-        int work = 1;
-        for (int cycle = 0; cycle < CYCLES_MAX && work > 0; cycle++) {
-            final long bodies = wire.bodies();
-            clock.spend(slownessNs);
-            work = cycle();
-            if (work < 0) {
-                return 0;
-            }
-            if (sim.jointConfigTrigger != null) {
-                sim.jointConfigTrigger.afterCycle(this);
-            }
-            if (isBlocked() || leaderPause.begins(this, wire.sent())) {
-                break;
-            }
-            work = wire.bodies() > bodies || wire.hasFrame() || random.chance(0.25) ? work : 0;
-        }
-        submitters.poll();
-        return work;
     }
 
     /** Runs one duty cycle; returns how much was done, or -1 if the process has ended. */
