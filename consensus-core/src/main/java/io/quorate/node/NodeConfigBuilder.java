@@ -1,9 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.Internal;
-import io.quorate.node.config.DefaultStorage;
 import io.quorate.node.config.DetectionSettings;
-import io.quorate.node.config.DirectoryParser;
 import io.quorate.node.config.SecuritySettings;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.Settings.Range;
@@ -11,7 +9,6 @@ import io.quorate.node.config.Settings;
 import io.quorate.port.Durability;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.security.Keyring;
-import io.quorate.session.SessionLimits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,20 +16,17 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Collects settings and builds a {@link NodeConfig}. Settings from code and from a file go through
  * the same checks. One thread at a time.
  */
 public final class NodeConfigBuilder {
-    /** The default of {@code max-reply} for commands in a cluster that is not upgraded. */
-    private static final int OLD_MAX_REPLY = 1024;
     private final Map<String, String> settings = new HashMap<>();
+    private final SettingValues values = new SettingValues(settings);
     private final Map<Integer, String> members = new TreeMap<>();
     private final Set<Integer> observers = new HashSet<>();
     private final Map<Integer, Integer> priorities = new HashMap<>();
@@ -217,16 +211,17 @@ public final class NodeConfigBuilder {
     public NodeConfig build() {
         final List<Peer> peers = peers();
         return new NodeConfig(clusterId(), memberId(), peers,
-                new Roles(observers, priorities, get(Settings.JOIN)), timing(), disk(), wire(),
-                limits(), snapshots(), health(), get(Settings.THREADING), get(Settings.IDLE),
-                given(Settings.SEED, ThreadLocalRandom.current().nextLong()),
-                get(Settings.SHARDS).intValue(),
+                new Roles(observers, priorities, values.get(Settings.JOIN)), values.timing(),
+                values.disk(), wire(), values.limits(), values.snapshots(), values.health(),
+                values.get(Settings.THREADING), values.get(Settings.IDLE),
+                values.given(Settings.SEED, ThreadLocalRandom.current().nextLong()),
+                values.get(Settings.SHARDS).intValue(),
                 keyring != null ? keyring : SecuritySettings.read(settings));
     }
 
     private List<Peer> peers() {
-        final boolean needsAddress = !get(Settings.TRANSPORT).equals("loopback")
-                && !get(Settings.TRANSPORT).equals("aeron-ipc");
+        final boolean needsAddress = !values.get(Settings.TRANSPORT).equals("loopback")
+                && !values.get(Settings.TRANSPORT).equals("aeron-ipc");
         final List<Peer> peers = new ArrayList<>();
         members.forEach((id, address) -> {
             if (needsAddress || !address.isEmpty()) {
@@ -253,12 +248,12 @@ public final class NodeConfigBuilder {
             throw new ConfigException("cluster.id is missing; give all members of this cluster the"
                     + " same number, such as cluster.id = 1");
         }
-        return get(Settings.CLUSTER_ID);
+        return values.get(Settings.CLUSTER_ID);
     }
 
     private int memberId() {
         if (settings.containsKey(Settings.MEMBER_ID.key())) {
-            return get(Settings.MEMBER_ID).intValue();
+            return values.get(Settings.MEMBER_ID).intValue();
         }
         if (members.size() > 1) {
             throw new ConfigException("member.id is missing; say which of the members "
@@ -268,87 +263,16 @@ public final class NodeConfigBuilder {
         return members.isEmpty() ? 1 : members.keySet().iterator().next();
     }
 
-    private NodeConfig.Timing timing() {
-        final Range timeout = get(Settings.ELECTION_TIMEOUT);
-        return new NodeConfig.Timing(get(Settings.HEARTBEAT), timeout.minNs(), timeout.maxNs(),
-                get(Settings.PROMISE), new NodeConfig.Leading(get(Settings.LEASE).intValue(),
-                        get(Settings.STALENESS), get(Settings.PREFERENCE_HOLD),
-                        get(Settings.TRUST_CLOCK)),
-                DetectionSettings.read(this::get));
-    }
-
-    private NodeConfig.Disk disk() {
-        final boolean isUnspoken = get(Settings.STORAGE).equals(NodeConfig.Disk.MEMORY)
-                && !settings.containsKey(Settings.DURABILITY.key());
-        final Path directory = settings.containsKey(Settings.DIRECTORY.key())
-                ? DirectoryParser.toPath(get(Settings.DIRECTORY)) : null;
-        return new NodeConfig.Disk(settings.containsKey(Settings.STORAGE.key())
-                ? get(Settings.STORAGE) : DefaultStorage.of(directory), directory,
-                isUnspoken ? Durability.MEMORY : get(Settings.DURABILITY),
-                get(Settings.BOOTSTRAP), get(Settings.SEGMENT).intValue(),
-                get(Settings.HEALTH_PROBE));
-    }
-
     private NodeConfig.Wire wire() {
-        return new NodeConfig.Wire(get(Settings.TRANSPORT), options,
-                get(Settings.WINDOW).intValue(), get(Settings.WINDOW_BYTES).intValue(),
-                linkName(), get(DetectionSettings.LINK_UNSHARE));
+        return new NodeConfig.Wire(values.get(Settings.TRANSPORT), options,
+                values.get(Settings.WINDOW).intValue(),
+                values.get(Settings.WINDOW_BYTES).intValue(),
+                linkName(), values.get(DetectionSettings.LINK_UNSHARE));
     }
 
     private String linkName() {
         return isLinkedByDefault && !settings.containsKey(DetectionSettings.LINK.key())
-                && !members.containsValue("") ? Link.TCP.label() : get(DetectionSettings.LINK);
-    }
-
-    private NodeConfig.Limits limits() {
-        final int maxCommand = get(Settings.MAX_COMMAND).intValue();
-        final boolean isReplySet = settings.containsKey(Settings.MAX_REPLY.key());
-        final int oldMaxReply = isReplySet ? get(Settings.MAX_REPLY).intValue() : OLD_MAX_REPLY;
-        return new NodeConfig.Limits(get(Settings.MAX_UNCOMMITTED).intValue(), maxCommand,
-                isReplySet ? oldMaxReply : Math.max(oldMaxReply, maxCommand),
-                new SessionLimits(get(Settings.SESSIONS).intValue(),
-                        get(Settings.SESSION_WINDOW).intValue(),
-                        TimeUnit.NANOSECONDS.toMillis(get(Settings.SESSION_TIMEOUT)),
-                        get(Settings.SESSION_REPLIES).intValue()),
-                get(Settings.WRITES).equals(Settings.FORWARD),
-                new AdmissionLimits(get(Settings.IN_FLIGHT), get(Settings.UNCOMMITTED),
-                        get(Settings.BACKLOG), get(Settings.TOTAL),
-                        get(Settings.HEAP).intValue()),
-                settings.containsKey(Settings.HOLD.key()) ? get(Settings.HOLD) : List.of(),
-                oldMaxReply, given(Settings.MAX_STATE, NodeConfig.Limits.usualMaxStateBytes()));
-    }
-
-    private HealthLimits health() {
-        final Range timeout = get(Settings.ELECTION_TIMEOUT);
-        final HealthLimits usual = HealthLimits.of(timeout.minNs(), timeout.maxNs());
-        final long quietNs = given(Settings.HEALTH_QUIET, usual.quietNs());
-        if (quietNs <= usual.delayNs()) {
-            throw new ConfigException("health.quiet = " + Units.duration(quietNs)
-                    + " must be longer than the shortest election timeout = "
-                    + Units.duration(timeout.minNs())
-                    + "; 10 times the longest is a good measure");
-        }
-        return new HealthLimits(given(Settings.HEALTH_DISK, usual.diskNs()),
-                given(Settings.HEALTH_APPLY, usual.applyNs()),
-                given(Settings.HEALTH_LOOP, usual.loopNs()), usual.delayNs(), quietNs,
-                get(Settings.HEALTH_STAND_AFTER).intValue());
-    }
-
-    private long given(final Setting<Long> setting, final long otherwise) {
-        return settings.containsKey(setting.key()) ? get(setting) : otherwise;
-    }
-
-    private SnapshotPolicy snapshots() {
-        final Optional<Long> entries = get(Settings.SNAPSHOT_ENTRIES);
-        final Optional<Long> bytes = get(Settings.SNAPSHOT_BYTES);
-        final Optional<Long> keep = get(Settings.SNAPSHOT_KEEP);
-        final SnapshotPolicy auto = SnapshotPolicy.AUTO;
-        return new SnapshotPolicy(entries.orElse(auto.entries()), bytes.orElse(auto.bytes()),
-                get(Settings.SNAPSHOT_INTERVAL), keep.orElse(auto.keep()),
-                new SnapshotPolicy.Scaling(entries.isEmpty(), bytes.isEmpty(), keep.isEmpty()));
-    }
-
-    private <T> T get(final Setting<T> setting) {
-        return setting.parse(settings.getOrDefault(setting.key(), setting.defaultText()));
+                && !members.containsValue("") ? Link.TCP.label()
+                        : values.get(DetectionSettings.LINK);
     }
 }
