@@ -13,12 +13,14 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.results.format.ResultFormatType;
 import org.openjdk.jmh.runner.NoBenchmarksException;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.format.OutputFormat;
+import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 
@@ -107,6 +109,14 @@ public final class BenchmarkRun implements AutoCloseable {
         return folder.path();
     }
 
+    /** Returns the profilers that each recorded run has, but for those that the options name. */
+    static List<String> missingProfilers(final Options options) {
+        return Stream.of(LatencyProfiler.class, NoiseProfiler.class).map(Class::getName)
+                .filter(name -> options.getProfilers().stream()
+                        .noneMatch(typed -> typed.getKlass().equals(name)))
+                .toList();
+    }
+
     /**
      * Runs JMH once and keeps its JSON. A failed benchmark is counted, and the next one runs. The
      * format's {@code endRun} is not called, as there may be more to run.
@@ -116,13 +126,10 @@ public final class BenchmarkRun implements AutoCloseable {
         final Path json = folder.nextJmhFile();
         try {
             warmUp(options, tally.format());
-            final Options all = JmhLauncher.withFlags(options, folder.jvmArgs()).warmupForks(0)
-                    .addProfiler(LatencyProfiler.class)
-                    .addProfiler(NoiseProfiler.class)
-                    .resultFormat(ResultFormatType.JSON)
-                    .result(json.toString())
-                    .build();
-            final Collection<RunResult> results = new Runner(all, tally.format()).run();
+            final ChainedOptionsBuilder all = JmhLauncher.withFlags(options, folder.jvmArgs())
+                    .warmupForks(0).resultFormat(ResultFormatType.JSON).result(json.toString());
+            missingProfilers(options).forEach(all::addProfiler);
+            final Collection<RunResult> results = new Runner(all.build(), tally.format()).run();
             failed += tally.failed();
             if (tally.failed() == 0 && !JmhJson.isWhole(json)) {
                 throw new ResultsException(json + " is not whole: JMH could not write it, as on a"

@@ -1,0 +1,15 @@
+package io.quorate.benchmarks.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.quorate.benchmarks.noise.NoiseProfiler;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class BenchmarkRunTest {
+    @Test
+    void aProfilerThatTheUserNamesIsNotAddedASecondTime() {
+        assertEquals(List.of(NoiseProfiler.class.getName()),
+                BenchmarkRun.missingProfilers(JmhLauncher.parse("-prof", "latency")));
+    }
+}
