@@ -1,17 +1,15 @@
 package io.quorate.server;
 
+import io.quorate.node.FreePorts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.agrona.CloseHelper;
 
 /**
  * Does what members and clients do after their start, so that the JVM can record the classes for an
@@ -52,13 +50,10 @@ public final class TrainingRun {
     private static List<String> writeFiles(final Path directory) throws IOException {
         final StringBuilder common = new StringBuilder("bootstrap = true\nsegment = 4MiB\n");
         common.append("cluster.id = " + ProcessHandle.current().pid() + "\n");
-        final List<ServerSocket> taken = new ArrayList<>();
+        final List<Integer> ports = FreePorts.find(MEMBERS);
         for (int id = 1; id <= MEMBERS; id++) {
-            final ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-            taken.add(port);
-            common.append("member." + id + " = localhost:" + port.getLocalPort() + "\n");
+            common.append("member." + id + " = localhost:" + ports.get(id - 1) + "\n");
         }
-        CloseHelper.closeAll(taken);
         final List<String> files = new ArrayList<>();
         for (int id = 1; id <= MEMBERS; id++) {
             final Path member = directory.resolve("member-" + id);
