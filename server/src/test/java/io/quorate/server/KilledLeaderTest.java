@@ -2,7 +2,6 @@ package io.quorate.server;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.JvmFlags;
 import io.quorate.kv.KeyValueMachine;
 import io.quorate.node.FreePorts;
 import io.quorate.node.NodeConfig;
@@ -11,7 +10,6 @@ import io.quorate.raft.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -63,12 +61,7 @@ class KilledLeaderTest {
 
     @Test
     void itIsMissedAndSucceededBeforeAnyTimeoutHasRunOut() throws IOException {
-        final List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(JvmFlags.list());
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName(),
-                "node", file(1).toString()));
-        final Process first = new ProcessBuilder(command)
+        final Process first = new ProcessBuilder(Run.command(List.of(), "node", file(1).toString()))
                 .redirectOutput(directory.resolve("out").toFile()).start();
         try (RaftNode second = RaftNode.launch(NodeConfig.load(file(2)), new KeyValueMachine());
                 RaftNode third = RaftNode.launch(NodeConfig.load(file(3)),

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.JvmFlags;
 import io.quorate.node.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -15,7 +14,6 @@ import java.nio.channels.NetworkChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -100,8 +98,7 @@ class NodeCommandTest {
         try (BufferedReader out = node.inputReader()) {
             assertTrue(readUntil(out, "leader of term 1"));
 
-            assertEquals(0, new ProcessBuilder("sh", "-c", "kill -HUP " + node.pid()).start()
-                    .waitFor());
+            OperatedCluster.signal(node, "HUP");
 
             assertFalse(node.waitFor(500, TimeUnit.MILLISECONDS));
         } finally {
@@ -158,11 +155,7 @@ class NodeCommandTest {
 
     private Process start(final String settings) throws IOException {
         final Path file = Files.writeString(directory.resolve("node.properties"), settings);
-        final List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(JvmFlags.list());
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName(),
-                "node", file.toString()));
-        return new ProcessBuilder(command).redirectErrorStream(true).start();
+        return new ProcessBuilder(Run.command(List.of(), "node", file.toString()))
+                .redirectErrorStream(true).start();
     }
 }

@@ -3,7 +3,6 @@ package io.quorate.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.JvmFlags;
 import io.quorate.node.ClusterHealth;
 import io.quorate.node.FreePorts;
 import io.quorate.node.MemberStatus;
@@ -139,11 +138,8 @@ final class OperatedCluster implements AutoCloseable {
 
     /** Runs {@code quorate} with those words in a process of its own. */
     static Process process(final Path log, final String... words) {
-        final List<String> command = new ArrayList<>(JvmFlags.list());
-        command.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-cp",
-                System.getProperty("java.class.path"), Main.class.getName()));
-        command.addAll(List.of(words));
+        final List<String> command = Run.command(
+                List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m"), words);
         try {
             return new ProcessBuilder(command).redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())).start();

@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorate.JvmFlags;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** One run of the command line in this JVM, with its two streams kept apart. */
@@ -23,6 +25,15 @@ record Run(int code, String out, String err) {
     static Run client(final Path file, final String words) {
         return of(Stream.concat(Stream.of("client", file.toString()), Stream.of(words.split(" ")))
                 .toArray(String[]::new));
+    }
+
+    /** Builds the command that runs {@code quorate} in another JVM, with those further flags. */
+    static List<String> command(final List<String> flags, final String... words) {
+        return Stream.of(
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()),
+                JvmFlags.list(), flags,
+                List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()),
+                List.of(words)).flatMap(List::stream).toList();
     }
 
     /** Standard output, which must be one line of JSON. */
