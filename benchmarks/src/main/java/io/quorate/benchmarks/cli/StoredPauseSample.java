@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.JvmFlags;
 import io.quorate.benchmarks.Main;
 import io.quorate.benchmarks.doctor.PauseSampler;
+import io.quorate.benchmarks.process.ChildProcess;
 import io.quorate.results.PauseSample;
 import io.quorate.server.BadInputException;
 import java.io.IOException;
@@ -80,12 +80,9 @@ final class StoredPauseSample {
      */
     void fillInBackground(final String length, final List<String> options) throws IOException {
         final Path answer = hlog.resolveSibling(isBusy ? "tune-busy.txt" : "tune.txt");
-        final List<String> command = new ArrayList<>(List.of("nohup",
-                Path.of(System.getProperty("java.home"), "bin", "java").toString()));
-        command.addAll(JvmFlags.list());
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName(),
-                "tune", "--pauses", hlog.toAbsolutePath().getParent().toString(), "--sample",
-                length));
+        final List<String> command = new ArrayList<>(List.of("nohup"));
+        command.addAll(ChildProcess.java(List.of(), Main.class, List.of("tune", "--pauses",
+                hlog.toAbsolutePath().getParent().toString(), "--sample", length)));
         command.addAll(options);
         if (isBusy) {
             command.add("--busy");

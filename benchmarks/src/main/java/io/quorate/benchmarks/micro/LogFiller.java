@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.micro;
 
-import io.quorate.JvmFlags;
+import io.quorate.benchmarks.process.ChildProcess;
 import io.quorate.node.Adapters;
 import io.quorate.port.Durability;
 import io.quorate.port.LogStorage;
@@ -14,7 +14,6 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -75,12 +74,9 @@ final class LogFiller {
      */
     static void fillElsewhere(final String storage, final Path directory, final long entries,
             final int payload, final boolean isKilled) {
-        final List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(JvmFlags.list());
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"),
-                LogFiller.class.getName(), storage, directory.toString(), Long.toString(entries),
-                Integer.toString(payload), isKilled ? KILLED : CLOSED));
+        final List<String> command = ChildProcess.java(List.of(), LogFiller.class,
+                List.of(storage, directory.toString(), Long.toString(entries),
+                        Integer.toString(payload), isKilled ? KILLED : CLOSED));
         final File said = directory.resolveSibling(directory.getFileName() + ".said").toFile();
         try {
             final int code = new ProcessBuilder(command).redirectErrorStream(true)
