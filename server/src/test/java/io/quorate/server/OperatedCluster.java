@@ -7,14 +7,11 @@ import io.quorate.node.ClusterHealth;
 import io.quorate.node.FreePorts;
 import io.quorate.node.MemberStatus;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -212,11 +209,7 @@ final class OperatedCluster implements AutoCloseable {
 
     /** Runs {@code quorate client}; returns a line with the exit code, and what was printed. */
     String attempt(final String words) {
-        final StringWriter printed = new StringWriter();
-        final PrintWriter out = new PrintWriter(printed, true);
-        final List<String> all = new ArrayList<>(List.of("client", clientFile().toString()));
-        all.addAll(List.of(words.split(" ", -1)));
-        return Main.run(out, out, all.toArray(String[]::new)) + "\n" + printed;
+        return Run.transcript(clientFile(), "\n", words.split(" ", -1));
     }
 
     /** What that member says; null if it does not answer. */

@@ -10,12 +10,9 @@ import io.quorate.node.NodeConfigBuilder;
 import io.quorate.node.RaftNode;
 import io.quorate.port.Durability;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,11 +65,7 @@ class OperatorCommandsTest {
 
     /** The exit code, and what was printed. */
     private static String client(final Path file, final String words) {
-        final StringWriter text = new StringWriter();
-        final PrintWriter out = new PrintWriter(text, true);
-        final List<String> all = new ArrayList<>(List.of("client", file.toString()));
-        all.addAll(List.of(words.split(" ", -1)));
-        return Main.run(out, out, all.toArray(String[]::new)) + " " + text;
+        return Run.transcript(file, " ", words.split(" ", -1));
     }
 
     private static void assertSays(final String start, final String words, final String said) {

@@ -23,8 +23,19 @@ record Run(int code, String out, String err) {
 
     /** Runs {@code quorate client FILE} with words that blanks separate. */
     static Run client(final Path file, final String words) {
-        return of(Stream.concat(Stream.of("client", file.toString()), Stream.of(words.split(" ")))
-                .toArray(String[]::new));
+        return of(clientWords(file, words.split(" ")));
+    }
+
+    /** Runs {@code quorate client FILE}; returns the exit code, a separator, and both streams. */
+    static String transcript(final Path file, final String separator, final String... words) {
+        final StringWriter printed = new StringWriter();
+        final PrintWriter both = new PrintWriter(printed, true);
+        return Main.run(both, both, clientWords(file, words)) + separator + printed;
+    }
+
+    private static String[] clientWords(final Path file, final String... words) {
+        return Stream.concat(Stream.of("client", file.toString()), Stream.of(words))
+                .toArray(String[]::new);
     }
 
     /** Builds the command that runs {@code quorate} in another JVM, with those further flags. */

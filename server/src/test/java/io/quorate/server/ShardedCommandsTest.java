@@ -9,8 +9,6 @@ import io.quorate.node.FreePorts;
 import io.quorate.node.NodeConfig;
 import io.quorate.shard.ShardedNode;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,10 +131,6 @@ class ShardedCommandsTest {
 
     /** The exit code, then all that was printed. */
     private static String client(final Path file, final String... words) {
-        final StringWriter printed = new StringWriter();
-        final PrintWriter out = new PrintWriter(printed, true);
-        final List<String> all = new ArrayList<>(List.of("client", file.toString()));
-        all.addAll(List.of(words));
-        return Main.run(out, out, all.toArray(String[]::new)) + " " + printed;
+        return Run.transcript(file, " ", words);
     }
 }

@@ -6,11 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.node.FreePorts;
 import io.quorate.node.NodeConfig;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Test;
@@ -50,11 +47,7 @@ class StoreCommandsTest {
 
     /** The exit code, then the lines that were printed, with blanks between them. */
     private String client(final String words) {
-        final StringWriter printed = new StringWriter();
-        final List<String> all = new ArrayList<>(List.of("client", file.toString()));
-        all.addAll(List.of((words + " --timeout 1m").split(" ")));
-        final PrintWriter out = new PrintWriter(printed, true);
-        return Main.run(out, out, all.toArray(String[]::new)) + " "
-                + String.join(" ", printed.toString().lines().toList());
+        return String.join(" ",
+                Run.transcript(file, " ", (words + " --timeout 1m").split(" ")).lines().toList());
     }
 }
