@@ -1,5 +1,6 @@
 package io.quorate.locks;
 
+import io.quorate.OwnHostAddressResolver;
 import io.quorate.liveness.TcpLivenessFactory;
 import io.quorate.locks.state.SessionOwnerMonitor;
 import io.quorate.port.Liveness;
@@ -75,12 +76,12 @@ final class OwnerLivenessPort implements AutoCloseable {
      * network address.
      */
     static InetAddress localAddressTo(final String member) throws IOException {
-        final int colon = member.lastIndexOf(':');
-        if (colon <= 0) {
+        final String host = OwnHostAddressResolver.hostOf(member);
+        if (host.isEmpty()) {
             return InetAddress.getLoopbackAddress();
         }
         try (DatagramSocket socket = new DatagramSocket()) {         // it sends nothing
-            socket.connect(new InetSocketAddress(member.substring(0, colon), 1));
+            socket.connect(new InetSocketAddress(host, 1));
             return socket.getLocalAddress();
         }
     }

@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import io.quorate.OwnHostAddressResolver;
 import io.quorate.node.ClusterHealth;
 import io.quorate.node.Explanation;
 import io.quorate.node.MemberStatus;
@@ -135,8 +136,7 @@ record MemberShardStatuses(Peer member, List<MemberStatus> shards, String proble
      */
     private static boolean isResolved(final Peer member, final Duration timeout,
             final NameService names) {
-        final String host =
-                member.address().substring(0, Math.max(0, member.address().lastIndexOf(':')));
+        final String host = OwnHostAddressResolver.hostOf(member.address());
         return NO_NAME.matcher(host).matches() || CompletableFuture.supplyAsync(() -> {
             try {
                 names.lookUp(host);
