@@ -192,10 +192,7 @@ final class ClientConnection {
             return sealing.keys().offer(message, body, offset,
                     length) != Publication.BACK_PRESSURED;
         }
-        long position = publication.offer(head, 0, headLength, body, offset, length);
-        if (position == Publication.ADMIN_ACTION) {
-            position = publication.offer(head, 0, headLength, body, offset, length);
-        }
+        final long position = Offers.offer(publication, head, headLength, body, offset, length);
         return position != Publication.BACK_PRESSURED && position != Publication.ADMIN_ACTION;
     }
 

@@ -105,7 +105,7 @@ final class HandshakeReplySender {
             open.remove(sending);
             return;
         }
-        if (sending.publication != null && SealedPublication.offerWhole(sending.publication,
+        if (sending.publication != null && Offers.offer(sending.publication,
                 sending.frame, sending.frame.capacity()) > 0) {
             connection.driver().onOffered(peer);
             sending.frame = null;

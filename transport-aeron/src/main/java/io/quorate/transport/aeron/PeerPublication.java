@@ -239,10 +239,7 @@ final class PeerPublication {
         }
         final DirectBuffer header = message.buffer();
         final int headerLength = message.fixedLength();
-        long position = open.offer(header, 0, headerLength);
-        if (position == Publication.ADMIN_ACTION) {   // the term was full: the next try succeeds
-            position = open.offer(header, 0, headerLength);
-        }
+        final long position = Offers.offer(open, header, headerLength);
         return position > 0 || onRefusal(position);
     }
 
@@ -268,10 +265,7 @@ final class PeerPublication {
         if (needsKeys()) {
             return offerSealed(message, body, offset, length);
         }
-        long position = open.offer(header, 0, headerLength, body, offset, length);
-        if (position == Publication.ADMIN_ACTION) {
-            position = open.offer(header, 0, headerLength, body, offset, length);
-        }
+        final long position = Offers.offer(open, header, headerLength, body, offset, length);
         return position > 0 || onRefusal(position);
     }
 

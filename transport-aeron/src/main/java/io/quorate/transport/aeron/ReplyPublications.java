@@ -94,10 +94,7 @@ final class ReplyPublications {
                 sendPieces();
                 return true;
             }
-            long position = publication.offer(head, 0, headLength, body, offset, length);
-            if (position == Publication.ADMIN_ACTION) {
-                position = publication.offer(head, 0, headLength, body, offset, length);
-            }
+            final long position = Offers.offer(publication, head, headLength, body, offset, length);
             if (position == Publication.BACK_PRESSURED || position == Publication.ADMIN_ACTION) {
                 counters.onRefused();
                 return false;
@@ -110,7 +107,7 @@ final class ReplyPublications {
 
         /** Sends a frame of a handshake; returns whether it is on its way. */
         boolean offer(final DirectBuffer frame, final int length) {
-            return isMade() && SealedPublication.offerWhole(publication, frame, length) > 0;
+            return isMade() && Offers.offer(publication, frame, length) > 0;
         }
 
         /**

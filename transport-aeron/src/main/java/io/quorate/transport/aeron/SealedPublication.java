@@ -88,22 +88,15 @@ final class SealedPublication implements HandshakeFrameSender {
         }
         final int sealed =
                 initiator.seal(message.buffer(), message.fixedLength(), body, offset, length);
-        return offerWhole(publication, sealing.sealed(), sealed);
+        return Offers.offer(publication, sealing.sealed(), sealed);
     }
 
     @Override
     public boolean offer(final DirectBuffer frame, final int length) {
-        final boolean isSent = offerWhole(publication, frame, length) > 0;
+        final boolean isSent = Offers.offer(publication, frame, length) > 0;
         if (isSent) {
             driver.onOffered(route.to());
         }
         return isSent;
-    }
-
-    /** Offers a frame, and retries once if the Aeron term was full, as the retry then succeeds. */
-    static long offerWhole(final ExclusivePublication to, final DirectBuffer frame,
-            final int length) {
-        final long position = to.offer(frame, 0, length);
-        return position == Publication.ADMIN_ACTION ? to.offer(frame, 0, length) : position;
     }
 }
