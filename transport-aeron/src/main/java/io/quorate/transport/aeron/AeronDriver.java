@@ -14,11 +14,8 @@ import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
 import org.agrona.concurrent.YieldingIdleStrategy;
@@ -33,33 +30,18 @@ import org.agrona.concurrent.YieldingIdleStrategy;
  * removes the files of an embedded driver.
  */
 public final class AeronDriver implements AutoCloseable {
-    // How long a thread may be busy with something else before its driver takes it for dead. Time
-    // in which the whole process is suspended does not count: see SteadyClock.
-    private static final long EMBEDDED_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     static final long ALIVE_MS = 10_000;
-    // Measured with three members in one loop: more cost latency or throughput.
-    private static final int RUNS_MAX = 4;
-    private static final int BUSY_BYTES = 4 << 10;
-    private static final int RECEIVERS = 16;
 
     private final String directory;
     private final MediaDriver mediaDriver;
-    private final AgentInvoker invoker;
+    private final DriverRunner runner;
     private final Thread thread;
     private final DriverSelector selector;
     private final Closeable lock;                        // locks an embedded driver's directory
     private final ClientFlowControl clientFlowControl;   // null if external
-    private final LogBufferAllocator streamMemory;             // null if external
+    private final LogBufferAllocator streamMemory;       // null if external
     private final SendSockets sendSockets = new SendSockets();
     private final Set<String> members = ConcurrentHashMap.newKeySet();
-    private final int[] pending = new int[RECEIVERS];   // datagrams not yet received, by receiver
-    // Held by the thread that runs the driver. Threads may race on pending and hasToSend, which are
-    // hints: a lost update only delays a run, as each poll runs a driver that nobody else has run.
-    private final AtomicBoolean runLock = new AtomicBoolean();
-    private long runs;
-    private boolean hasToSend;
-    private boolean isSettled;
-    private boolean isBusy;
     private volatile boolean isClosed;
 
     private AeronDriver(final String directory, final MediaDriver mediaDriver,
@@ -69,7 +51,8 @@ public final class AeronDriver implements AutoCloseable {
         this.selector = selector;
         this.directory = directory;
         this.mediaDriver = mediaDriver;
-        this.invoker = mediaDriver == null ? null : mediaDriver.sharedAgentInvoker();
+        runner = new DriverRunner(mediaDriver == null ? null : mediaDriver.sharedAgentInvoker(),
+                selector);
         this.thread = thread;
         this.lock = mediaDriver == null ? () -> {} : lock(mediaDriver, directory);
         streamMemory = mediaDriver == null ? null : new LogBufferAllocator(directory,
@@ -193,7 +176,7 @@ public final class AeronDriver implements AutoCloseable {
 
     /** Whether the threads that poll the transports run the driver. */
     boolean isInvoked() {
-        return invoker != null;
+        return runner.isInvoked();
     }
 
     /**
@@ -214,90 +197,19 @@ public final class AeronDriver implements AutoCloseable {
                 .useConductorAgentInvoker(true)
                 .clientLock(NoOpLock.INSTANCE)
                 .awaitingIdleStrategy(YieldingIdleStrategy.INSTANCE)
-                .driverAgentInvoker(invoker == null ? null : guardedInvoker());
+                .driverAgentInvoker(!isInvoked() ? null
+                        : runner.guardedInvoker(mediaDriver.context().errorHandler(), directory));
         if (mediaDriver == null) {
             return context;
         }
         final SteadyClock clock = (SteadyClock) mediaDriver.context().epochClock();
         return context.epochClock(clock).nanoClock(clock)
-                .driverTimeoutMs(TimeUnit.NANOSECONDS.toMillis(EMBEDDED_TIMEOUT_NS));
+                .driverTimeoutMs(TimeUnit.NANOSECONDS.toMillis(DriverSettings.EMBEDDED_TIMEOUT_NS));
     }
 
-    /**
-     * Creates an invoker that runs an invoked driver while a client waits for the driver's answer.
-     */
-    private AgentInvoker guardedInvoker() {
-        final AgentInvoker guarded = new AgentInvoker(
-                mediaDriver.context().errorHandler(), null, new Agent() {
-                    @Override
-                    public int doWork() {
-                        return run();
-                    }
-
-                    @Override
-                    public String roleName() {
-                        return "driver of " + directory;
-                    }
-                });
-        guarded.start();
-        return guarded;
-    }
-
-    /**
-     * Runs one duty cycle of an invoked driver, or a few while many datagrams are in flight. A
-     * cycle sends what was offered and receives one datagram from each socket. Returns the work
-     * done; 0 while another thread runs the driver.
-     */
-    int run() {
-        return run(false);
-    }
-
-    /**
-     * Sends what was offered, and reads no socket. Only for a driver with one client. It may run
-     * several cycles, as each sends one datagram per stream, and none beyond the end of an Aeron
-     * term.
-     */
-    void send() {
-        run(true);
-    }
-
-    private int run(final boolean onlySends) {
-        if (invoker == null || !runLock.compareAndSet(false, true)) {
-            return 0;
-        }
-        final boolean wasInterrupted = InterruptDeferral.suspend();
-        try {
-            return runAlone(onlySends);
-        } finally {
-            InterruptDeferral.restore(wasInterrupted);
-            runLock.setRelease(false);
-        }
-    }
-
-    private int runAlone(final boolean onlySends) {
-        runs++;
-        hasToSend = false;
-        int all = 0;
-        isBusy = true;
-        for (int i = 0; i < RUNS_MAX && isBusy; i++) {
-            selector.beforeRun(onlySends);
-            final int work = invoker.invoke();   // mostly bytes
-            all += work;
-            isSettled = work == 0;
-            isBusy = onlySends ? !isSettled : work >= BUSY_BYTES;
-            countReceived(work);
-        }
-        return all;
-    }
-
-    /**
-     * Lowers each receiver's count of pending datagrams by one, or to 0 if the cycle did no
-     * {@code work}.
-     */
-    private void countReceived(final int work) {
-        for (int receiver = 0; receiver < RECEIVERS; receiver++) {
-            pending[receiver] = work == 0 ? 0 : Math.max(0, pending[receiver] - 1);
-        }
+    /** Returns what runs an invoked driver. For any other driver it does nothing. */
+    DriverRunner runner() {
+        return runner;
     }
 
     /**
@@ -310,44 +222,6 @@ public final class AeronDriver implements AutoCloseable {
     /** Returns the object that chooses the sockets from which this driver's transports send. */
     SendSockets sendSockets() {
         return sendSockets;
-    }
-
-    /** How often an invoked driver was run. */
-    long runs() {
-        return runs;
-    }
-
-    /**
-     * Whether the last cycle did no work. If it did, the next cycle may have more to send, such as
-     * data that a status message has allowed.
-     */
-    boolean isSettled() {
-        return isSettled;
-    }
-
-    /** Whether the last run ended with many datagrams still in flight. */
-    boolean isBusy() {
-        return isBusy;
-    }
-
-    /** Records that a message for member {@code to}, or for a client if 0, waits to be sent. */
-    void onOffered(final int to) {
-        if (invoker != null) {
-            hasToSend = true;
-            pending[to & RECEIVERS - 1]++;
-        }
-    }
-
-    /** Whether messages are queued for the next run of a driver in invoker mode. */
-    boolean hasToSend() {
-        return hasToSend;
-    }
-
-    /**
-     * Returns how many datagrams member {@code receiver}, or a client if 0, has not yet received.
-     */
-    int pending(final int receiver) {
-        return pending[receiver & RECEIVERS - 1];
     }
 
     /**
@@ -383,7 +257,7 @@ public final class AeronDriver implements AutoCloseable {
             return "its files were removed, as systemd does when their user logs out (RemoveIPC in"
                     + " logind.conf)";
         }
-        if (invoker != null && !invoker.isRunning()) {
+        if (runner.hasTerminated()) {
             return "it has terminated";          // as after an interrupt of the thread that ran it
         }
         return thread != null && !thread.isAlive() ? "its thread has ended" : null;
@@ -393,18 +267,12 @@ public final class AeronDriver implements AutoCloseable {
     @Override
     public void close() {
         if (!isClosed && mediaDriver != null) {
-            while (!runLock.compareAndSet(false, true)) {
-                Thread.onSpinWait();             // until the thread that runs it is done: soon
-            }
+            runner.stop();
             streamMemory.close();
             selector.end();
             Uninterrupted.run(mediaDriver::close);
             CloseHelper.quietCloseAll(lock, selector);
         }
         isClosed = true;
-    }
-
-    static long embeddedTimeoutNs() {
-        return EMBEDDED_TIMEOUT_NS;
     }
 }

@@ -24,7 +24,7 @@ final class ClientConnectionEncryption implements FragmentHandler {
     private static final long KEYLESS_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final SealingContext sealing;
-    private final AeronDriver driver;
+    private final DriverRunner runner;
     private final long clusterId;
     private final int member;
     private final FragmentHandler replies;
@@ -39,10 +39,10 @@ final class ClientConnectionEncryption implements FragmentHandler {
     private boolean isUnderWay;
 
     /** Passes the member's messages to {@code replies}. */
-    ClientConnectionEncryption(final SealingContext sealing, final AeronDriver driver,
+    ClientConnectionEncryption(final SealingContext sealing, final DriverRunner runner,
             final long clusterId, final int member, final FragmentHandler replies) {
         this.sealing = sealing;
-        this.driver = driver;
+        this.runner = runner;
         this.clusterId = clusterId;
         this.member = member;
         this.replies = replies;
@@ -72,7 +72,7 @@ final class ClientConnectionEncryption implements FragmentHandler {
     void tend(final ExclusivePublication publication, final Subscription subscription,
             final String endpoint, final long nowNs) {
         if (keys == null) {
-            keys = new SealedPublication(sealing, driver, publication,
+            keys = new SealedPublication(sealing, runner, publication,
                     new HandshakeParties(clusterId, HandshakeParties.CLIENT, member,
                             StreamIds.CLIENTS, publication.sessionId()),
                     new ReturnAddress(endpoint, subscription.streamId()), nowNs);

@@ -27,6 +27,7 @@ final class ClientConnections implements AeronResources {
 
     private final DriverConnection connection;
     private final AeronDriver driver;
+    private final DriverRunner runner;
     private final DriverInvocationPolicy invocations;
     private final int frameCapacity;
     private final SealingContext sealing;               // null without keys
@@ -57,6 +58,7 @@ final class ClientConnections implements AeronResources {
                 mtu - DataHeaderFlyweight.HEADER_LENGTH - (sealing == null ? 0
                         : SealedFrameHeader.OVERHEAD);
         driver = connection.driver();
+        runner = driver.runner();
         invocations = new DriverInvocationPolicy(driver, connection.aeron(), 0);
     }
 
@@ -113,7 +115,7 @@ final class ClientConnections implements AeronResources {
             return nowNs - namedNs > FIRST_LOOK_UP_NS;  // after that it counts as sent, and is lost
         }
         message.seal(length);
-        driver.onOffered(member);
+        runner.onOffered(member);
         return invocations.sent(link.send(message, body, offset, length, nowNs));
     }
 

@@ -66,8 +66,8 @@ final class ClientTransportStartup {
         endpoints.put(member, memberEndpoint);
         return new ClientConnection(connection, target(member, memberEndpoint), ports,
                 settings.clusterId(), onFrame, sealing == null ? null
-                        : new ClientConnectionEncryption(sealing,
-                                lease.driver(), settings.clusterId(), member.id(), onFrame));
+                        : new ClientConnectionEncryption(sealing, lease.driver().runner(),
+                                settings.clusterId(), member.id(), onFrame));
     }
 
     private ClientConnection.Target target(final Peer member, final String endpoint) {

@@ -20,6 +20,7 @@ final class DriverInvocationPolicy {
     private static final int POLLS_PER_CHECK = 4;         // between two checks of the driver's news
 
     private final AeronDriver driver;
+    private final DriverRunner runner;
     private final AgentInvoker client;
     private final int receiver;
     private long seenRuns;
@@ -31,8 +32,9 @@ final class DriverInvocationPolicy {
     DriverInvocationPolicy(final AeronDriver driver, final Aeron aeron, final int receiver) {
         this.receiver = receiver;
         this.driver = driver;
+        runner = driver.runner();
         client = aeron.conductorAgentInvoker();
-        seenRuns = driver.runs();
+        seenRuns = runner.runs();
     }
 
     /**
@@ -40,8 +42,8 @@ final class DriverInvocationPolicy {
      */
     int beforePoll() {
         polls++;
-        final boolean isDue = driver.runs() == seenRuns && !isFresh || driver.isBusy()
-                || driver.pending(receiver) > 1;
+        final boolean isDue = runner.runs() == seenRuns && !isFresh || runner.isBusy()
+                || runner.pending(receiver) > 1;
         final int work = isDue ? runDriver() : skip();
         return work + (isCheckDue() ? runClient() : 0);
     }
@@ -57,7 +59,7 @@ final class DriverInvocationPolicy {
      * incoming data.
      */
     int afterEmptyPoll() {
-        if (driver.hasToSend() && !driver.selector().hasOneClient()) {
+        if (runner.hasToSend() && !driver.selector().hasOneClient()) {
             return runDriver();
         }
         flush();
@@ -69,9 +71,9 @@ final class DriverInvocationPolicy {
      * together when the driver next runs.
      */
     void flush() {
-        if (driver.hasToSend() && driver.selector().hasOneClient()) {
-            driver.send();
-            seenRuns = driver.runs();
+        if (runner.hasToSend() && driver.selector().hasOneClient()) {
+            runner.send();
+            seenRuns = runner.runs();
         }
     }
 
@@ -87,13 +89,13 @@ final class DriverInvocationPolicy {
             isRefused = false;
             return false;
         }
-        if (!driver.isSettled() && driver.selector().hasOneClient()) {
-            driver.send();                       // else it would wait for the next message
+        if (!runner.isSettled() && driver.selector().hasOneClient()) {
+            runner.send();                       // else it would wait for the next message
         }
-        final boolean isIdle = !driver.hasToSend() && !driver.isBusy();
+        final boolean isIdle = !runner.hasToSend() && !runner.isBusy();
         final boolean hasWaited = driver.selector().await(isIdle ? timeoutNs : 0);
         isFresh = false;
-        seenRuns = driver.runs();
+        seenRuns = runner.runs();
         polls = POLLS_PER_CHECK - 1;
         return hasWaited;
     }
@@ -102,18 +104,18 @@ final class DriverInvocationPolicy {
         int work = 0;
         int moved;
         do {
-            moved = driver.run();                          // 0 while another thread runs it
+            moved = runner.run();                          // 0 while another thread runs it
             work += moved;
             // Else datagrams would queue up in a socket.
-        } while (moved > 0 && driver.pending(receiver) > 1);
-        seenRuns = driver.runs();
+        } while (moved > 0 && runner.pending(receiver) > 1);
+        seenRuns = runner.runs();
         isFresh = true;
         return work;
     }
 
     private int skip() {
-        isFresh = driver.runs() != seenRuns;
-        seenRuns = driver.runs();
+        isFresh = runner.runs() != seenRuns;
+        seenRuns = runner.runs();
         return 0;
     }
 

@@ -21,6 +21,9 @@ final class DriverSettings {
     private static final long STATUS_NS = TimeUnit.MILLISECONDS.toNanos(100);
     // After this silence the other end is taken for gone. Heartbeats come every 100 ms.
     static final long SILENCE_NS = TimeUnit.MILLISECONDS.toNanos(1_000);
+    // How long a thread may be busy with something else before its driver takes it for dead. Time
+    // in which the whole process is suspended does not count: see SteadyClock.
+    static final long EMBEDDED_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     // Long enough to announce the end of a stream once, with a heartbeat.
     private static final long LINGER_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
@@ -33,7 +36,6 @@ final class DriverSettings {
     }
 
     static MediaDriver.Context context(final String directory, final long silenceNs) {
-        final long timeoutNs = AeronDriver.embeddedTimeoutNs();
         final int window = grantedBuffer();
         return withoutExecutorThread(new MediaDriver.Context())
                 .aeronDirectoryName(directory)
@@ -51,8 +53,8 @@ final class DriverSettings {
                 .publicationConnectionTimeoutNs(silenceNs)
                 .publicationLingerTimeoutNs(LINGER_NS)
                 .counterValuesBufferLength(COUNTERS_BYTES)
-                .clientLivenessTimeoutNs(timeoutNs)
-                .publicationUnblockTimeoutNs(timeoutNs + silenceNs);
+                .clientLivenessTimeoutNs(EMBEDDED_TIMEOUT_NS)
+                .publicationUnblockTimeoutNs(EMBEDDED_TIMEOUT_NS + silenceNs);
     }
 
     /**

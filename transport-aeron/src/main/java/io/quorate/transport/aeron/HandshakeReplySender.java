@@ -107,7 +107,7 @@ final class HandshakeReplySender {
         }
         if (sending.publication != null && Offers.offer(sending.publication,
                 sending.frame, sending.frame.capacity()) > 0) {
-            connection.driver().onOffered(peer);
+            connection.driver().runner().onOffered(peer);
             sending.frame = null;
         }
     }

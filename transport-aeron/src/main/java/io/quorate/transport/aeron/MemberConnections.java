@@ -33,6 +33,7 @@ final class MemberConnections implements AeronResources {
 
     private final DriverConnection connection;
     private final AeronDriver driver;
+    private final DriverRunner runner;
     private final DriverInvocationPolicy invocations;
     private final TransportCounters counters;
     private final int frameCapacity;
@@ -64,6 +65,7 @@ final class MemberConnections implements AeronResources {
             final int mtu, final int self, final SealingContext sealing) {
         this.connection = connection;
         driver = connection.driver();
+        runner = driver.runner();
         invocations = new DriverInvocationPolicy(driver, connection.aeron(), self);
         this.counters = counters;
         this.sealing = sealing;
@@ -129,7 +131,7 @@ final class MemberConnections implements AeronResources {
 
     boolean send(final int to, final Message message) {
         message.seal(0);
-        driver.onOffered(to);
+        runner.onOffered(to);
         final PeerConnection link = linkByPeer.get(to);
         return link == null ? lost() : invocations.sent(link.send(message));
     }
@@ -137,7 +139,7 @@ final class MemberConnections implements AeronResources {
     boolean send(final int to, final Message message, final DirectBuffer body,
             final int offset, final int length) {
         message.seal(length);
-        driver.onOffered(to);
+        runner.onOffered(to);
         final PeerConnection link = linkByPeer.get(to);
         return link == null ? lost() : invocations.sent(link.send(message, body, offset, length));
     }
@@ -191,7 +193,7 @@ final class MemberConnections implements AeronResources {
 
     boolean reply(final long client, final Message message, final DirectBuffer body,
             final int offset, final int length) {
-        driver.onOffered(0);
+        runner.onOffered(0);
         return clients.reply(client, message, body, offset, length);
     }
 

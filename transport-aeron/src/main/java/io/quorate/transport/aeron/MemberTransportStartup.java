@@ -158,7 +158,7 @@ final class MemberTransportStartup {
         final ClientEndpoint clients = sealing == null
                 ? new UnencryptedClients(endpoints, replies, settings.clusterId())
                 : new SealedClients(endpoints, replies, settings.clusterId(), sealing,
-                        lease.driver(), opened::hurry);
+                        lease.driver().runner(), opened::hurry);
         try {
             return clients.listen(connection.aeron(), settings.self());
         } catch (final AeronException refused) {

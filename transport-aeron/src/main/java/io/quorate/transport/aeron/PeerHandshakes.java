@@ -73,7 +73,7 @@ final class PeerHandshakes {
         boolean tend(final ExclusivePublication publication, final long nowNs) {
             if (keys == null) {
                 connectedNs = nowNs;
-                keys = new SealedPublication(sealing, connection.driver(), publication,
+                keys = new SealedPublication(sealing, connection.driver().runner(), publication,
                         new HandshakeParties(clusterId, self, peer, id, publication.sessionId()),
                         ownAddress(), nowNs);
             }

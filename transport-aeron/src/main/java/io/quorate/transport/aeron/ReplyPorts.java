@@ -79,7 +79,7 @@ final class ReplyPorts {
                 throw new TransportException("no port was given to a client by the Aeron media"
                         + " driver in " + connection.driver().directory());
             }
-            connection.driver().run();
+            connection.driver().runner().run();
             connection.aeron().conductorAgentInvoker().invoke();
             Thread.onSpinWait();
             endpoint = subscription.resolvedEndpoint();

@@ -35,7 +35,7 @@ final class SealedClients extends ClientEndpoint {
     private static final AtomicLong NUMBERS = new AtomicLong();
 
     private final SealingContext sealing;
-    private final AeronDriver driver;
+    private final DriverRunner runner;
     private final int self;
     private final Runnable hurry;
     private final ControlledFragmentHandler fragments = this::onFragment;
@@ -146,7 +146,7 @@ final class SealedClients extends ClientEndpoint {
         public boolean offer(final DirectBuffer frame, final int length) {
             final boolean isSent = back != null && back.offer(frame, length);
             if (isSent) {
-                driver.onOffered(0);
+                runner.onOffered(0);
             }
             return isSent;
         }
@@ -178,11 +178,11 @@ final class SealedClients extends ClientEndpoint {
 
     /** {@code hurry} makes the transport call {@link #tend} in its next poll. */
     SealedClients(final MemberAddresses endpoints, final ReplyPublications replies,
-            final long clusterId, final SealingContext sealing, final AeronDriver driver,
+            final long clusterId, final SealingContext sealing, final DriverRunner runner,
             final Runnable hurry) {
         super(endpoints, replies, clusterId);
         this.sealing = sealing;
-        this.driver = driver;
+        this.runner = runner;
         this.hurry = hurry;
         self = endpoints.self().id();
     }

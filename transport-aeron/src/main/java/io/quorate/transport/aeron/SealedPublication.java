@@ -19,18 +19,18 @@ final class SealedPublication implements HandshakeFrameSender {
     final ExclusivePublication publication;
     final SealedStreamInitiator initiator;
     private final SealingContext sealing;
-    private final AeronDriver driver;
+    private final DriverRunner runner;
     private final HandshakeParties route;
     private final boolean acceptsClear;
     private boolean isClear;
     private boolean wasSealed;
 
     /** The route's session is that of the publication. */
-    SealedPublication(final SealingContext sealing, final AeronDriver driver,
+    SealedPublication(final SealingContext sealing, final DriverRunner runner,
             final ExclusivePublication publication, final HandshakeParties route,
             final ReturnAddress address, final long nowNs) {
         this.sealing = sealing;
-        this.driver = driver;
+        this.runner = runner;
         this.publication = publication;
         this.route = route;
         acceptsClear = sealing.keyring().members() == SecurityMode.ACCEPTED;
@@ -95,7 +95,7 @@ final class SealedPublication implements HandshakeFrameSender {
     public boolean offer(final DirectBuffer frame, final int length) {
         final boolean isSent = Offers.offer(publication, frame, length) > 0;
         if (isSent) {
-            driver.onOffered(route.to());
+            runner.onOffered(route.to());
         }
         return isSent;
     }

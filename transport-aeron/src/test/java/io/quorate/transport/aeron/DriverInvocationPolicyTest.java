@@ -75,33 +75,33 @@ class DriverInvocationPolicyTest {
     @Test
     void anIdleLoopRunsItsDriverEverySecondRound() {
         final int rounds = 100;
-        final long before = driver.runs();
+        final long before = driver.runner().runs();
         for (int round = 0; round < rounds; round++) {
             one.poll(DEAF, LIMIT);
             two.poll(DEAF, LIMIT);
         }
-        assertEquals(rounds / 2, driver.runs() - before);
+        assertEquals(rounds / 2, driver.runner().runs() - before);
     }
 
     @Test
     void aFlushLeavesTheSendingToTheSharedRuns() {
-        final long before = driver.runs();
+        final long before = driver.runner().runs();
         one.send(2, word);
         one.flush();
-        assertEquals(before, driver.runs());
+        assertEquals(before, driver.runner().runs());
     }
 
     @Test
     void aRequestAndItsReplyTakeOneRunEach() {
         final int rounds = 1_000;
-        final long before = driver.runs();
+        final long before = driver.runner().runs();
         for (int round = 0; round < rounds; round++) {
             one.send(2, word);
             two.poll((buffer, offset, length) -> two.send(1, word), LIMIT);
             one.poll((buffer, offset, length) -> heard++, LIMIT);
         }
         assertTrue(heard >= rounds - LIMIT, heard + " of " + rounds);
-        final long runs = driver.runs() - before;
+        final long runs = driver.runner().runs() - before;
         assertTrue(runs <= 2 * rounds + LIMIT, runs + " runs for " + rounds + " rounds");
     }
 
@@ -109,14 +109,14 @@ class DriverInvocationPolicyTest {
     @Test
     void theSecondOfTwoRepliesTakesNoRunOfItsOwn() {
         final int rounds = 1_000;
-        final long before = driver.runs();
+        final long before = driver.runner().runs();
         for (int round = 0; round < rounds; round++) {
             askForTwoAnswers();
             one.poll((buffer, offset, length) -> heard++, LIMIT);
             one.poll((buffer, offset, length) -> heard++, LIMIT);
         }
         assertTrue(heard >= 2 * rounds - LIMIT, heard + " of " + 2 * rounds);
-        final long runs = driver.runs() - before;
+        final long runs = driver.runner().runs() - before;
         assertTrue(runs <= 2 * rounds + LIMIT, runs + " runs for " + rounds + " rounds");
     }
 

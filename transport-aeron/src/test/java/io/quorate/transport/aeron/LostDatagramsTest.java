@@ -98,7 +98,7 @@ class LostDatagramsTest {
     void aGapIsAskedForBeforeTheReceiverWaits() {
         makeGap();
         Await.until("the gap to be seen", () -> {
-            ofReceiver.run();
+            ofReceiver.runner().run();
             return ofReceiver.selector().hasGap();
         });
         receiver.await(MS);

@@ -1,0 +1,162 @@
+package io.quorate.transport.aeron;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentInvoker;
+
+/**
+ * Runs an invoked media driver for the threads that poll its transports, one at a time, and counts
+ * what waits for the next run. {@link DriverInvocationPolicy} decides when a transport calls it.
+ */
+final class DriverRunner {
+    // Measured with three members in one loop: more cost latency or throughput.
+    private static final int RUNS_MAX = 4;
+    private static final int BUSY_BYTES = 4 << 10;
+    private static final int RECEIVERS = 16;
+
+    private final AgentInvoker invoker;                 // null if the driver runs by itself
+    private final DriverSelector selector;
+    private final int[] pending = new int[RECEIVERS];   // datagrams not yet received, by receiver
+    // Held by the thread that runs the driver. Threads may race on pending and hasToSend, which are
+    // hints: a lost update only delays a run, as each poll runs a driver that nobody else has run.
+    private final AtomicBoolean runLock = new AtomicBoolean();
+    private long runs;
+    private boolean hasToSend;
+    private boolean isSettled;
+    private boolean isBusy;
+
+    DriverRunner(final AgentInvoker invoker, final DriverSelector selector) {
+        this.invoker = invoker;
+        this.selector = selector;
+    }
+
+    boolean isInvoked() {
+        return invoker != null;
+    }
+
+    boolean hasTerminated() {
+        return invoker != null && !invoker.isRunning();
+    }
+
+    /**
+     * Creates an invoker that runs an invoked driver while a client waits for the driver's answer.
+     */
+    AgentInvoker guardedInvoker(final ErrorHandler errors, final String directory) {
+        final AgentInvoker guarded = new AgentInvoker(errors, null, new Agent() {
+            @Override
+            public int doWork() {
+                return run();
+            }
+
+            @Override
+            public String roleName() {
+                return "driver of " + directory;
+            }
+        });
+        guarded.start();
+        return guarded;
+    }
+
+    /**
+     * Runs one duty cycle of an invoked driver, or a few while many datagrams are in flight. A
+     * cycle sends what was offered and receives one datagram from each socket. Returns the work
+     * done; 0 while another thread runs the driver.
+     */
+    int run() {
+        return run(false);
+    }
+
+    /**
+     * Sends what was offered, and reads no socket. Only for a driver with one client. It may run
+     * several cycles, as each sends one datagram per stream, and none beyond the end of an Aeron
+     * term.
+     */
+    void send() {
+        run(true);
+    }
+
+    private int run(final boolean onlySends) {
+        if (invoker == null || !runLock.compareAndSet(false, true)) {
+            return 0;
+        }
+        final boolean wasInterrupted = InterruptDeferral.suspend();
+        try {
+            return runAlone(onlySends);
+        } finally {
+            InterruptDeferral.restore(wasInterrupted);
+            runLock.setRelease(false);
+        }
+    }
+
+    private int runAlone(final boolean onlySends) {
+        runs++;
+        hasToSend = false;
+        int all = 0;
+        isBusy = true;
+        for (int i = 0; i < RUNS_MAX && isBusy; i++) {
+            selector.beforeRun(onlySends);
+            final int work = invoker.invoke();   // mostly bytes
+            all += work;
+            isSettled = work == 0;
+            isBusy = onlySends ? !isSettled : work >= BUSY_BYTES;
+            countReceived(work);
+        }
+        return all;
+    }
+
+    /**
+     * Lowers each receiver's count of pending datagrams by one, or to 0 if the cycle did no
+     * {@code work}.
+     */
+    private void countReceived(final int work) {
+        for (int receiver = 0; receiver < RECEIVERS; receiver++) {
+            pending[receiver] = work == 0 ? 0 : Math.max(0, pending[receiver] - 1);
+        }
+    }
+
+    /** How often an invoked driver was run. */
+    long runs() {
+        return runs;
+    }
+
+    /**
+     * Whether the last cycle did no work. If it did, the next cycle may have more to send, such as
+     * data that a status message has allowed.
+     */
+    boolean isSettled() {
+        return isSettled;
+    }
+
+    /** Whether the last run ended with many datagrams still in flight. */
+    boolean isBusy() {
+        return isBusy;
+    }
+
+    /** Records that a message for member {@code to}, or for a client if 0, waits to be sent. */
+    void onOffered(final int to) {
+        if (invoker != null) {
+            hasToSend = true;
+            pending[to & RECEIVERS - 1]++;
+        }
+    }
+
+    /** Whether messages are queued for the next run of a driver in invoker mode. */
+    boolean hasToSend() {
+        return hasToSend;
+    }
+
+    /**
+     * Returns how many datagrams member {@code receiver}, or a client if 0, has not yet received.
+     */
+    int pending(final int receiver) {
+        return pending[receiver & RECEIVERS - 1];
+    }
+
+    /** Waits for the end of the present run, and allows no other. Call it only once. */
+    void stop() {
+        while (!runLock.compareAndSet(false, true)) {
+            Thread.onSpinWait();                 // until the thread that runs it is done: soon
+        }
+    }
+}
