@@ -3,6 +3,7 @@ package io.quorate.sealing;
 import io.quorate.port.TransportCounters;
 import io.quorate.security.KeyList;
 import io.quorate.security.Keyring;
+import io.quorate.security.SecurityMode;
 import io.quorate.wire.Message;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -96,6 +97,11 @@ public final class SealingContext {
 
     public Keyring keyring() {
         return keyring;
+    }
+
+    /** Whether connections to members may use clear text where they have no keys in common. */
+    public boolean acceptsClear() {
+        return keyring.members() == SecurityMode.ACCEPTED;
     }
 
     /** Returns the buffer with the frame that was encrypted last, at offset 0. */

@@ -9,7 +9,6 @@ import io.aeron.logbuffer.Header;
 import io.quorate.sealing.HandshakeParties;
 import io.quorate.sealing.SealedFrameHeader;
 import io.quorate.sealing.SealingContext;
-import io.quorate.security.SecurityMode;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
@@ -77,7 +76,7 @@ final class ClientConnectionEncryption implements FragmentHandler {
                             StreamIds.CLIENTS, publication.sessionId()),
                     new ReturnAddress(endpoint, subscription.streamId()), nowNs);
         }
-        if (image == null && acceptsClear()) {
+        if (image == null && sealing.acceptsClear()) {
             findImage(subscription, nowNs);
         }
         isUnderWay = keys.tend(nowNs, image != null && nowNs - imageSeenNs > KEYLESS_NS);
@@ -114,12 +113,8 @@ final class ClientConnectionEncryption implements FragmentHandler {
 
     /** Whether the reply address must also be sent in clear text, after the HELLO. */
     boolean needsConnect() {
-        return acceptsClear() && image == null && keys != null
+        return sealing.acceptsClear() && image == null && keys != null
                 && (keys.isClear() || keys.initiator.hasCalled());
-    }
-
-    private boolean acceptsClear() {
-        return sealing.keyring().members() == SecurityMode.ACCEPTED;
     }
 
     /**
@@ -127,7 +122,7 @@ final class ClientConnectionEncryption implements FragmentHandler {
      * answer; null if there is none.
      */
     String whySilent() {
-        if (acceptsClear() || keys == null) {
+        if (sealing.acceptsClear() || keys == null) {
             return null;
         }
         final String known = keys.initiator.whyNoKeys();

@@ -10,7 +10,6 @@ import io.quorate.sealing.HandshakeParties;
 import io.quorate.sealing.SealedFrameHeader;
 import io.quorate.sealing.SealedStreamResponder;
 import io.quorate.sealing.SealingContext;
-import io.quorate.security.SecurityMode;
 import io.quorate.security.TrustedKey;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
@@ -127,10 +126,6 @@ final class PeerHandshakes {
 
     HandshakeParties routeHere(final int lane, final int session) {
         return new HandshakeParties(clusterId, peer, self, lane, session);
-    }
-
-    boolean acceptsClear() {
-        return sealing.keyring().members() == SecurityMode.ACCEPTED;
     }
 
     void hurry() {

@@ -274,9 +274,7 @@ final class SealedClients extends ClientEndpoint {
         final List<ClearText> clear = new ArrayList<>();
         for (final Client client : served.values()) {
             if (client.isClear()) {
-                final String refusal = client.responder.refusal();
-                clear.add(new ClearText(0, client.image.sourceIdentity(),
-                        refusal == null ? "it has no key for this member" : refusal));
+                clear.add(new ClearText(0, client.image.sourceIdentity(), client.whyNoKeys()));
             }
         }
         return clear;

@@ -59,6 +59,12 @@ abstract class SealedImage {
         return acceptsClear && !wasSealed;
     }
 
+    /** Why its sender has no keys in common with this member. */
+    final String whyNoKeys() {
+        final String refusal = responder.refusal();
+        return refusal == null ? "it has no key for this member" : refusal;
+    }
+
     /** Takes a fragment, and handles the frame that it completes. */
     final void onFragment(final DirectBuffer buffer, final int offset, final int length,
             final Header header) {

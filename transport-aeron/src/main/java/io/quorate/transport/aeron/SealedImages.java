@@ -31,7 +31,7 @@ final class SealedImages implements FragmentHandler {
         private boolean hasSpokenClear;
 
         Incoming(final Image image) {
-            super(sealing, image, peer.routeHere(lane, image.sessionId()), peer.acceptsClear());
+            super(sealing, image, peer.routeHere(lane, image.sessionId()), sealing.acceptsClear());
         }
 
         @Override
@@ -160,8 +160,7 @@ final class SealedImages implements FragmentHandler {
         if (followed == null || !followed.isClear() || !followed.hasSpokenClear) {
             return null;
         }
-        final String refusal = followed.responder.refusal();
-        return refusal == null ? "it has no key for this member" : refusal;
+        return followed.whyNoKeys();
     }
 
     private Incoming followed() {

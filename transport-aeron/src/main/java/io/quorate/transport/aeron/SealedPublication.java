@@ -6,7 +6,6 @@ import io.quorate.sealing.HandshakeFrameSender;
 import io.quorate.sealing.HandshakeParties;
 import io.quorate.sealing.SealedStreamInitiator;
 import io.quorate.sealing.SealingContext;
-import io.quorate.security.SecurityMode;
 import io.quorate.wire.Message;
 import org.agrona.DirectBuffer;
 
@@ -33,7 +32,7 @@ final class SealedPublication implements HandshakeFrameSender {
         this.runner = runner;
         this.publication = publication;
         this.route = route;
-        acceptsClear = sealing.keyring().members() == SecurityMode.ACCEPTED;
+        acceptsClear = sealing.acceptsClear();
         initiator = new SealedStreamInitiator(sealing, route, address.encode(), nowNs);
     }
 
