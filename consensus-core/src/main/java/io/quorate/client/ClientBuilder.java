@@ -6,6 +6,7 @@ import io.quorate.node.ConfigException;
 import io.quorate.node.Link;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.RaftNode;
+import io.quorate.node.config.SecuritySettings;
 import io.quorate.port.ClientTransport;
 import io.quorate.port.Liveness;
 import io.quorate.port.LivenessFactory;
@@ -234,8 +235,12 @@ public final class ClientBuilder {
                 0, peers, options, TransportFactory.Settings.BODY_MAX, keyring);
         final Liveness processes = links(wire);
         try {
-            final ClientTransport opened = SecureClientTransport.open(factory, wire);
-            final Channel channel = new NetworkChannel(opened, processes, clusterId,
+            final ClientTransport opened = factory.openClient(wire);
+            if (keyring.isOn() && !opened.isSealing()) {
+                opened.close();
+                throw SecuritySettings.notSealing(transport, keyring);
+            }
+            final Channel channel = new NetworkChannel(opened, processes, keyring, clusterId,
                     new KnownMembers(peers, isLearning && opened.canChangeMembers()),
                     settings.responseNs(), SystemNanoClock.INSTANCE);
             return new QuorateClient(channel, settings, QUEUE, isInline, listener, callbacks,

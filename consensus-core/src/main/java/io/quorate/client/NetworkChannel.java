@@ -5,6 +5,8 @@ import io.quorate.port.ClientTransport;
 import io.quorate.port.Liveness;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
+import io.quorate.security.KeyListChangeGuard;
+import io.quorate.security.Keyring;
 import io.quorate.wire.ClientReplies;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
@@ -28,6 +30,7 @@ final class NetworkChannel implements Channel {
 
     private final ClientTransport transport;
     private final Liveness links;
+    private final Runnable endKeyWatch;
     private final Liveness.LostHandler onLost;
     private final IntHashSet lost = new IntHashSet();    // members whose process has ended
     private final long clusterId;
@@ -45,10 +48,12 @@ final class NetworkChannel implements Channel {
     /**
      * Creates a channel that keeps a connection to each member.
      *
+     * @param keyring    its list of keys is kept up to date until the channel is closed
      * @param responseNs the silence after which a member's other address is tried
      */
-    NetworkChannel(final ClientTransport transport, final Liveness links, final long clusterId,
-            final KnownMembers members, final long responseNs, final NanoClock clock) {
+    NetworkChannel(final ClientTransport transport, final Liveness links, final Keyring keyring,
+            final long clusterId, final KnownMembers members, final long responseNs,
+            final NanoClock clock) {
         this.transport = transport;
         this.links = links;
         this.clusterId = clusterId;
@@ -56,6 +61,7 @@ final class NetworkChannel implements Channel {
         standby = new MemberListPoller(transport, clusterId, members, responseNs, clock);
         onLost = lost::add;
         links.wakeBy(transport::wake);
+        endKeyWatch = keyring.watch(KeyListChangeGuard.NONE);
     }
 
     /**
@@ -218,6 +224,7 @@ final class NetworkChannel implements Channel {
     @Override
     public void close() {
         links.close();
+        endKeyWatch.run();
         transport.close();
     }
 }

@@ -10,6 +10,7 @@ import io.quorate.port.ClientTransport;
 import io.quorate.port.Liveness;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
+import io.quorate.security.Keyring;
 import io.quorate.wire.ClientReplies;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.Message;
@@ -32,8 +33,9 @@ class ForeignClusterTest {
     private final Deque<UnsafeBuffer> frames = new ArrayDeque<>();
     private final List<Long> named = new ArrayList<>();
     private final List<Integer> heard = new ArrayList<>();
-    private final NetworkChannel channel = new NetworkChannel(new Wire(), Liveness.NONE, CLUSTER,
-            new KnownMembers(List.of(new Peer(1, "a:1"), new Peer(2, "b:2"), new Peer(3, "c:3")),
+    private final NetworkChannel channel = new NetworkChannel(new Wire(), Liveness.NONE,
+            Keyring.OFF, CLUSTER, new KnownMembers(List.of(new Peer(1, "a:1"), new Peer(2, "b:2"),
+                    new Peer(3, "c:3")),
                     true), 1, () -> 0);
 
     /** Records the cluster identity of requests, and delivers the frames of the test. */

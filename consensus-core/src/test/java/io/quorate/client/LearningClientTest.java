@@ -13,6 +13,7 @@ import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
+import io.quorate.security.Keyring;
 import io.quorate.wire.ClientReplies;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.Message;
@@ -114,8 +115,9 @@ class LearningClientTest {
         connected = List.of(given);
         final ClientBuilder builder = QuorateClient.builder(CLUSTER);
         connected.forEach(member -> builder.member(member.id(), member.address()));
-        client = builder.connect(new NetworkChannel(new Members(), Liveness.NONE, CLUSTER,
-                new KnownMembers(connected, isLearning), 1000 * MS, () -> nowNs), () -> nowNs);
+        client = builder.connect(new NetworkChannel(new Members(), Liveness.NONE,
+                Keyring.OFF, CLUSTER, new KnownMembers(connected, isLearning), 1000 * MS,
+                () -> nowNs), () -> nowNs);
     }
 
     private void connectToBoth() {

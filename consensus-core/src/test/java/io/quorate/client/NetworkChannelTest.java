@@ -8,6 +8,7 @@ import io.quorate.port.ClientTransport;
 import io.quorate.port.Liveness;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
+import io.quorate.security.Keyring;
 import io.quorate.wire.ClientReplies;
 import io.quorate.wire.Message;
 import java.util.ArrayDeque;
@@ -23,8 +24,9 @@ class NetworkChannelTest {
     private final Deque<DirectBuffer> frames = new ArrayDeque<>();
     private boolean isBack;
     private boolean isLossDisproved;
-    private final NetworkChannel channel = new NetworkChannel(new Replies(), new Links(), 7,
-            new KnownMembers(List.of(new Peer(1, ""), new Peer(2, "")), true), 1, () -> 0);
+    private final NetworkChannel channel = new NetworkChannel(new Replies(), new Links(),
+            Keyring.OFF, 7, new KnownMembers(List.of(new Peer(1, ""), new Peer(2, "")), true), 1,
+            () -> 0);
 
     private void lose(final int member) {
         losses.add(member);
