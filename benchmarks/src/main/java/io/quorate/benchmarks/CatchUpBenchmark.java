@@ -3,8 +3,8 @@ package io.quorate.benchmarks;
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.load.RecordedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.LeaderTarget;
 import io.quorate.benchmarks.rig.Member;
+import io.quorate.benchmarks.rig.MemberTarget;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -71,8 +71,8 @@ public class CatchUpBenchmark extends ClusterParams {
     public String threading;
 
     private ClusterRig rig;
-    private LeaderTarget liveTarget;
-    private LeaderTarget fastTarget;
+    private MemberTarget liveTarget;
+    private MemberTarget fastTarget;
     private RecordedLoop live;
     private ClosedLoop fast;
     private Member leader;
@@ -86,8 +86,8 @@ public class CatchUpBenchmark extends ClusterParams {
                     + " follower is away: set nodes=3 or more");
         }
         rig = launch(params);
-        liveTarget = new LeaderTarget(rig, window);
-        fastTarget = new LeaderTarget(rig, FAST);
+        liveTarget = MemberTarget.commands(rig, window);
+        fastTarget = MemberTarget.commands(rig, FAST);
         fast = new ClosedLoop(fastTarget, FAST, payload);
         isCatchUp = params.getBenchmark().endsWith(".catchUp");
         live = new RecordedLoop(isCatchUp ? "catch-up" : "catch-up-none", params, liveTarget,
@@ -102,7 +102,7 @@ public class CatchUpBenchmark extends ClusterParams {
     public void prepare() {
         if (isCatchUp) {
             rig.prepareRestarts(() -> {});
-            leader = liveTarget.leader();
+            leader = liveTarget.member();
             away = rig.members().stream().filter(member -> member != leader).findFirst()
                     .orElseThrow();
             rig.crash(away);

@@ -2,9 +2,7 @@ package io.quorate.benchmarks;
 
 import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.ParameterCustomizer;
 import io.quorate.benchmarks.rig.RigConfig;
-import java.util.Map;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
@@ -40,7 +38,6 @@ public abstract class ClusterParams {
 
     /** Launches the cluster that JMH's parameters describe. */
     static ClusterRig launch(final BenchmarkParams params) {
-        final Map<String, String> all = JmhParamsConverter.of(params);
-        return ClusterRig.launch(RigConfig.of(all), ParameterCustomizer.of(all));
+        return ClusterRig.launch(RigConfig.of(JmhParamsConverter.of(params)));
     }
 }

@@ -3,7 +3,7 @@ package io.quorate.benchmarks;
 import io.quorate.benchmarks.load.IterationLatencyRecorder;
 import io.quorate.benchmarks.load.LatencyLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.LeaderTarget;
+import io.quorate.benchmarks.rig.MemberTarget;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -49,14 +49,14 @@ public class CommitLatencyBenchmark extends LoadParams {
     public int roundTripMs;
 
     private ClusterRig rig;
-    private LeaderTarget target;
+    private MemberTarget target;
     private LatencyLoop client;
     private IterationLatencyRecorder recorder;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
         rig = launch(params);
-        target = new LeaderTarget(rig, OUTSTANDING);
+        target = MemberTarget.commands(rig, OUTSTANDING);
         client = new LatencyLoop(target, rate, OUTSTANDING, payload);
         recorder = new IterationLatencyRecorder("open", params);
     }
@@ -82,7 +82,7 @@ public class CommitLatencyBenchmark extends LoadParams {
         client.endInterval();
         recorder.record(client, iteration);
         rig.verify();
-        target.requireApplied(client.offered());
+        rig.requireApplied(client.offered(), target.repeated());
     }
 
     @TearDown(Level.Trial)

@@ -1,10 +1,12 @@
 package io.quorate.benchmarks;
 
 import io.quorate.benchmarks.load.JmhParamsConverter;
+import io.quorate.benchmarks.load.LoadTarget;
 import io.quorate.benchmarks.load.RecordedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.CommandTarget;
-import io.quorate.benchmarks.rig.ParameterCustomizer;
+import io.quorate.benchmarks.rig.Labels;
+import io.quorate.benchmarks.rig.MemberTarget;
+import io.quorate.benchmarks.rig.NetworkTarget;
 import io.quorate.benchmarks.rig.RigConfig;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -69,14 +71,16 @@ public class CommitThroughputBenchmark extends LoadParams {
     public String driver;
 
     private ClusterRig rig;
-    private CommandTarget target;
+    private LoadTarget target;
     private RecordedLoop loop;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        final Map<String, String> all = settings(params);
-        rig = ClusterRig.launch(RigConfig.of(all), ParameterCustomizer.of(all));
-        target = CommandTarget.of(client, rig, window);
+        Labels.require("client", client, "in-process", "network");
+        rig = ClusterRig.launch(RigConfig.of(settings(params)));
+        rig.awaitLeader();
+        target = client.equals("network") ? new NetworkTarget(rig, window)
+                : MemberTarget.commands(rig, window);
         loop = new RecordedLoop("commit", params, target, window, payload);
     }
 
@@ -100,7 +104,7 @@ public class CommitThroughputBenchmark extends LoadParams {
     public void end(final IterationParams iteration) {
         loop.end(iteration);
         rig.verify();
-        target.requireApplied(loop.offered());
+        rig.requireApplied(loop.offered(), target.repeated());
     }
 
     @TearDown(Level.Trial)

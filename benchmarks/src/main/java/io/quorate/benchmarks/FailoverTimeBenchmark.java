@@ -4,7 +4,7 @@ import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.RigConfig;
-import io.quorate.benchmarks.rig.RigFaultInjector;
+import io.quorate.benchmarks.rig.RigCustomizer;
 import io.quorate.benchmarks.trial.FailoverTrial;
 import io.quorate.benchmarks.trial.TrialRunner;
 import io.quorate.benchmarks.trial.WarmupMode;
@@ -83,7 +83,7 @@ public class FailoverTimeBenchmark extends DetectionParams {
         final WarmupMode path = WarmupMode.ofLabel(warm);
         final Fault struck = FailoverTrial.faultOf(fault);
         final RigConfig config = RigConfig.of(JmhParamsConverter.of(params));
-        rig = ClusterRig.launch(config, RigFaultInjector.of(config, struck));
+        rig = ClusterRig.launch(config, RigCustomizer.forFault(struck));
         final FailoverTrial failover = new FailoverTrial(rig, struck, rate, seed);
         path.warm(rig, failover);
         trials = new TrialRunner(failover, params.getBenchmark(), JmhParamsConverter.of(params),

@@ -3,7 +3,7 @@ package io.quorate.benchmarks;
 import io.quorate.benchmarks.floor.FloorRig;
 import io.quorate.benchmarks.load.RecordedLoop;
 import io.quorate.benchmarks.process.TempDataDirectory;
-import io.quorate.benchmarks.rig.DriverThreading;
+import io.quorate.benchmarks.rig.Labels;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -66,7 +66,8 @@ public class FloorBenchmark {
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        rig = new FloorRig(transport, payload, legs, DriverThreading.ofLabel(driver),
+        Labels.require("driver", driver, "auto", "own-thread");
+        rig = new FloorRig(transport, payload, legs, driver.equals("own-thread"),
                 TempDataDirectory.parent(dir));
         client = new RecordedLoop("floor", params, rig, window, payload);
     }

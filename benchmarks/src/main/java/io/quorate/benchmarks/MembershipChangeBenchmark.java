@@ -5,6 +5,7 @@ import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.benchmarks.trial.TrialRunner;
 import io.quorate.benchmarks.trial.VoterReplacementTrial;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -66,7 +67,9 @@ public class MembershipChangeBenchmark extends ClusterParams {
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        rig = ClusterRig.launchWithSpares(RigConfig.of(JmhParamsConverter.of(params)), nodes);
+        final Map<String, String> settings = JmhParamsConverter.of(params);
+        settings.put("spares", Integer.toString(nodes));
+        rig = ClusterRig.launch(RigConfig.of(settings));
         final VoterReplacementTrial replacement = new VoterReplacementTrial(rig, rate, seed);
         trials = new TrialRunner(replacement, params.getBenchmark(), JmhParamsConverter.of(params),
                 seed);

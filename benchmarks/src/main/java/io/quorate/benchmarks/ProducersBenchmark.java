@@ -2,7 +2,6 @@ package io.quorate.benchmarks;
 
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.ProducerThreads;
-import io.quorate.benchmarks.rig.SafetyViolation;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -70,13 +69,9 @@ public class ProducersBenchmark extends LoadParams {
     @TearDown(Level.Trial)
     public void stop() {
         clients.close();
-        rig.verify();
-        final long applied = rig.leader().history().applied();
-        rig.close();
-        if (applied < clients.completed()
-                || applied > clients.completed() + clients.repeated()) {
-            throw new SafetyViolation(clients.completed()
-                    + " commands were acknowledged, and the leader applied " + applied);
+        try (ClusterRig ending = rig) {
+            ending.verify();
+            ending.requireApplied(clients.completed(), clients.repeated());
         }
     }
 }

@@ -3,7 +3,7 @@ package io.quorate.benchmarks;
 import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.benchmarks.load.RecordedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.ReadTarget;
+import io.quorate.benchmarks.rig.MemberTarget;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.benchmarks.rig.RigCustomizer;
 import io.quorate.node.ReadLevel;
@@ -60,16 +60,17 @@ public class ReadBenchmark extends LoadParams {
     public int window;
 
     private ClusterRig rig;
-    private ReadTarget target;
+    private MemberTarget target;
     private RecordedLoop client;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        final ReadTarget.At at = ReadTarget.At.valueOf(member.toUpperCase(Locale.ROOT));
+        final MemberTarget.At at = MemberTarget.At.valueOf(member.toUpperCase(Locale.ROOT));
         final Map<String, String> words = new TreeMap<>(JmhParamsConverter.of(params));
-        words.put("observers", at == ReadTarget.At.OBSERVER ? "1" : "0");
+        words.put("observers", at == MemberTarget.At.OBSERVER ? "1" : "0");
         rig = ClusterRig.launch(RigConfig.of(words), new WithLease());
-        target = new ReadTarget(rig, ReadLevel.valueOf(level.toUpperCase(Locale.ROOT)), at, window);
+        target = MemberTarget.reads(rig, ReadLevel.valueOf(level.toUpperCase(Locale.ROOT)), at,
+                window);
         client = new RecordedLoop("read", params, target, window, payload);
     }
 

@@ -1,11 +1,9 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.benchmarks.load.RecordedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.LeaderTarget;
 import io.quorate.benchmarks.rig.Member;
-import io.quorate.benchmarks.rig.RigConfig;
+import io.quorate.benchmarks.rig.MemberTarget;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -54,7 +52,7 @@ public class SnapshotBenchmark extends LoadParams {
     public int megabytes;
 
     private ClusterRig rig;
-    private LeaderTarget target;
+    private MemberTarget target;
     private RecordedLoop client;
     private Member leader;
     private Member away;
@@ -63,9 +61,8 @@ public class SnapshotBenchmark extends LoadParams {
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        rig = ClusterRig.launch(RigConfig.of(JmhParamsConverter.of(params)),
-                (long) megabytes << 20);
-        target = new LeaderTarget(rig, window);
+        rig = launch(params);
+        target = MemberTarget.commands(rig, window);
         isInstall = params.getBenchmark().endsWith(".installed");
         client = new RecordedLoop(isInstall ? "snapshot-installed"
                 : params.getBenchmark().endsWith(".taken") ? "snapshot-taken" : "snapshot-none",
@@ -80,7 +77,7 @@ public class SnapshotBenchmark extends LoadParams {
     @Setup(Level.Iteration)
     public void prepare() {
         client.complete(NEARLY);
-        leader = target.leader();
+        leader = target.member();
         if (isInstall) {
             away = rig.members().stream().filter(member -> member != leader).findFirst()
                     .orElseThrow();

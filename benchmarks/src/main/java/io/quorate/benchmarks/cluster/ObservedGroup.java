@@ -5,7 +5,9 @@ import io.quorate.node.NodeCounter;
 /** The members of one Raft group, observed from outside. Their ids start at 1, voters first. */
 public interface ObservedGroup {
     /** The current time, in nanoseconds from any origin. */
-    long nowNs();
+    default long nowNs() {
+        return System.nanoTime();
+    }
 
     /** Whether a member runs and is not paused. */
     boolean runs(int member);

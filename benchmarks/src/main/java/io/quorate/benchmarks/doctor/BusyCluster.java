@@ -3,7 +3,7 @@ package io.quorate.benchmarks.doctor;
 import io.quorate.ThreadJoiner;
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.LeaderTarget;
+import io.quorate.benchmarks.rig.MemberTarget;
 import io.quorate.benchmarks.rig.RigConfig;
 import java.nio.file.Path;
 import java.util.Map;
@@ -51,7 +51,7 @@ final class BusyCluster implements AutoCloseable {
     }
 
     private void keepBusy() {
-        try (LeaderTarget target = new LeaderTarget(rig, WINDOW)) {
+        try (MemberTarget target = MemberTarget.commands(rig, WINDOW)) {
             final ClosedLoop loop = new ClosedLoop(target, WINDOW, rig.config().payload());
             while (!isOver) {
                 loop.complete(WINDOW);

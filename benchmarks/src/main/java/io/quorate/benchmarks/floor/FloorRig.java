@@ -8,7 +8,6 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.quorate.benchmarks.load.LoadTarget;
 import io.quorate.benchmarks.process.TempDataDirectory;
-import io.quorate.benchmarks.rig.DriverThreading;
 import io.quorate.node.FreePorts;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -29,7 +28,7 @@ import org.agrona.concurrent.YieldingIdleStrategy;
  *   completed ◄── counted ◄── acknowledged
  * </pre>
  */
-public final class FloorRig implements LoadTarget, AutoCloseable {
+public final class FloorRig implements LoadTarget {
     private static final int FOLLOWERS = 2;
     private static final int ENTRIES = 100;             // stream ids
     private static final int ACKNOWLEDGEMENTS = 200;    // and of each follower, one more each
@@ -57,11 +56,11 @@ public final class FloorRig implements LoadTarget, AutoCloseable {
      * @param transport {@code aeron-udp} or {@code aeron-ipc}
      * @param payload   bytes of each command, 1 to 1 MiB
      * @param legs      that a command takes: 2, or 4 with its client on the network too
-     * @param thread    which thread runs the media driver
+     * @param hasDriverThread whether the media driver has a thread of its own
      * @param parent    where the logs' directory is made; it is removed by {@link #close}
      */
     public FloorRig(final String transport, final int payload, final int legs,
-            final DriverThreading thread, final Path parent) {
+            final boolean hasDriverThread, final Path parent) {
         if (legs != LEGS_IN_PROCESS && legs != LEGS_OF_NETWORK) {
             throw new IllegalArgumentException("legs must be 2, or 4 for a client on the network,"
                     + " not " + legs);
@@ -69,7 +68,7 @@ public final class FloorRig implements LoadTarget, AutoCloseable {
         final List<String> channels = channels(transport);
         directory = TempDataDirectory.in(parent, "floor");
         driver = MediaDriver.launchEmbedded(driverContext()
-                .threadingMode(thread == DriverThreading.OWN ? ThreadingMode.SHARED
+                .threadingMode(hasDriverThread ? ThreadingMode.SHARED
                         : ThreadingMode.INVOKER));
         invoker = driver.sharedAgentInvoker();
         aeron = Aeron.connect(new Aeron.Context()

@@ -3,7 +3,6 @@ package io.quorate.benchmarks.history;
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.Member;
-import io.quorate.benchmarks.rig.RigFaultInjector;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +21,6 @@ final class CyclingFaultInjector {
     private static final long TROUBLE_NS = TimeUnit.MILLISECONDS.toNanos(400);
 
     private final ClusterRig rig;
-    private final RigFaultInjector faults;
     private final SplittableRandom random;
     private final Map<String, Integer> struck = new LinkedHashMap<>();
     private int victim;                         // 0 while there is no trouble
@@ -32,9 +30,8 @@ final class CyclingFaultInjector {
     private long nextNs;
     private int strikes;
 
-    CyclingFaultInjector(final ClusterRig rig, final RigFaultInjector faults, final long seed) {
+    CyclingFaultInjector(final ClusterRig rig, final long seed) {
         this.rig = rig;
-        this.faults = faults;
         random = new SplittableRandom(seed);
         nextNs = rig.nowNs() + QUIET_NS;
         KINDS.forEach(each -> struck.put(each, 0));
@@ -60,7 +57,7 @@ final class CyclingFaultInjector {
                 : 1 + random.nextInt(rig.members().size());
         kind = KINDS.get(strikes++ % KINDS.size());
         fault = kind.equals("partition") ? CUTS.get(random.nextInt(CUTS.size())) : Fault.CRASH;
-        lostBefore = faults.lost();
+        lostBefore = rig.lostMessages();
         rig.strike(victim, fault);
     }
 
@@ -68,7 +65,7 @@ final class CyclingFaultInjector {
     void end() {
         if (victim != 0) {
             rig.mend(victim, fault);
-            struck.merge(kind, fault.endsProcess() || faults.lost() > lostBefore ? 1 : 0,
+            struck.merge(kind, fault.endsProcess() || rig.lostMessages() > lostBefore ? 1 : 0,
                     Integer::sum);
             victim = 0;
         }

@@ -2,8 +2,9 @@ package io.quorate.benchmarks.history;
 
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.RigConfig;
-import io.quorate.benchmarks.rig.RigFaultInjector;
+import io.quorate.benchmarks.rig.RigCustomizer;
 import io.quorate.kv.KeyValueMachine;
+import io.quorate.node.IngressConfig;
 import io.quorate.port.StateMachine;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,6 @@ public final class HistoryRun {
     private final HistoryWorkload workload;
     private final boolean isFaulty;
     private final long seed;
-    private final RigFaultInjector injected = customizer();
     private Map<String, Integer> struck = Map.of();
 
     /** A run of that many operations, with or without faults. */
@@ -43,7 +43,7 @@ public final class HistoryRun {
         final RigConfig config = RigConfig.of(Map.of("nodes", Integer.toString(MEMBERS),
                 "heartbeatMs", "20", "electionTimeoutMinMs", "150", "electionTimeoutMaxMs", "300",
                 "threading", "thread-per-node", "payload", "256"));
-        try (ClusterRig rig = ClusterRig.launch(config, injected)) {
+        try (ClusterRig rig = ClusterRig.launch(config, customizer())) {
             rig.awaitLeader();
             work(rig, progress);
             rig.awaitLeader();
@@ -51,16 +51,21 @@ public final class HistoryRun {
         return workload.lines();
     }
 
-    private static RigFaultInjector customizer() {
-        return new RigFaultInjector(MEMBERS) {
+    private static RigCustomizer customizer() {
+        return new RigCustomizer() {
+            @Override
+            public boolean hasFaults() {
+                return true;
+            }
+
             @Override
             public StateMachine machine(final int member, final StateMachine usual) {
                 return new KeyValueMachine(MAX_ENTRIES, ENTRY_BYTES);
             }
 
             @Override
-            public int maxReplyLength() {
-                return ENTRY_BYTES;
+            public IngressConfig ingress(final IngressConfig usual) {
+                return IngressConfig.of(usual.maxCommandLength(), ENTRY_BYTES);
             }
 
             @Override
@@ -76,8 +81,7 @@ public final class HistoryRun {
         for (int number = 0; number < CLIENTS; number++) {
             clients.add(new HistoryClient(number, rig, workload, seeds.nextLong()));
         }
-        final CyclingFaultInjector faults = new CyclingFaultInjector(rig, injected,
-                seeds.nextLong());
+        final CyclingFaultInjector faults = new CyclingFaultInjector(rig, seeds.nextLong());
         long tellNs = System.nanoTime() + TELL_NS;
         while (!workload.isDone()) {
             final long nowNs = System.nanoTime();

@@ -16,7 +16,7 @@ import org.agrona.concurrent.IdleStrategy;
  * Sends each command as it is through a {@link QuorateClient} with a session, which runs on the
  * measuring thread. Any outcome but success ends the measurement with an error.
  */
-public class ClientTarget implements LoadTarget, AutoCloseable {
+public class ClientTarget implements LoadTarget {
     /** The most commands that a session has outstanding. */
     public static final int WINDOW_MAX = 1024;
     private static final Duration SILENCE = Duration.ofSeconds(5);

@@ -6,7 +6,7 @@ import org.agrona.DirectBuffer;
  * Accepts commands from a {@link ClosedLoop} or a {@link LatencyLoop}, and completes them in the
  * same order. One thread calls everything.
  */
-public interface LoadTarget {
+public interface LoadTarget extends AutoCloseable {
     /**
      * Accepts a command.
      *
@@ -19,4 +19,14 @@ public interface LoadTarget {
 
     /** How many commands were completed since the target was created. */
     long completed();
+
+    /** How many commands were offered again though the first attempt may have been executed. */
+    default long repeated() {
+        return 0;
+    }
+
+    @Override
+    default void close() {
+        // most targets hold nothing
+    }
 }

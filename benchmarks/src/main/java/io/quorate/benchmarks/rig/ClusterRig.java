@@ -1,20 +1,16 @@
 package io.quorate.benchmarks.rig;
 
+import io.quorate.Idle;
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.cluster.FaultStrength;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
-import io.quorate.node.IngressConfig;
-import io.quorate.raft.Configuration;
-import io.quorate.raft.RaftConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentTerminationException;
@@ -37,54 +33,28 @@ public final class ClusterRig extends RigMembersView implements ClusterUnderTest
 
     private final RigResources parts;
     private final List<AutoCloseable> users = new ArrayList<>();
-    private final AtomicLong purgeable = new AtomicLong();
-    private final IdleStrategy idle;
+    private final IdleStrategy idle = Idle.BACKOFF.strategy();
     private int cycles;
     private InProcessChannel channel;                    // null unless a client was connected
     private CompletableFuture<Void> restarts = CompletableFuture.completedFuture(null);
 
-    private ClusterRig(final RigConfig config, final int spares, final long ballastBytes,
-            final RigCustomizer customizer) {
-        super(config, customizer);
-        final long clusterId = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
-        parts = new RigResources(config, clusterId, config.members() + spares, ballastBytes > 0);
-        idle = parts.idleStrategy();
-        final LeadersByTerm leaders = new LeadersByTerm();
-        final IngressConfig limits = customizer.ingress(IngressConfig.of(config.payload(),
-                customizer.maxReplyLength()));
+    private ClusterRig(final RigConfig config, final RigCustomizer customizer) {
+        super(config);
+        parts = new RigResources(config, customizer);
         final SplittableRandom seeds = new SplittableRandom(config.seed());
-        final Configuration founders = parts.founders();
-        for (int id = 1; id <= config.members() + spares; id++) {
-            final RaftConfig core = RaftConfig.of(clusterId, id, founders, config.heartbeatNs(),
-                    TimeUnit.MILLISECONDS.toNanos(config.electionTimeoutMinMs()),
-                    TimeUnit.MILLISECONDS.toNanos(config.electionTimeoutMaxMs()),
-                    seeds.nextLong()).with(config.detection());
-            members.add(new Member(customizer.config(core), limits, parts, leaders, purgeable,
-                    ballastBytes, customizer));
+        for (int id = 1; id <= parts.peers.size(); id++) {
+            members.add(new Member(parts.raftConfig(id, seeds.nextLong()), parts));
         }
     }
 
     /** Launches a new cluster; it has no leader yet. */
     public static ClusterRig launch(final RigConfig config) {
-        return launch(config, 0);
+        return launch(config, RigCustomizer.BARE);
     }
 
-    /** Launches a cluster whose state machines hold that many extra bytes for snapshots. */
-    public static ClusterRig launch(final RigConfig config, final long ballastBytes) {
-        return launch(new ClusterRig(config, 0, ballastBytes, RigCustomizer.BARE));
-    }
-
-    /** Launches a cluster with the caller's own state machines, transports and other parts. */
+    /** Launches a cluster with the caller's own state machines and settings. */
     public static ClusterRig launch(final RigConfig config, final RigCustomizer customizer) {
-        return launch(new ClusterRig(config, 0, 0, customizer));
-    }
-
-    /** Launches a cluster and further nodes that are no members yet, but can join. */
-    public static ClusterRig launchWithSpares(final RigConfig config, final int spares) {
-        return launch(new ClusterRig(config, spares, 0, RigCustomizer.BARE));
-    }
-
-    private static ClusterRig launch(final ClusterRig rig) {
+        final ClusterRig rig = new ClusterRig(config, customizer);
         try {
             rig.startAll(true);
             return rig;
@@ -95,10 +65,8 @@ public final class ClusterRig extends RigMembersView implements ClusterUnderTest
     }
 
     private void startAll(final boolean isFirst) {
-        members.forEach(member -> member.start(isFirst));
-        if (!config.isInline()) {
-            members.forEach(Member::startThread);
-        }
+        members.forEach(member -> member.open(isFirst));
+        members.forEach(Member::startThread);
     }
 
     /** Builds a client of this cluster, on the members' media driver if they have one. */
@@ -171,8 +139,8 @@ public final class ClusterRig extends RigMembersView implements ClusterUnderTest
             }
             settled = Math.min(settled, member.settledIndex());
         }
-        if (settled > purgeable.get() && !customizer.keepsLog()) {
-            purgeable.set(settled);
+        if (settled > parts.purgeable.get() && !parts.customizer.keepsLog()) {
+            parts.purgeable.set(settled);
         }
     }
 
@@ -234,8 +202,8 @@ public final class ClusterRig extends RigMembersView implements ClusterUnderTest
     }
 
     /**
-     * Injects a fault into a member. Faults that a member survives need a rig that was launched
-     * with {@link RigFaultInjector}.
+     * Injects a fault into a member. Faults that a member survives need a rig that
+     * {@link RigCustomizer#hasFaults has faults}.
      */
     @Override
     public void strike(final int id, final Fault fault, final FaultStrength by, final long forNs) {
@@ -243,8 +211,23 @@ public final class ClusterRig extends RigMembersView implements ClusterUnderTest
         switch (fault) {
             case CRASH, KILL9 -> crash(member(id));
             case TRANSFER -> member(id).transfer();
-            default -> customizer.inject(id, fault, by);
+            default -> inject(id, fault, by);
         }
+    }
+
+    private void inject(final int id, final Fault fault, final FaultStrength by) {
+        if (!parts.customizer.hasFaults()) {
+            throw fault.impossibleIn("a rig that was launched without faults");
+        } else if (fault.strikesLinks()) {
+            parts.network.loseOf(id, fault.sentLoss(by), fault.receivedLoss(by));
+        } else {
+            member(id).faults.set(fault, true, by.byNs());
+        }
+    }
+
+    /** Returns how many messages the link faults have dropped. */
+    public long lostMessages() {
+        return parts.network.lost();
     }
 
     /**
@@ -253,12 +236,14 @@ public final class ClusterRig extends RigMembersView implements ClusterUnderTest
      */
     @Override
     public void mend(final int id, final Fault fault) {
-        if (!fault.endsProcess()) {
-            customizer.mend(id, fault);
-        } else if (channel == null) {
+        if (fault.strikesLinks()) {
+            parts.network.loseOf(id, 0, 0);
+        } else if (fault.endsProcess() && channel == null) {
             restart(member(id));
-        } else {
+        } else if (fault.endsProcess()) {
             restarts = restarts.thenRunAsync(() -> restart(member(id)));
+        } else if (!fault.isMomentary()) {
+            member(id).faults.set(fault, false, 0);
         }
     }
 
@@ -276,10 +261,8 @@ public final class ClusterRig extends RigMembersView implements ClusterUnderTest
     /** Restarts a crashed member on its storage. */
     public void restart(final Member member) {
         member.releaseResources();
-        member.start(false);
-        if (!config.isInline()) {
-            member.startThread();
-        }
+        member.open(false);
+        member.startThread();
     }
 
     /** Crashes all members and closes their files and transports. */

@@ -1,7 +1,10 @@
 package io.quorate.benchmarks.rig;
 
+import io.quorate.Idle;
 import io.quorate.liveness.TcpLiveness;
 import io.quorate.node.ChangeAnswer;
+import io.quorate.node.Clocks;
+import io.quorate.node.HealthLimits;
 import io.quorate.node.HeapGauge;
 import io.quorate.node.IngressConfig;
 import io.quorate.node.MembershipView;
@@ -17,9 +20,7 @@ import io.quorate.port.Transport;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Role;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
@@ -35,14 +36,14 @@ public final class Member implements Agent {
     private static final SnapshotPolicy ON_REQUEST = new SnapshotPolicy(0, 0, 0, PURGE_STEP / 2);
     private static final ErrorHandler KEPT_BY_THE_NODE = error -> {};
 
+    final MemberFaults faults = new MemberFaults();
+    final MemberEventLog events;
+
     private final RaftConfig config;
-    private final IngressConfig limits;
     private final RigResources parts;
-    private final AtomicLong purgeable;
-    private final RigCustomizer customizer;
+    private final boolean hasFaults;
     private final RecordingStateMachine history;
     private final StateMachine machine;
-    private final MemberEventLog trace;
     private NodeCounters counters = NodeCounters.inMemory();
     private volatile NodeAgent node;
     private LogStorage log;
@@ -52,66 +53,61 @@ public final class Member implements Agent {
     private long purgedTo;
     private volatile boolean isPurgedBySnapshots;
 
-    /**
-     * A member that was never started.
-     *
-     * @param purgeable    the highest index that no member will need again
-     * @param ballastBytes of extra state, for snapshots; with 0 the member purges its log itself
-     */
-    Member(final RaftConfig config, final IngressConfig limits, final RigResources parts,
-            final LeadersByTerm leaders, final AtomicLong purgeable, final long ballastBytes,
-            final RigCustomizer customizer) {
+    /** A member that was never started. Without ballast it purges its log itself. */
+    Member(final RaftConfig config, final RigResources parts) {
         this.config = config;
-        this.limits = limits;
         this.parts = parts;
-        this.purgeable = purgeable;
-        this.customizer = customizer;
-        history = new RecordingStateMachine(config.self());
-        machine = ballastBytes == 0 ? history : new PaddedStateMachine(history, ballastBytes);
-        trace = new MemberEventLog(config.self(), leaders, () -> customizer.aheadNs(config.self()));
+        hasFaults = parts.customizer.hasFaults();
+        history = new RecordingStateMachine(id());
+        machine = parts.config.ballastBytes() == 0 ? history
+                : new PaddedStateMachine(history, parts.config.ballastBytes());
+        events = new MemberEventLog(id(), parts.leaders, faults::aheadNs);
     }
 
-    /** Starts the member; {@code isFirst} allows new storage to be created. */
-    void start(final boolean isFirst) {
-        final Transport transport =
-                customizer.transport(config.self(), parts.transport(config.self()));
+    /** Opens the member's parts; {@code isFirst} allows new storage to be created. */
+    void open(final boolean isFirst) {
+        final Transport transport = parts.transport(id());
         try {
-            start(customizer.storage(config.self(), parts.storage(config.self(), isFirst)),
-                    transport);
+            final Storage storage = parts.storage(id(), isFirst);
+            open(hasFaults ? faults.stalling(storage) : storage, transport);
         } catch (final RuntimeException e) {
             transport.close();
             throw e;
         }
     }
 
-    private void start(final Storage storage, final Transport transport) {
+    private void open(final Storage storage, final Transport transport) {
+        final IngressConfig limits = parts.ingress();
+        final HealthLimits health = parts.customizer.health(
+                HealthLimits.of(config.electionTimeoutNsMin(), config.electionTimeoutNsMax()));
         log = storage.log();
         purgedTo = 0;
-        trace.forget();
+        events.forget();
         counters = NodeCounters.inMemory();
-        node = new NodeAgent(config, limits,
-                machine == history ? ON_REQUEST : SnapshotPolicy.OFF, storage, transport,
-                customizer.machine(config.self(), machine),
-                customizer.clocks(config.self()), counters);
-        node.watchHealth(customizer.health());
+        node = new NodeAgent(config, limits, machine == history ? ON_REQUEST : SnapshotPolicy.OFF,
+                storage, transport, parts.customizer.machine(id(), machine),
+                hasFaults ? faults.clocks() : Clocks.system(), counters);
+        node.watchHealth(health);
         node.watchHeap(HeapGauge.ofJvm(limits.admission().heapPercent()));
-        node.watchDisk(parts.probe(config.self(), customizer));
-        node.connectAlsoTo(parts.peers());
-        links = parts.links(config.self(), storage.votes().incarnation());
-        if (links != null) {
+        node.watchDisk(parts.probe(id(), health, faults));
+        node.connectAlsoTo(parts.peers);
+        if (parts.config.hasLinks()) {
+            links = parts.links(id(), storage.votes().incarnation());
             node.watchProcesses(links);
         }
         isCrashed = false;
     }
 
-    /** Runs the member on a thread of its own. */
+    /** Runs the member on a thread of its own, unless the rig's members are inline. */
     void startThread() {
-        runner = new AgentRunner(parts.idleStrategy(), KEPT_BY_THE_NODE, null, this);
-        AgentRunner.startOnThread(runner, task -> {
-            final Thread thread = new Thread(task, roleName());
-            thread.setDaemon(true);
-            return thread;
-        });
+        if (!parts.config.isInline()) {
+            runner = new AgentRunner(Idle.BACKOFF.strategy(), KEPT_BY_THE_NODE, null, this);
+            AgentRunner.startOnThread(runner, task -> {
+                final Thread thread = new Thread(task);
+                thread.setDaemon(true);
+                return thread;
+            });
+        }
     }
 
     @Override
@@ -120,12 +116,12 @@ public final class Member implements Agent {
             node.stop();
             return 0;
         }
-        if (!customizer.mayWork(config.self())) {
+        if (hasFaults && !faults.mayWork()) {
             return 0;
         }
         final int work = node.doWork();
-        trace.look(node.raft());
-        final long allowed = purgeable.get();
+        events.look(node.raft());
+        final long allowed = parts.purgeable.get();
         if (allowed - purgedTo >= PURGE_STEP && machine == history && !isPurgedBySnapshots) {
             purge(allowed);
         }
@@ -218,7 +214,7 @@ public final class Member implements Agent {
 
     /** Returns the member's current term. */
     public long term() {
-        return counters.get(NodeCounter.TERM);
+        return counter(NodeCounter.TERM);
     }
 
     /** Returns the id of the leader that this member knows; 0 for none. */
@@ -226,24 +222,19 @@ public final class Member implements Agent {
         return (int) counters.get(NodeCounter.LEADER);
     }
 
-    /** Returns the first index of the log. Call it only if the member is inline or at rest. */
-    long firstIndex() {
-        return log.firstIndex();
-    }
-
     /** Returns the last index of the member's log. */
     public long lastIndex() {
-        return counters.get(NodeCounter.LAST_INDEX);
+        return counter(NodeCounter.LAST_INDEX);
     }
 
     /** Returns the member's commit index. */
     public long commitIndex() {
-        return counters.get(NodeCounter.COMMIT_INDEX);
+        return counter(NodeCounter.COMMIT_INDEX);
     }
 
     /** Returns the index of the last entry that the member has applied. */
     public long appliedIndex() {
-        return counters.get(NodeCounter.APPLIED_INDEX);
+        return counter(NodeCounter.APPLIED_INDEX);
     }
 
     /** Returns the highest index that the member has both made durable and applied. */
@@ -258,26 +249,17 @@ public final class Member implements Agent {
 
     /** Returns the last index that the member's newest snapshot covers; 0 if there is none. */
     public long snapshotIndex() {
-        return counters.get(NodeCounter.SNAPSHOT_INDEX);
+        return counter(NodeCounter.SNAPSHOT_INDEX);
     }
 
     /** Returns the first index of the member's log, as last published. */
     public long lowestIndex() {
-        return counters.get(NodeCounter.FIRST_INDEX);
+        return counter(NodeCounter.FIRST_INDEX);
     }
 
     /** Returns the state machine that records what the member applied. */
     public RecordingStateMachine history() {
         return history;
-    }
-
-    /** Returns the last index of the member's log just before it was last elected. */
-    long lastIndexBeforeElection() {
-        return trace.lastIndexBeforeElection();
-    }
-
-    List<ElectionEvent> eventsSince(final long fromNs) {
-        return trace.since(fromNs);
     }
 
     /** Returns whether this member's configuration includes the id {@code member}. */

@@ -4,20 +4,31 @@ import io.quorate.benchmarks.load.LoadTarget;
 import io.quorate.node.Answer;
 import io.quorate.node.AnswerHandler;
 import io.quorate.node.Outcome;
+import io.quorate.node.ReadLevel;
 import io.quorate.node.Submitter;
 import java.nio.ByteBuffer;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.YieldingIdleStrategy;
 
 /**
  * Hands the requests of a closed loop to one member of a rig, in its process. What the member
  * refuses is offered again. After an election the target moves to the member that has the wanted
  * role then, so that a busy machine costs an iteration time and does not end the measurement.
  */
-abstract class MemberTarget implements LoadTarget, AutoCloseable {
+public final class MemberTarget implements LoadTarget {
+    /** A member to ask, by what it is to the others. */
+    public enum At {
+        LEADER,
+        FOLLOWER,
+        OBSERVER
+    }
+
     private final ClusterRig rig;
+    private final At at;
+    private final ReadLevel level;                       // null if the requests are commands
     private final int window;
     private final IdleStrategy idle;                     // null if the caller runs the rig
     private final AnswerHandler onAnswer = this::onAnswer;
@@ -29,24 +40,44 @@ abstract class MemberTarget implements LoadTarget, AutoCloseable {
     private long completed;
     private long repeated;
 
-    MemberTarget(final ClusterRig rig, final int window, final IdleStrategy idle,
-            final Member member) {
+    private MemberTarget(final ClusterRig rig, final At at, final ReadLevel level,
+            final int window, final IdleStrategy idle) {
         this.rig = rig;
+        this.at = at;
+        this.level = level;
         this.window = window;
         this.idle = idle;
-        this.member = member;
+        member = wanted(rig.awaitLeader());
         submitter = member.submitter(window);
         again = new UnsafeBuffer(ByteBuffer.allocateDirect(rig.config().payload()));
     }
 
-    /** The member that has the wanted role now; null while there is none. */
-    abstract Member wanted();
+    /** A target for so many commands at a time, at the leader. */
+    public static MemberTarget commands(final ClusterRig rig, final int window) {
+        return new MemberTarget(rig, At.LEADER, null, window, null);
+    }
 
-    /** Hands over a request, which begins with its number. */
-    abstract Outcome submit(Submitter to, DirectBuffer request, int offset, int length);
+    /** A target for commands of another thread. Call this on the thread that runs the rig. */
+    static MemberTarget commandsOfAnotherThread(final ClusterRig rig, final int window) {
+        return new MemberTarget(rig, At.LEADER, null, window, new YieldingIdleStrategy());
+    }
+
+    /** A target for so many reads at a time, at a member of that kind. */
+    public static MemberTarget reads(final ClusterRig rig, final ReadLevel level, final At at,
+            final int window) {
+        return new MemberTarget(rig, at, level, window, null);
+    }
+
+    private Member wanted(final Member leader) {
+        return at == At.LEADER ? leader : rig.members().stream()
+                .filter(other -> other != leader
+                        && other.id() > rig.config().nodes() == (at == At.OBSERVER)).findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("nodes=1 has no follower, and"
+                        + " observers=0 no observer: raise them, or set member=leader"));
+    }
 
     @Override
-    public final boolean offer(final DirectBuffer request, final int offset, final int length) {
+    public boolean offer(final DirectBuffer request, final int offset, final int length) {
         return refused.isEmpty() && submit(request, offset, length);
     }
 
@@ -54,7 +85,9 @@ abstract class MemberTarget implements LoadTarget, AutoCloseable {
         if (isTurnedAway) {
             return false;
         }
-        final Outcome outcome = submit(submitter, request, offset, length);
+        final long number = request.getLong(offset);
+        final Outcome outcome = level == null ? submitter.submit(number, request, offset, length)
+                : submitter.read(level, number, request, offset, length);
         if (outcome == Outcome.STOPPED) {
             isTurnedAway = true;
         } else if (outcome != Outcome.ACCEPTED && outcome != Outcome.BACK_PRESSURED) {
@@ -64,7 +97,7 @@ abstract class MemberTarget implements LoadTarget, AutoCloseable {
     }
 
     @Override
-    public final void turn() {
+    public void turn() {
         if (idle == null) {
             rig.turn();
             rig.idle(submitter.poll(onAnswer, window));
@@ -84,7 +117,8 @@ abstract class MemberTarget implements LoadTarget, AutoCloseable {
     }
 
     private void moveOn() {
-        final Member next = wanted();
+        final Member leader = rig.leader();
+        final Member next = leader == null ? null : wanted(leader);
         if (next != null && next.isAlive()) {
             if (next != member) {
                 submitter.close();
@@ -119,29 +153,27 @@ abstract class MemberTarget implements LoadTarget, AutoCloseable {
     }
 
     @Override
-    public final long completed() {
+    public long completed() {
         return completed;
     }
 
-    /**
-     * Returns how many requests were offered again though the first attempt may have been executed.
-     */
-    public final long repeated() {
+    @Override
+    public long repeated() {
         return repeated;
     }
 
     /** The member that takes the requests. */
-    public final Member member() {
+    public Member member() {
         return member;
     }
 
     @Override
-    public final void close() {
+    public void close() {
         submitter.close();
     }
 
     @Override
-    public final String toString() {
+    public String toString() {
         return rig.toString();
     }
 }

@@ -4,6 +4,7 @@ import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -50,6 +51,7 @@ final class PaddedStateMachine implements StateMachine {
 
     @Override
     public SnapshotView snapshot() {
+        Arrays.fill(isShared, true);
         return new View();
     }
 
@@ -71,12 +73,7 @@ final class PaddedStateMachine implements StateMachine {
     private final class View implements SnapshotView {
         private final UnsafeBuffer[] frozen = pages.clone();
         private final UnsafeBuffer first = machine.encode();
-        private int written;
-
-        View() {
-            java.util.Arrays.fill(isShared, true);
-            written = -1;
-        }
+        private int written = -1;                        // pages; the first record comes before
 
         @Override
         public boolean write(final SnapshotSink sink, final int maxBytes) {
@@ -94,7 +91,7 @@ final class PaddedStateMachine implements StateMachine {
 
         @Override
         public void close() {
-            java.util.Arrays.fill(isShared, false);
+            Arrays.fill(isShared, false);
         }
     }
 }

@@ -23,10 +23,10 @@ public final class ProducerThreads implements AutoCloseable {
         }
         this.rig = rig;
         for (int i = 0; i < count; i++) {
-            producers.add(new Producer(LeaderTarget.ofAnotherThread(rig, window / count),
+            producers.add(new Producer(MemberTarget.commandsOfAnotherThread(rig, window / count),
                     window / count));
         }
-        producers.forEach(producer -> new Thread(producer, "producer").start());
+        producers.forEach(producer -> producer.thread.start());
     }
 
     /** Runs the rig until the producers have completed that many commands together. */
@@ -50,7 +50,7 @@ public final class ProducerThreads implements AutoCloseable {
     @Override
     public void close() {
         isOver = true;
-        while (producers.stream().anyMatch(producer -> !producer.isDone)) {
+        while (producers.stream().anyMatch(producer -> producer.thread.isAlive())) {
             rig.turn();
             rig.idle(0);
         }
@@ -66,13 +66,13 @@ public final class ProducerThreads implements AutoCloseable {
     }
 
     private final class Producer implements Runnable {
-        private final LeaderTarget target;
+        private final MemberTarget target;
         private final ClosedLoop client;
+        private final Thread thread = new Thread(this, "producer");
         private volatile long completed;
         private volatile RuntimeException failure;
-        private volatile boolean isDone;
 
-        Producer(final LeaderTarget target, final int window) {
+        Producer(final MemberTarget target, final int window) {
             this.target = target;
             client = new ClosedLoop(target, window, rig.config().payload());
         }
@@ -95,8 +95,6 @@ public final class ProducerThreads implements AutoCloseable {
                 completed = target.completed();
             } catch (final RuntimeException e) {
                 failure = e;
-            } finally {
-                isDone = true;
             }
         }
     }

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
  *
  * @param nodes                voters, 1 to 7
  * @param observers            members besides that replicate and are not counted, 0 to 10
+ * @param spares               further nodes that are no members yet, but can join
  * @param heartbeatMs          the leader's heartbeat interval in milliseconds; 1 or more
  * @param electionTimeoutMinMs the shortest election timeout; above the heartbeat
  * @param electionTimeoutMaxMs the longest election timeout; at least the shortest
@@ -25,19 +26,22 @@ import java.util.concurrent.TimeUnit;
  * @param durability           what an acknowledged command survives
  * @param threading            which threads run the members
  * @param payload              bytes of a command, 8 to 1 MiB
- * @param window               commands outstanding at most, 1 to 32,768
+ * @param ballastBytes         extra state of each member, for snapshots to carry
  * @param parent               the directory in which the nodes' directory is made
  * @param seed                 seeds all random choices
  * @param detection            the failure detector, and when a member starts an election
- * @param evidence             how members notice that a process has ended
- * @param driver               which thread runs Aeron's media driver
+ * @param hasLinks             whether members watch each other by TCP links, which a crash closes
+ *                             at once, as a kernel does for a dead process
+ * @param hasDriverThread      whether Aeron's media driver has a thread that only yields, and so
+ *                             needs a core for itself
+ * @param roundTripMs          added to each round trip between members, 0 to 1000
+ * @param hasBreakers          whether members have a node's default circuit breakers
  */
-public record RigConfig(int nodes, int observers, int heartbeatMs, int electionTimeoutMinMs,
-        int electionTimeoutMaxMs, String transport, String storage, Durability durability,
-        Threading threading, int payload, int window, Path parent, long seed,
-        Detection detection, CrashDetection evidence, DriverThreading driver) {
-    private static final List<String> TRANSPORTS = List.of("loopback", "aeron-ipc", "aeron-udp");
-    private static final List<String> STORAGES = List.of("memory", "mapped", "chronicle");
+public record RigConfig(int nodes, int observers, int spares, int heartbeatMs,
+        int electionTimeoutMinMs, int electionTimeoutMaxMs, String transport, String storage,
+        Durability durability, Threading threading, int payload, long ballastBytes, Path parent,
+        long seed, Detection detection, boolean hasLinks, boolean hasDriverThread, int roundTripMs,
+        boolean hasBreakers) {
 
     /** Refuses values that are out of range or contradict each other, naming the remedy. */
     public RigConfig {
@@ -50,10 +54,8 @@ public record RigConfig(int nodes, int observers, int heartbeatMs, int electionT
         require(electionTimeoutMaxMs >= electionTimeoutMinMs, "electionTimeoutMaxMs="
                 + electionTimeoutMaxMs + " must not be below electionTimeoutMinMs="
                 + electionTimeoutMinMs + ": raise it, twice as much is usual");
-        require(TRANSPORTS.contains(transport), "transport must be loopback, aeron-ipc or"
-                + " aeron-udp, not '" + transport + "'");
-        require(STORAGES.contains(storage), "storage must be memory, mapped or chronicle, not '"
-                + storage + "'");
+        Labels.require("transport", transport, "loopback", "aeron-ipc", "aeron-udp");
+        Labels.require("storage", storage, "memory", "mapped", "chronicle");
         require(durability == Durability.MEMORY || !storage.equals("memory"), "storage=memory"
                 + " cannot give durability=" + durability.label()
                 + ": set durability=memory, or storage=mapped or chronicle");
@@ -62,8 +64,9 @@ public record RigConfig(int nodes, int observers, int heartbeatMs, int electionT
                 + " storage=memory");
         require(payload >= Long.BYTES && payload <= 1 << 20,
                 "payload must be 8 to 1048576 bytes, not " + payload);
-        require(window >= 1 && window <= 32_768, "window must be 1 to 32768, not " + window);
-        require(evidence == CrashDetection.TIMEOUT || transport.equals("aeron-udp"),
+        require(roundTripMs >= 0 && roundTripMs <= 1000,
+                "roundTripMs must be 0 to 1000, not " + roundTripMs);
+        require(!hasLinks || transport.equals("aeron-udp"),
                 "evidence=connection needs members with addresses, which transport=" + transport
                         + " has not: set transport=aeron-udp, or evidence=timeout");
     }
@@ -74,27 +77,31 @@ public record RigConfig(int nodes, int observers, int heartbeatMs, int electionT
         }
     }
 
-    /**
-     * Reads JMH's parameters; those that a benchmark does not have take their defaults.
-     */
+    /** Reads JMH's parameters; those that a benchmark does not have take their defaults. */
     public static RigConfig of(final Map<String, String> params) {
+        final int window = number(params, "window", 1);
+        require(window >= 1 && window <= 32_768, "window must be 1 to 32768, not " + window);
         return new RigConfig(
                 number(params, "nodes", 3),
                 number(params, "observers", 0),
+                number(params, "spares", 0),
                 number(params, "heartbeatMs", 10),
                 number(params, "electionTimeoutMinMs", 50),
                 number(params, "electionTimeoutMaxMs", 100),
                 params.getOrDefault("transport", "aeron-udp"),
                 params.getOrDefault("storage", "chronicle"),
                 Durability.ofLabel(params.getOrDefault("durability", "page-cache")),
-                threading(params.getOrDefault("threading", "inline")),
+                Labels.find("threading", params.getOrDefault("threading", "inline"),
+                        Threading.values(), Threading::label),
                 number(params, "payload", 32),
-                number(params, "window", 1),
+                (long) number(params, "megabytes", 0) << 20,
                 TempDataDirectory.parent(params.getOrDefault("dir", "")),
                 number(params, "seed", 42),
                 detection(params),
-                CrashDetection.ofLabel(params.getOrDefault("evidence", "timeout")),
-                DriverThreading.ofLabel(params.getOrDefault("driver", "auto")));
+                isOn(params, "evidence", "timeout", "connection"),
+                isOn(params, "driver", "auto", "own-thread"),
+                number(params, "roundTripMs", 0),
+                isOn(params, "breakers", "off", "on"));
     }
 
     /** The longest time until a silent leader is suspected, in nanoseconds. */
@@ -108,14 +115,17 @@ public record RigConfig(int nodes, int observers, int heartbeatMs, int electionT
 
     private static Detection detection(final Map<String, String> params) {
         final ElectionSettings raft = ElectionSettings.RANDOM;
+        final ElectionSettings.Kind election =
+                Labels.find("election", params.getOrDefault("election", "random"),
+                        ElectionSettings.Kind.values(), ElectionSettings.Kind::label);
         return new Detection(new DetectorSettings(
                 detector(params.getOrDefault("detector", "election-timeout")),
                 TimeUnit.MILLISECONDS.toNanos(number(params, "checkIntervalMs", 10)),
                 TimeUnit.MILLISECONDS.toNanos(number(params, "checkTimeoutMs", 30)),
                 number(params, "checkRetries", 3), number(params, "phiThreshold", 8), 0,
                 number(params, "rttLosses", 3)),
-                new ElectionSettings(election(params.getOrDefault("election", "random")),
-                        raft.initialNs(), raft.backOffNs(), raft.maxNs(), raft.durationNs()));
+                new ElectionSettings(election, raft.initialNs(), raft.backOffNs(), raft.maxNs(),
+                        raft.durationNs()));
     }
 
     private static List<DetectorKind> detector(final String text) {
@@ -126,13 +136,10 @@ public record RigConfig(int nodes, int observers, int heartbeatMs, int electionT
         }
     }
 
-    private static ElectionSettings.Kind election(final String label) {
-        return EnumParameter.of("election", label, ElectionSettings.Kind.values(),
-                ElectionSettings.Kind::label);
-    }
-
-    private static Threading threading(final String label) {
-        return EnumParameter.of("threading", label, Threading.values(), Threading::label);
+    /** Reads a parameter with two values, of which {@code off} is the default. */
+    private static boolean isOn(final Map<String, String> params, final String key,
+            final String off, final String on) {
+        return Labels.require(key, params.getOrDefault(key, off), off, on).equals(on);
     }
 
     private static int number(final Map<String, String> params, final String key,
@@ -149,10 +156,6 @@ public record RigConfig(int nodes, int observers, int heartbeatMs, int electionT
     /** The number of voters and observers; observers have the highest ids. */
     int members() {
         return nodes + observers;
-    }
-
-    long heartbeatNs() {
-        return TimeUnit.MILLISECONDS.toNanos(heartbeatMs);
     }
 
     boolean isInline() {

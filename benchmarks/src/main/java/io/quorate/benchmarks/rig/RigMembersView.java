@@ -10,12 +10,10 @@ import java.util.List;
 /** Observes the members of a cluster in this JVM: who leads, and whether they agree. */
 public abstract class RigMembersView implements ObservedGroup {
     final RigConfig config;
-    final RigCustomizer customizer;
     final List<Member> members = new ArrayList<>();
 
-    RigMembersView(final RigConfig config, final RigCustomizer customizer) {
+    RigMembersView(final RigConfig config) {
         this.config = config;
-        this.customizer = customizer;
     }
 
     /** The configuration that the cluster was launched with. */
@@ -34,13 +32,8 @@ public abstract class RigMembersView implements ObservedGroup {
     }
 
     @Override
-    public long nowNs() {
-        return System.nanoTime();
-    }
-
-    @Override
     public boolean runs(final int id) {
-        return member(id).isAlive() && !customizer.isPaused(id);
+        return member(id).isAlive() && !member(id).faults.isPaused();
     }
 
     @Override
@@ -50,7 +43,7 @@ public abstract class RigMembersView implements ObservedGroup {
 
     @Override
     public long aheadNs(final int id) {
-        return customizer.aheadNs(id);
+        return member(id).faults.aheadNs();
     }
 
     /** The leader of the newest term; null while there is none. */
@@ -72,7 +65,8 @@ public abstract class RigMembersView implements ObservedGroup {
      */
     public boolean isOfLaterTerm(final long index, final long term) {
         final Member leader = leader();
-        return leader != null && leader.term() > term && index > leader.lastIndexBeforeElection();
+        return leader != null && leader.term() > term
+                && index > leader.events.lastIndexBeforeElection();
     }
 
     /**
@@ -91,7 +85,7 @@ public abstract class RigMembersView implements ObservedGroup {
                 return false;
             }
         }
-        return config.evidence() == CrashDetection.TIMEOUT || areLinked(alive());
+        return !config.hasLinks() || areLinked(alive());
     }
 
     private static boolean follows(final Member member, final Member leader) {
@@ -124,7 +118,7 @@ public abstract class RigMembersView implements ObservedGroup {
      * All changes of role, term and leader since that time, in the order in which they happened.
      */
     public List<ElectionEvent> eventsSince(final long fromNs) {
-        return members.stream().flatMap(member -> member.eventsSince(fromNs).stream())
+        return members.stream().flatMap(member -> member.events.since(fromNs).stream())
                 .sorted(Comparator.comparingLong(event -> event.atNs() - fromNs)).toList();
     }
 
@@ -147,5 +141,19 @@ public abstract class RigMembersView implements ObservedGroup {
                 .append(" commit ").append(member.commitIndex())
                 .append(" applied ").append(member.appliedIndex()).append(')'));
         return text.toString();
+    }
+
+    /**
+     * Requires that the leader has applied that many commands, each once. Only those that were
+     * {@code repeated} after an election may have been applied twice.
+     *
+     * @throws SafetyViolation if it has applied fewer or more
+     */
+    public void requireApplied(final long commands, final long repeated) {
+        final long applied = leader().history().applied();
+        if (applied < commands || applied > commands + repeated) {
+            throw new SafetyViolation(commands
+                    + " commands were acknowledged, and the leader applied " + applied);
+        }
     }
 }

@@ -6,8 +6,11 @@ import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
 import io.quorate.liveness.TcpLiveness;
 import io.quorate.node.Adapters;
+import io.quorate.node.AdmissionLimits;
 import io.quorate.node.FileProbe;
 import io.quorate.node.FreePorts;
+import io.quorate.node.HealthLimits;
+import io.quorate.node.IngressConfig;
 import io.quorate.node.NodeConfig;
 import io.quorate.port.DiskProbe;
 import io.quorate.port.Durability;
@@ -18,74 +21,97 @@ import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
+import io.quorate.raft.RaftConfig;
 import io.quorate.storage.memory.MemoryVoteStore;
 import io.quorate.transport.aeron.AeronDriver;
 import io.quorate.transport.aeron.AeronTransportFactory;
 import io.quorate.wire.EntryFrame;
 import io.quorate.wire.SessionEntry;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.agrona.concurrent.IdleStrategy;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 /**
- * Opens storage, transports and links for a rig's members, and owns their directory and the media
- * driver that they share.
+ * What the members of a rig share: settings, addresses, a directory, a media driver, and the links
+ * between them. Opens each member's parts from these.
  */
 final class RigResources implements AutoCloseable {
     private static final int SEGMENT_BYTES = 64 << 20;
+    /** For members with ballast, so that snapshots soon shorten their logs. */
     private static final int SHORT_SEGMENT_BYTES = 4 << 20;
 
-    private final RigConfig config;
-    private final int segmentBytes;
-    private final long clusterId;
+    final RigConfig config;
+    final RigCustomizer customizer;
+    final LeadersByTerm leaders = new LeadersByTerm();
+    /** The highest index that no member will need again. */
+    final AtomicLong purgeable = new AtomicLong();
+    /** All members, including those that have not joined yet. */
+    final List<Peer> peers;
+    final LossyLinks network;
+
+    private final long clusterId = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
     private final TempDataDirectory directory;
     private final StorageFactory storages;
     private final TransportFactory transports;
-    private final AeronDriver driver;
-    private final List<Peer> peers = new ArrayList<>();
+    private final AeronDriver driver;                    // null without Aeron
     private final Map<Integer, Storage> inMemory = new HashMap<>();
 
     /**
      * Resources of a new cluster; its directory is made here and removed by {@link #close}.
      *
-     * @param members      how many there are, those who are yet to join included
-     * @param hasSnapshots whether the log shall be short, so that snapshots soon shorten it
      * @throws IllegalArgumentException if no directory can be made
      */
-    RigResources(final RigConfig config, final long clusterId, final int members,
-            final boolean hasSnapshots) {
+    RigResources(final RigConfig config, final RigCustomizer customizer) {
         this.config = config;
-        segmentBytes = hasSnapshots ? SHORT_SEGMENT_BYTES : SEGMENT_BYTES;
-        this.clusterId = clusterId;
+        this.customizer = customizer;
         storages = Adapters.storage(config.storage());
         directory = TempDataDirectory.in(config.parent(), "cluster");
-        driver = driver();
+        driver = config.transport().startsWith("aeron-") ? driver() : null;
         transports = driver == null ? Adapters.transport(config.transport())
                 : new AeronTransportFactory(driver);
-        peers.addAll(FreePorts.members(members));
+        peers = FreePorts.members(config.members() + config.spares());
+        network = new LossyLinks(peers.size());
+    }
+
+    private AeronDriver driver() {
+        if (config.hasDriverThread()) {
+            return AeronDriver.embedded(YieldingIdleStrategy.INSTANCE);
+        }
+        return config.isInline() ? AeronDriver.invoked()
+                : AeronDriver.embedded(Idle.BACKOFF.strategy());
     }
 
     ClientBuilder client() {
         final ClientBuilder client = QuorateClient.builder(clusterId)
                 .transport(config.transport(), transports)
-                .link(config.evidence() == CrashDetection.TIMEOUT ? NodeConfig.Wire.NO_LINK
-                        : "tcp");
+                .link(config.hasLinks() ? "tcp" : NodeConfig.Wire.NO_LINK);
         peers.forEach(peer -> client.member(peer.id(), peer.address()));
         return client;
     }
 
-    private AeronDriver driver() {
-        if (!config.transport().startsWith("aeron-")) {
-            return null;
-        }
-        if (config.driver() == DriverThreading.OWN) {
-            return AeronDriver.embedded(YieldingIdleStrategy.INSTANCE);
-        }
-        return config.isInline() ? AeronDriver.invoked() : AeronDriver.embedded(idleStrategy());
+    /** The configuration of a member's Raft core, which begins with all voters and observers. */
+    RaftConfig raftConfig(final int member, final long seed) {
+        final Configuration founders = Configuration.of(peers.stream().limit(config.members())
+                .map(peer -> Configuration.Member.of(peer.id(), peer.id() <= config.nodes()
+                        ? MemberRole.VOTER : MemberRole.OBSERVER, peer.address()))
+                .toList());
+        return customizer.config(RaftConfig.of(clusterId, member, founders,
+                TimeUnit.MILLISECONDS.toNanos(config.heartbeatMs()),
+                TimeUnit.MILLISECONDS.toNanos(config.electionTimeoutMinMs()),
+                TimeUnit.MILLISECONDS.toNanos(config.electionTimeoutMaxMs()), seed)
+                .with(config.detection()));
+    }
+
+    IngressConfig ingress() {
+        final IngressConfig usual = IngressConfig.of(config.payload(), 0);
+        return customizer.ingress(
+                config.hasBreakers() ? usual.with(AdmissionLimits.usual()) : usual);
     }
 
     /** Opens a member's storage; storage in memory is kept for its next start. */
@@ -96,8 +122,8 @@ final class RigResources implements AutoCloseable {
                     kept.snapshots());
         }
         final Storage storage = storages.open(new StorageFactory.Settings(
-                files(member), clusterId, member,
-                config.durability(), isFirst, segmentBytes, longestPayload()));
+                files(member), clusterId, member, config.durability(), isFirst,
+                config.ballastBytes() > 0 ? SHORT_SEGMENT_BYTES : SEGMENT_BYTES, longestPayload()));
         if (config.durability() == Durability.MEMORY) {
             inMemory.put(member, storage);
         }
@@ -105,59 +131,37 @@ final class RigResources implements AutoCloseable {
     }
 
     /** Opens the probe of a member's disk, if the customizer asks for one. */
-    DiskProbe probe(final int member, final RigCustomizer customizer) {
-        if (customizer.probeNs() == 0 || config.durability() == Durability.MEMORY) {
-            return DiskProbe.NONE;
-        }
-        return new FileProbe("quorate-probe-" + member, customizer.probeNs(),
-                customizer.disk(member, FileProbe.file(files(member),
-                        config.durability() == Durability.FSYNC)));
+    DiskProbe probe(final int member, final HealthLimits health, final MemberFaults faults) {
+        final long probeNs = customizer.probeNs(health);
+        return probeNs == 0 || config.durability() == Durability.MEMORY ? DiskProbe.NONE
+                : new FileProbe("quorate-probe-" + member, probeNs, faults.stalling(
+                        FileProbe.file(files(member), config.durability() == Durability.FSYNC)));
     }
 
     private Path files(final int member) {
         return directory.path().resolve("member-" + member);
     }
 
-    /** The first configuration: voters and observers with their addresses. */
-    Configuration founders() {
-        return Configuration.of(peers.stream().limit(config.members())
-                .map(peer -> Configuration.Member.of(peer.id(), peer.id() <= config.nodes()
-                        ? MemberRole.VOTER : MemberRole.OBSERVER, peer.address()))
-                .toList());
-    }
-
-    /** All members, including those that have not joined yet. */
-    List<Peer> peers() {
-        return peers;
-    }
-
-    /** Opens a member's transport. */
+    /** Opens a member's transport, which loses and delays messages only if that was asked for. */
     Transport transport(final int member) {
-        return transports.open(new TransportFactory.Settings(config.transport(), clusterId, member,
-                peers, Map.of(), EntryFrame.frameLength(longestPayload())));
+        final Transport bare = transports.open(new TransportFactory.Settings(config.transport(),
+                clusterId, member, peers, Map.of(), EntryFrame.frameLength(longestPayload())));
+        final Transport lossy = customizer.hasFaults() ? network.over(member, bare) : bare;
+        return config.roundTripMs() == 0 ? lossy
+                : new DelayedLink(lossy, TimeUnit.MILLISECONDS.toNanos(config.roundTripMs()) / 2);
     }
 
     private int longestPayload() {
         return Math.max(config.payload() + SessionEntry.HEAD_LENGTH, 4096);
     }
 
-    /** Opens a member's TCP links to the others; null if the configuration has none. */
+    /** Opens a member's TCP links to the others. */
     TcpLiveness links(final int member, final int incarnation) {
-        return config.evidence() == CrashDetection.TIMEOUT ? null
-                : TcpLiveness.open(clusterId, member,
-                        incarnation, peers.get(member - 1).address());
-    }
-
-    /** Returns an idle strategy that backs off, as there may be fewer cores than threads. */
-    IdleStrategy idleStrategy() {
-        return Idle.BACKOFF.strategy();
+        return TcpLiveness.open(clusterId, member, incarnation, peers.get(member - 1).address());
     }
 
     @Override
     public void close() {
-        if (driver != null) {
-            driver.close();
-        }
-        directory.close();
+        CloseHelper.closeAll(driver, directory);
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.scenario;
 
-import io.quorate.benchmarks.rig.RigFaultInjector;
+import io.quorate.benchmarks.rig.RigCustomizer;
 import io.quorate.kv.KeyValueMachine;
 import io.quorate.node.HealthLimits;
 import io.quorate.node.IngressConfig;
@@ -11,12 +11,11 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /** Gives the members of a rig the scenario's settings and a key-value store. */
-final class KeyValueCustomizer extends RigFaultInjector {
+final class KeyValueCustomizer implements RigCustomizer {
     private final NodeConfig config;
     private final LoadPlan load;
 
     KeyValueCustomizer(final Scenario scenario) {
-        super(scenario.members());
         config = scenario.config();
         load = scenario.load();
     }
@@ -60,17 +59,22 @@ final class KeyValueCustomizer extends RigFaultInjector {
     }
 
     @Override
-    public HealthLimits health() {
+    public HealthLimits health(final HealthLimits usual) {
         return config.health();
     }
 
     @Override
-    public long probeNs() {
+    public long probeNs(final HealthLimits health) {
         return config.isDiskAsked() ? config.disk().probeNs() : 0;
     }
 
     @Override
     public boolean keepsLog() {
+        return true;
+    }
+
+    @Override
+    public boolean hasFaults() {
         return true;
     }
 }

@@ -2,7 +2,7 @@ package io.quorate.benchmarks.trial;
 
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.LeaderTarget;
+import io.quorate.benchmarks.rig.MemberTarget;
 
 /** What a JVM has executed before its first trial; cold and warm code give different results. */
 public enum WarmupMode {
@@ -54,7 +54,7 @@ public enum WarmupMode {
     }
 
     private static void commit(final ClusterRig rig) {
-        try (LeaderTarget target = new LeaderTarget(rig, WINDOW)) {
+        try (MemberTarget target = MemberTarget.commands(rig, WINDOW)) {
             final ClosedLoop client = new ClosedLoop(target, WINDOW, rig.config().payload());
             client.complete(COMMITTED);
             client.drain();

@@ -1,12 +1,10 @@
 package io.quorate.benchmarks.floor;
 
-import static io.quorate.benchmarks.rig.DriverThreading.AUTO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.load.ClosedLoop;
-import io.quorate.benchmarks.rig.DriverThreading;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,11 +13,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class FloorRigTest {
     @ParameterizedTest
-    @CsvSource({"aeron-udp,2,AUTO", "aeron-udp,4,AUTO", "aeron-ipc,2,AUTO", "aeron-ipc,4,AUTO",
-        "aeron-udp,2,OWN", "aeron-udp,4,OWN"})
+    @CsvSource({"aeron-udp,2,false", "aeron-udp,4,false", "aeron-ipc,2,false", "aeron-ipc,4,false",
+        "aeron-udp,2,true", "aeron-udp,4,true"})
     void whatIsOfferedIsCountedByTheMajority(final String transport, final int legs,
-            final DriverThreading driver, @TempDir final Path parent) {
-        try (FloorRig rig = new FloorRig(transport, 32, legs, driver, parent)) {
+            final boolean hasDriverThread, @TempDir final Path parent) {
+        try (FloorRig rig = new FloorRig(transport, 32, legs, hasDriverThread, parent)) {
             final ClosedLoop client = new ClosedLoop(rig, 512, 32);   // more than a datagram holds
             client.complete(10_000);
             client.drain();
@@ -31,9 +29,9 @@ class FloorRigTest {
     @Test
     void legsAndCommandsThatCannotBeAreRefused(@TempDir final Path parent) {
         assertThrows(IllegalArgumentException.class,
-                () -> new FloorRig("aeron-udp", 32, 3, AUTO, parent));
+                () -> new FloorRig("aeron-udp", 32, 3, false, parent));
         assertThrows(IllegalArgumentException.class,
-                () -> new FloorRig("aeron-udp", 64 << 10, 4, AUTO, parent));
-        new FloorRig("aeron-udp", 64 << 10, 2, AUTO, parent).close();
+                () -> new FloorRig("aeron-udp", 64 << 10, 4, false, parent));
+        new FloorRig("aeron-udp", 64 << 10, 2, false, parent).close();
     }
 }

@@ -6,19 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.AdmissionLimits;
 import io.quorate.node.Breaker;
-import io.quorate.node.IngressConfig;
 import io.quorate.node.NodeConfig;
 import java.nio.file.Path;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class BreakersTest {
-    private static RigCustomizer breakers(final String label) {
-        return ParameterCustomizer.of(Map.of("breakers", label));
-    }
-
     private static AdmissionLimits limits(final String label) {
-        return breakers(label).ingress(IngressConfig.of(32, 0)).admission();
+        try (RigResources parts =
+                new RigResources(Rigs.config("breakers", label), RigCustomizer.BARE)) {
+            return parts.ingress().admission();
+        }
     }
 
     @Test
@@ -28,12 +25,12 @@ class BreakersTest {
 
         assertEquals(node.ingress().admission(), limits("on"));
         assertEquals(AdmissionLimits.off(), limits("off"));
-        assertThrows(IllegalArgumentException.class, () -> breakers("ON"));
+        assertThrows(IllegalArgumentException.class, () -> limits("ON"));
     }
 
     @Test
     void aMemberThatHasThemLooksAtTheHeap() {
-        try (ClusterRig rig = ClusterRig.launch(Rigs.config(), breakers("on"))) {
+        try (ClusterRig rig = Rigs.launch("breakers", "on")) {
             assertTrue(rig.awaitLeader().counter(Breaker.HEAP.used()) > 0);
         }
     }

@@ -99,7 +99,7 @@ class ClusterRigTest {
     @ParameterizedTest
     @ValueSource(strings = {"inline", "thread-per-node"})
     void aMemberIsBroughtBackByASnapshot(final String threading) {
-        try (ClusterRig rig = Rigs.launchWithBallast(1 << 20, "threading", threading,
+        try (ClusterRig rig = Rigs.launch("megabytes", "1", "threading", threading,
                 "electionTimeoutMinMs", "1000", "electionTimeoutMaxMs", "2000")) {
             final Member leader = rig.awaitLeader();
             final Member away = rig.members().get(leader.id() % 3);
@@ -171,7 +171,8 @@ class ClusterRigTest {
             commit(rig, 200_000);
 
             rig.verify();
-            assertTrue(rig.members().stream().allMatch(member -> member.firstIndex() > 1));
+            rig.turn();                                  // which publishes the last purge
+            assertTrue(rig.members().stream().allMatch(member -> member.lowestIndex() > 1));
         }
     }
 
@@ -196,7 +197,7 @@ class ClusterRigTest {
 
     /** Commits so many commands or a window more; returns how many were. */
     private long commit(final ClusterRig rig, final int commands) {
-        try (LeaderTarget target = new LeaderTarget(rig, WINDOW)) {
+        try (MemberTarget target = MemberTarget.commands(rig, WINDOW)) {
             final ClosedLoop client = new ClosedLoop(target, WINDOW, rig.config().payload());
             client.complete(commands);
             client.drain();
@@ -207,8 +208,9 @@ class ClusterRigTest {
 
     @Test
     void aPipeGoesOnWithTheNextLeader() {
-        try (ClusterRig rig = Rigs.launch(); LeaderTarget target = new LeaderTarget(rig, WINDOW)) {
-            final Member first = target.leader();
+        try (ClusterRig rig = Rigs.launch();
+                MemberTarget target = MemberTarget.commands(rig, WINDOW)) {
+            final Member first = target.member();
             final ClosedLoop client = new ClosedLoop(target, WINDOW, rig.config().payload());
             client.complete(1_000);
 
@@ -218,8 +220,8 @@ class ClusterRigTest {
             rig.restart(first);
             rig.verify();
 
-            assertNotSame(first, target.leader());
-            target.requireApplied(client.offered());
+            assertNotSame(first, target.member());
+            rig.requireApplied(client.offered(), target.repeated());
         }
     }
 

@@ -1,12 +1,9 @@
 package io.quorate.benchmarks.rig;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.load.ClosedLoop;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,9 +17,10 @@ class DelayedLinkTest {
     @ValueSource(strings = {"loopback", "aeron-udp"})
     void aCommitTakesARoundTripAndAWindowSharesIt(final String transport) {
         final RigConfig config = Rigs.config("transport", transport,
+                "roundTripMs", Integer.toString(ROUND_TRIP_MS),
                 "electionTimeoutMinMs", "1000", "electionTimeoutMaxMs", "2000");
-        try (ClusterRig rig = ClusterRig.launch(config, links(ROUND_TRIP_MS));
-                LeaderTarget target = new LeaderTarget(rig, WINDOW)) {
+        try (ClusterRig rig = ClusterRig.launch(config);
+                MemberTarget target = MemberTarget.commands(rig, WINDOW)) {
             final ClosedLoop client = new ClosedLoop(target, WINDOW, config.payload());
             final long fromNs = System.nanoTime();
             client.complete(10 * WINDOW);
@@ -36,14 +34,5 @@ class DelayedLinkTest {
                     "all of them took " + tookNs + " ns, as if each had waited for the one before");
             rig.verify();
         }
-    }
-
-    @Test
-    void aWayBackInTimeIsRefused() {
-        assertThrows(IllegalArgumentException.class, () -> links(-1));
-    }
-
-    private static RigCustomizer links(final int roundTripMs) {
-        return ParameterCustomizer.of(Map.of("roundTripMs", Integer.toString(roundTripMs)));
     }
 }

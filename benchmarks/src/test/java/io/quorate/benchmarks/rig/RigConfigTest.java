@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.rig;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -37,6 +38,8 @@ class RigConfigTest {
         "driver=nobody                  | driver must be auto or own-thread, not 'nobody'",
         "evidence=rumour                | evidence must be timeout or connection, not 'rumour'",
         "evidence=connection transport=aeron-ipc | evidence=connection needs members with address",
+        "roundTripMs=-1                 | roundTripMs must be 0 to 1000, not -1",
+        "breakers=ON                    | breakers must be off or on, not 'ON'",
         "window=0                       | window must be 1 to 32768, not 0",
     })
     void whatContradictsItselfIsRefusedInOneSentence(final String typed, final String sentence) {
@@ -55,7 +58,9 @@ class RigConfigTest {
         assertEquals("aeron-udp", config.transport());
         assertEquals("chronicle", config.storage());
         assertEquals("page-cache", config.durability().label());
-        assertEquals("timeout", config.evidence().label());
+        assertFalse(config.hasLinks());
+        assertFalse(config.hasBreakers());
+        assertEquals(0, config.roundTripMs());
     }
 
     private static Map<String, String> params(final String typed) {
@@ -63,5 +68,13 @@ class RigConfigTest {
         Stream.of(typed.split(" ")).map(pair -> pair.split("="))
                 .forEach(pair -> params.put(pair[0], pair[1]));
         return params;
+    }
+
+    @Test
+    void aLabelThatIsNotOneOfTheChoicesIsRefused() {
+        assertEquals("client must be in-process or network, not 'remote'",
+                assertThrows(IllegalArgumentException.class,
+                        () -> Labels.require("client", "remote", "in-process", "network"))
+                        .getMessage());
     }
 }

@@ -9,12 +9,7 @@ public final class Rigs {
 
     /** Three members with timeouts of 50 to 100 ms, and what else is given as name, value, ... */
     public static ClusterRig launch(final String... more) {
-        return launchWithBallast(0, more);
-    }
-
-    /** The same, with so much state besides, for snapshots to carry. */
-    public static ClusterRig launchWithBallast(final long bytes, final String... more) {
-        return ClusterRig.launch(config(more), bytes);
+        return ClusterRig.launch(config(more));
     }
 
     /** What such a cluster is made of. */

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.RigConfig;
-import io.quorate.benchmarks.rig.RigFaultInjector;
+import io.quorate.benchmarks.rig.RigCustomizer;
 import io.quorate.benchmarks.rig.Rigs;
 import io.quorate.benchmarks.rig.SafetyViolation;
 import io.quorate.results.Measure;
@@ -50,7 +50,7 @@ class FailoverTrialTest {
     void anyFaultOfALeaderEndsInATimeThatItsPhasesAddUpTo(final String label) {
         final Fault fault = FailoverTrial.faultOf(label);
         final RigConfig config = Rigs.config("threading", "thread-per-node");
-        try (ClusterRig rig = ClusterRig.launch(config, RigFaultInjector.of(config, fault))) {
+        try (ClusterRig rig = ClusterRig.launch(config, RigCustomizer.forFault(fault))) {
             final FailoverTrial failover = new FailoverTrial(rig, fault, 1000, 42);
             for (int i = 0; i < 2; i++) {
                 final Trial trial = run(failover);

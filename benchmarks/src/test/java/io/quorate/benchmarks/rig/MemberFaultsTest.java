@@ -6,7 +6,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
-class RigFaultInjectorTest {
+class MemberFaultsTest {
     @ParameterizedTest
     @ValueSource(strings = {"inline", "thread-per-node"})
     void aLeaderWhoseDiskStallsIsReplaced(final String threading) {
@@ -14,7 +14,7 @@ class RigFaultInjectorTest {
                 "durability", "page-cache", "threading", threading,
                 "electionTimeoutMinMs", "1000", "electionTimeoutMaxMs", "1500");
         try (ClusterRig rig =
-                ClusterRig.launch(config, RigFaultInjector.of(config, Fault.DISK_STALL))) {
+                ClusterRig.launch(config, RigCustomizer.forFault(Fault.DISK_STALL))) {
             final Member leader = rig.awaitLeader();
 
             rig.strike(leader.id(), Fault.DISK_STALL);

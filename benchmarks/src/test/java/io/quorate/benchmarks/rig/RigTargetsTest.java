@@ -4,11 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.quorate.benchmarks.load.ClosedLoop;
+import io.quorate.benchmarks.load.LoadTarget;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class CommandTargetTest {
+class RigTargetsTest {
     private static final int WINDOW = 64;
 
     @ParameterizedTest
@@ -16,13 +17,13 @@ class CommandTargetTest {
     void whatGoesInIsAppliedOnceAndAnswered(final String client) {
         final RigConfig config = Rigs.config();
         try (ClusterRig rig = ClusterRig.launch(config);
-                CommandTarget target = CommandTarget.of(client, rig, WINDOW)) {
+                LoadTarget target = target(client, rig)) {
             final ClosedLoop loop = new ClosedLoop(target, WINDOW, config.payload());
             loop.complete(1_000);
             loop.drain();
             rig.verify();
             assertEquals(loop.offered(), target.completed());
-            target.requireApplied(loop.offered());
+            rig.requireApplied(loop.offered(), target.repeated());
         }
     }
 
@@ -33,21 +34,25 @@ class CommandTargetTest {
                 "durability", "page-cache", "transport", "aeron-udp",
                 "electionTimeoutMinMs", "1000", "electionTimeoutMaxMs", "2000");
         try (ClusterRig rig = ClusterRig.launch(config);
-                CommandTarget target = CommandTarget.of("in-process", rig, 1)) {
+                LoadTarget target = MemberTarget.commands(rig, 1)) {
             final ClosedLoop loop = new ClosedLoop(target, 1, config.payload());
             loop.complete(10);
             loop.drain();
             rig.verify();
-            target.requireApplied(loop.offered());
+            rig.requireApplied(loop.offered(), target.repeated());
         }
     }
 
     @Test
-    void aClientThatCannotBeIsRefused() {
+    void aWindowBeyondThatOfASessionIsRefused() {
         try (ClusterRig rig = ClusterRig.launch(Rigs.config())) {
-            assertThrows(IllegalArgumentException.class, () -> CommandTarget.of("remote", rig, 1));
-            assertThrows(IllegalArgumentException.class,
-                    () -> CommandTarget.of("network", rig, 1025));
+            assertThrows(IllegalArgumentException.class, () -> new NetworkTarget(rig, 1025));
         }
+    }
+
+    private static LoadTarget target(final String client, final ClusterRig rig) {
+        rig.awaitLeader();
+        return client.equals("network") ? new NetworkTarget(rig, WINDOW)
+                : MemberTarget.commands(rig, WINDOW);
     }
 }

@@ -1,0 +1,77 @@
+package io.quorate.benchmarks.rig;
+
+import io.quorate.benchmarks.cluster.Fault;
+import io.quorate.benchmarks.cluster.FaultStrength;
+import io.quorate.node.Clocks;
+import io.quorate.node.FileProbe;
+import io.quorate.port.Storage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * The faults that one member of a rig suffers and survives: a pause, slow duty cycles, a stalled
+ * disk, and clocks that have jumped. One thread injects them, and the member's threads notice them.
+ */
+final class MemberFaults {
+    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private final AtomicLong aheadNs = new AtomicLong();
+    private volatile boolean isPaused;
+    private volatile boolean isDiskStalled;
+    private volatile long slownessNs;
+    private long nextCycleNs;                            // while slow; of the member's thread
+
+    /** Begins or ends a fault; {@code byNs} is its {@link FaultStrength}, and 0 at its end. */
+    void set(final Fault fault, final boolean isOn, final long byNs) {
+        switch (fault) {
+            case PAUSE -> isPaused = isOn;
+            case DISK_STALL -> isDiskStalled = isOn;
+            case SLOW_NODE -> slownessNs = byNs;
+            case CLOCK_STEP -> aheadNs.addAndGet(byNs);
+            default -> throw fault.impossibleIn("one JVM");
+        }
+    }
+
+    boolean isPaused() {
+        return isPaused;
+    }
+
+    /** Whether the member may run its next duty cycle; called by its thread. */
+    boolean mayWork() {
+        final long slowNs = slownessNs;
+        if (slowNs == 0) {
+            return !isPaused;
+        }
+        final long nowNs = System.nanoTime();
+        if (isPaused || nowNs - nextCycleNs < 0) {
+            return false;
+        }
+        nextCycleNs = nowNs + slowNs;
+        return true;
+    }
+
+    Storage stalling(final Storage bare) {
+        return StallingStorage.of(bare, () -> isDiskStalled);
+    }
+
+    /** Wraps a disk probe so that it blocks while the disk is stalled. */
+    FileProbe.Question stalling(final FileProbe.Question bare) {
+        return () -> {
+            bare.ask();
+            while (isDiskStalled) {
+                LockSupport.parkNanos(LOOK_NS);
+            }
+        };
+    }
+
+    /** By how much the member's clocks are ahead of the host's. */
+    long aheadNs() {
+        return aheadNs.get();
+    }
+
+    Clocks clocks() {
+        return new Clocks(() -> System.nanoTime() + aheadNs(),
+                () -> System.currentTimeMillis() + TimeUnit.NANOSECONDS.toMillis(aheadNs()));
+    }
+}
