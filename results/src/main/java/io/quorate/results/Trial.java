@@ -1,5 +1,6 @@
 package io.quorate.results;
 
+import io.quorate.results.Measure;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -61,8 +62,13 @@ public record Trial(
 
     /** This trial with one more measure. */
     public Trial with(final Measure measure, final long value) {
+        return with(Map.of(measure, value));
+    }
+
+    /** This trial with further measures. */
+    public Trial with(final Map<Measure, Long> further) {
         final Map<Measure, Long> more = new TreeMap<>(measures);
-        more.put(measure, value);
+        more.putAll(further);
         return new Trial(benchmark, params, fork, trial, seed, flags, more);
     }
 

@@ -1,257 +1,147 @@
 package io.quorate.benchmarks.scenario;
 
-import io.quorate.benchmarks.cluster.ObservedGroup;
-import io.quorate.benchmarks.rig.ElectionEvent;
+import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.node.ClusterHealth;
-import io.quorate.node.NodeCounter;
-import io.quorate.raft.Role;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Locale;
+import java.util.function.ObjLongConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/**
- * Records each change of a member's role and of the cluster's health, as seen from outside. GREEN:
- * every member follows one leader and has applied what is committed. YELLOW: a majority of the
- * voters does. RED: no majority does, so no write succeeds.
- */
-final class ClusterEventLog extends EventLog {
-    private static final Role[] ROLES = Role.values();
+/** Writes the time line of a scenario: changes of roles and of health, as seen from outside. */
+class ClusterEventLog {
+    private record Entry(long atNs, String what) {
+    }
 
-    private final ObservedGroup cluster;
-    private final int voters;
-    private final int members;
-    private final List<ElectionEvent> events = new ArrayList<>();
-    private long commitAtElection;
-    private int unestablished;                           // who was elected last, until it commits
-    private final Set<Long> electedTerms = new TreeSet<>();
-    private final boolean[] ran;
-    private final Role[] roles;
-    private final long[] terms;
-    private final int[] leaders;
-    private final LeaderContactTimes contacts;
-    private final long[] linkEndedNs;                    // as the member published it
-    private final List<Long> streamEndsNs = new ArrayList<>();
-    private boolean isOver;
+    /** One observer for each shard. */
+    final List<GroupObserver> groups;
+    final Scenario scenario;
+    private final ClusterUnderTest cluster;
+    private final List<Entry> entries = new ArrayList<>();
+    private ClusterHealth health;
+    private ClusterHealth worst;
+    private long startNs;
 
-    ClusterEventLog(final ObservedGroup cluster, final Scenario scenario) {
-        super(cluster);
+    ClusterEventLog(final ClusterUnderTest cluster, final Scenario scenario) {
         this.cluster = cluster;
-        voters = scenario.nodes();
-        members = scenario.members();
-        ran = new boolean[members + 1];
-        roles = new Role[members + 1];
-        terms = new long[members + 1];
-        leaders = new int[members + 1];
-        contacts = new LeaderContactTimes(cluster, members);
-        linkEndedNs = new long[members + 1];
+        this.scenario = scenario;
+        // The members of many shards change too often for a line each.
+        final ObjLongConsumer<String> log = scenario.shards() > 1 ? (what, atNs) -> {} : this::note;
+        groups = cluster.groups().stream().map(group -> new GroupObserver(group, scenario, log))
+                .toList();
     }
 
-    @Override
-    void start() {
-        begin();
-        events.clear();
-        streamEndsNs.clear();
-        contacts.start();
-        electedTerms.clear();
-        beginWith(isReady() ? ClusterHealth.GREEN : healthNow());
-        note("load begins; member " + leader() + " leads in term " + terms[leader()] + "; health "
-                + health());
-    }
-
-    /** Whether the cluster is GREEN now. */
-    @Override
+    /** Whether the cluster is ready for the load. */
     boolean isReady() {
-        for (int id = 1; id <= members; id++) {
-            see(id);
-        }
+        groups.forEach(GroupObserver::refresh);
         return healthNow() == ClusterHealth.GREEN;
     }
 
-    private void see(final int id) {
-        ran[id] = cluster.runs(id);
-        final long heardNs =         // read first, so that it is not of a leader elected in between
-                ran[id] ? cluster.counter(id, NodeCounter.LEADER_HEARD_NS) : 0;
-        roles[id] = ran[id] ? ROLES[(int) cluster.counter(id, NodeCounter.ROLE)] : Role.FOLLOWER;
-        terms[id] = ran[id] ? cluster.counter(id, NodeCounter.TERM) : 0;
-        leaders[id] = ran[id] ? (int) cluster.counter(id, NodeCounter.LEADER) : 0;
-        linkEndedNs[id] = ran[id] ? cluster.counter(id, NodeCounter.LINK_ENDED_NS) : 0;
-        contacts.see(id, leaders[id], terms[id], heardNs);
+    /** Begins the time line, from the members' current roles. */
+    void start() {
+        startNs = cluster.nowNs();
+        groups.forEach(GroupObserver::refresh);
+        health = healthNow();
+        worst = health;
+        note("load begins; " + describeLeaders() + "; health " + health);
     }
 
-    @Override
-    void end() {
-        note("load ends");
-        isOver = true;
-    }
-
-    /** Reads the counters of all members and records what has changed. */
-    @Override
-    void look() {
-        if (isOver) {
-            return;
+    /** Records what has changed since the last call. */
+    final void look() {
+        groups.forEach(GroupObserver::look);
+        noteLeaders();
+        if (healthNow() != health) {
+            health = healthNow();
+            worst = health.compareTo(worst) > 0 ? health : worst;
+            note("health " + health + ": " + describeHealth());
         }
-        for (int id = 1; id <= members; id++) {
-            look(id);
-        }
-        onHealth(healthNow(), this::reason);
-    }
-
-    private void look(final int id) {
-        establish(id);
-        final Role role = roles[id];
-        final int leader = leaders[id];
-        final long term = terms[id];
-        final long endedNs = linkEndedNs[id];
-        see(id);
-        if (linkEndedNs[id] != 0 && linkEndedNs[id] != endedNs) {
-            endOfStream(id);
-        }
-        if (!ran[id] || role == roles[id] && term == terms[id] && leader == leaders[id]) {
-            return;
-        }
-        switch (roles[id]) {
-            case PRE_CANDIDATE -> {
-                event(ElectionEvent.Kind.SUSPECTS, id);
-                note("member " + id + " suspects its leader");
-            }
-            case CANDIDATE -> {
-                event(ElectionEvent.Kind.STANDS, id);
-                note("member " + id + " stands in term " + terms[id]);
-            }
-            case LEADER -> {
-                elected(id, role == Role.CANDIDATE);
-                note("member " + id + " leads in term " + terms[id]);
-            }
-            case FOLLOWER -> {
-                if (role == Role.LEADER) {
-                    note("member " + id + " leads no more");
-                }
-                if (leaders[id] != 0 && (leader != leaders[id] || term != terms[id])) {
-                    event(ElectionEvent.Kind.HEARS_LEADER, id);
-                    note("member " + id + " follows member " + leaders[id] + " in term "
-                            + terms[id]);
-                }
-            }
-        }
-    }
-
-    /** Records when a member saw another process's stream end, by the host's clock. */
-    private void endOfStream(final int id) {
-        final long sinceStartNs = linkEndedNs[id] - startNs();
-        if (sinceStartNs >= 0) {
-            streamEndsNs.add(linkEndedNs[id]);
-            note(sinceStartNs, "member " + id + " hears a stream end");
-        }
-    }
-
-    private void event(final ElectionEvent.Kind kind, final int id) {
-        events.add(new ElectionEvent(cluster.nowNs(), kind, id, terms[id], leaders[id]));
-    }
-
-    /** Records an election; the candidacy may have been too short to be observed. */
-    private void elected(final int id, final boolean wasSeenStanding) {
-        if (!wasSeenStanding) {
-            event(ElectionEvent.Kind.STANDS, id);
-        }
-        event(ElectionEvent.Kind.ELECTED, id);
-        electedTerms.add(terms[id]);
-        unestablished = id;
-        commitAtElection = cluster.counter(id, NodeCounter.COMMIT_INDEX);
-    }
-
-    private void establish(final int id) {
-        if (id == unestablished && cluster.runs(id)
-                && cluster.counter(id, NodeCounter.COMMIT_INDEX) > commitAtElection) {
-            event(ElectionEvent.Kind.ESTABLISHED, id);
-            unestablished = 0;
-        }
-    }
-
-    /** The leader of the newest term; 0 for none. */
-    @Override
-    int leader() {
-        int newest = 0;
-        for (int id = 1; id <= members; id++) {
-            if (ran[id] && roles[id] == Role.LEADER
-                    && (newest == 0 || terms[id] > terms[newest])) {
-                newest = id;
-            }
-        }
-        return newest;
-    }
-
-    private boolean follows(final int id, final int leader) {
-        return ran[id] && terms[id] == terms[leader] && leaders[id] == leader;
     }
 
     private ClusterHealth healthNow() {
-        final int leader = leader();
-        if (leader == 0) {
-            return ClusterHealth.RED;
+        ClusterHealth lowest = ClusterHealth.GREEN;
+        for (final GroupObserver group : groups) {
+            lowest = group.health().compareTo(lowest) > 0 ? group.health() : lowest;
         }
-        int votersThere = 0;
-        int there = 0;
-        for (int id = 1; id <= members; id++) {
-            if (follows(id, leader)) {
-                there++;
-                votersThere += id <= voters ? 1 : 0;
-            }
-        }
-        if (votersThere <= voters / 2) {
-            return ClusterHealth.RED;
-        }
-        return there == members && cluster.counter(leader, NodeCounter.CLUSTER) == 0
-                ? ClusterHealth.GREEN : ClusterHealth.YELLOW;
+        return lowest;
     }
 
-    private String reason(final ClusterHealth now) {
+    /** Records new leaders, where the observers write no lines. */
+    void noteLeaders() {
+    }
+
+    /** Called just before a fault is injected into a member. */
+    void onStrike(final int member) {
+    }
+
+    /** Ends the time line. */
+    void end() {
+        note("load ends");
+    }
+
+    String describeLeaders() {
+        return "member " + leader() + " leads in term " + groups.get(0).term();
+    }
+
+    String describeHealth() {
         final int leader = leader();
-        if (now == ClusterHealth.GREEN) {
+        if (health == ClusterHealth.GREEN) {
             return "every member follows member " + leader;
         }
         if (leader == 0) {
             return "nobody leads";
         }
-        final List<Integer> missing = new ArrayList<>();
-        for (int id = 1; id <= members; id++) {
-            if (!follows(id, leader)) {
-                missing.add(id);
-            }
+        final List<Integer> missing = IntStream.rangeClosed(1, scenario.members())
+                .filter(id -> !groups.get(0).follows(id, leader)).boxed().toList();
+        return switch (missing.size()) {
+            case 0 -> "a voter lacks what was committed, or was not heard";
+            case 1 -> "member " + list(missing) + " does not follow member " + leader;
+            default -> "members " + list(missing) + " do not follow member " + leader;
+        };
+    }
+
+    static String list(final Collection<Integer> numbers) {
+        return numbers.stream().map(String::valueOf).collect(Collectors.joining(", "));
+    }
+
+    /** Adds a line with the current time. */
+    final void note(final String what) {
+        note(what, cluster.nowNs());
+    }
+
+    private void note(final String what, final long atNs) {
+        if (atNs - startNs >= 0) {
+            entries.add(new Entry(atNs - startNs, what));
         }
-        return missing.isEmpty() ? "a voter lacks what was committed, or was not heard"
-                : (missing.size() == 1 ? "member " : "members ") + missing.toString()
-                        .replaceAll("[\\[\\]]", "")
-                        + (missing.size() == 1 ? " does not follow" : " do not follow") + " member "
-                        + leader;
     }
 
-    // ---- results --------------------------------------------------------------------------------
-
-    @Override
-    int elections() {
-        return electedTerms.size();
+    /** The time line, as lines of text. */
+    final List<String> lines() {
+        return entries.stream().map(entry -> String.format(Locale.ROOT, "t+%9.1f ms  %s",
+                entry.atNs / 1e6, entry.what)).toList();
     }
 
-    /**
-     * Returns the election events since {@code fromNs}, including the last contacts with lost
-     * leaders.
-     */
-    @Override
-    List<ElectionEvent> eventsSince(final long fromNs) {
-        final List<ElectionEvent> since = new ArrayList<>(contacts.since(fromNs));
-        events.stream().filter(event -> event.atNs() - fromNs >= 0).forEach(since::add);
-        return since;
+    /** Returns the leader's id; 0 for none. */
+    int leader() {
+        return groups.get(0).leader();
     }
 
-    @Override
-    long streamEndNs(final long afterNs) {
-        return streamEndsNs.stream().filter(ns -> ns - afterNs >= 0).min(Long::compare)
-                .orElse(-1L);
+    final long startNs() {
+        return startNs;
     }
 
-    @Override
-    boolean runs(final int id) {
-        return ran[id];
+    /** The health of the shard with the worst health, at the last look. */
+    final ClusterHealth health() {
+        return health;
+    }
+
+    final ClusterHealth worst() {
+        return worst;
+    }
+
+    /** How many leaders were elected since {@link #start}. */
+    final long elections() {
+        return groups.stream().mapToLong(GroupObserver::elections).sum();
     }
 }

@@ -10,11 +10,15 @@ import io.quorate.node.Reply;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Writes values by an {@link OpenLoop}, and in the end reads the acknowledged ones back.
@@ -32,7 +36,7 @@ final class OpenLoopWriter implements AutoCloseable {
     private final ClusterUnderTest cluster;
     private final ShardClients clients;
     private final int[] shardOf = new int[KEYS];
-    private final List<String> firstKeys = new ArrayList<>();         // by shard
+    private final List<String> firstKeys;                // by shard
     private final long first;                            // of the numbers that are put
     private final int valueBytes;
     private final int perSecond;
@@ -40,7 +44,8 @@ final class OpenLoopWriter implements AutoCloseable {
     private final long[] acknowledged = new long[KEYS];
     private final Map<String, Long> refusedBy = new TreeMap<>();
     private final Queue<Runnable> failedReads = new ArrayDeque<>();   // to be tried again
-    private int open;                                    // of the first puts
+    private final List<String> lost = new ArrayList<>();
+    private int open;                                    // first puts or reads without an answer
     private int firstPuts;
 
     OpenLoopWriter(final ClusterUnderTest cluster, final Scenario scenario) {
@@ -54,20 +59,13 @@ final class OpenLoopWriter implements AutoCloseable {
                 .callTimeout(Duration.ofNanos(plan.callNs()))
                 .deadTimeout(Duration.ofNanos(plan.restNs()), Duration.ofNanos(8 * plan.restNs()))
                 .pause(Duration.ofNanos(plan.pauseNs())).failOnOverload().inline());
-        for (int key = 0; key < KEYS; key++) {
-            shardOf[key] = clients.shardOf(key(key));
-        }
-        for (int shard = 0; shard < clients.shards(); shard++) {
-            firstKeys.add(firstKey(shard));
-        }
+        Arrays.setAll(shardOf, key -> clients.shardOf(key(key)));
+        firstKeys = IntStream.range(0, clients.shards()).mapToObj(this::firstKey).toList();
     }
 
     private String firstKey(final int shard) {
-        String key = "warm";
-        while (clients.shardOf(key) != shard) {
-            key += "+";
-        }
-        return key;
+        return Stream.iterate("warm", key -> key + "+").filter(key -> clients.shardOf(key) == shard)
+                .findFirst().orElseThrow();
     }
 
     /**
@@ -131,75 +129,60 @@ final class OpenLoopWriter implements AutoCloseable {
         }
     }
 
-    /**
-     * Reads back every acknowledged key, and returns the lost writes; null if {@code isLate}
-     * becomes true first.
-     *
-     * @return what was lost, one sentence each; null if not all could be read in time
-     */
-    List<String> readBack(final BooleanSupplier isLate) {
-        final List<String> lost = new ArrayList<>();
-        final int[] left = {0};
-        for (int key = 0; key < KEYS; key++) {
-            if (acknowledged[key] > 0) {
-                left[0]++;
-                read(key, left, lost);
-                if (clients.shards() > 1) {
-                    left[0]++;
-                    readElsewhere(key, left, lost);
-                }
+    /** Begins to read back every acknowledged key; call the result until it returns true. */
+    BooleanSupplier readBack() {
+        IntStream.range(0, KEYS).filter(key -> acknowledged[key] > 0).forEach(key -> {
+            read(shardOf[key], key, value -> checkNewest(key, value));
+            final int other = (shardOf[key] + 1) % clients.shards();
+            if (other != shardOf[key]) {
+                read(other, key, value -> checkAbsent(key, other, value));
             }
-        }
-        while (left[0] > 0 && !isLate.getAsBoolean()) {
+        });
+        return () -> {
             for (int i = failedReads.size(); i > 0; i--) {
                 failedReads.remove().run();
             }
-            cluster.turn(clients.doWork() == 0);
+            return open == 0;
+        };
+    }
+
+    private void read(final int shard, final int key, final Consumer<String> onValue) {
+        open++;
+        clients.read(shard, KeyValue.get(key(key)), reply -> {
+            if (reply.outcome() == Outcome.ANSWERED) {
+                open--;
+                onValue.accept(KeyValue.text(reply.bytes()));
+            } else {
+                failedReads.add(() -> {
+                    open--;
+                    read(shard, key, onValue);
+                });
+            }
+        });
+    }
+
+    private void checkNewest(final int key, final String value) {
+        final long newest = acknowledged[key] - 1;
+        final long found = value == null ? -1 : Long.parseLong(value) - first;
+        if (found < newest) {
+            lost.add("write " + newest + " of key " + key(key) + " was acknowledged, and "
+                    + (value == null ? "nothing" : found < 0 ? "what was there before"
+                            : "write " + found) + " is there");
         }
-        return left[0] > 0 ? null : lost;
     }
 
-    private void read(final int key, final int[] left, final List<String> lost) {
-        clients.read(shardOf[key], KeyValue.get(key(key)), reply -> {
-            if (reply.outcome() != Outcome.ANSWERED) {
-                failedReads.add(() -> read(key, left, lost));
-                return;
-            }
-            left[0]--;
-            final String value = KeyValue.text(reply.bytes());
-            final long newest = acknowledged[key] - 1;
-            if (value == null || Long.parseLong(value) - first < newest) {
-                lost.add("write " + newest + " of key " + key(key) + " was acknowledged, and "
-                        + (value == null ? "nothing" : older(Long.parseLong(value) - first))
-                        + " is there");
-            }
-        });
-    }
-
-    /** Reads a key from the shard after its own, which must not hold the key. */
-    private void readElsewhere(final int key, final int[] left, final List<String> lost) {
-        final int other = (shardOf[key] + 1) % clients.shards();
-        clients.read(other, KeyValue.get(key(key)), reply -> {
-            if (reply.outcome() != Outcome.ANSWERED) {
-                failedReads.add(() -> readElsewhere(key, left, lost));
-                return;
-            }
-            left[0]--;
-            if (KeyValue.text(reply.bytes()) != null) {
-                lost.add("key " + key(key) + " of shard " + shardOf[key]
-                        + " was answered by shard " + other);
-            }
-        });
-    }
-
-    private static String older(final long number) {
-        return number < 0 ? "what was there before" : "write " + number;
+    private void checkAbsent(final int key, final int other, final String value) {
+        if (value != null) {
+            lost.add("key " + key(key) + " of shard " + shardOf[key] + " was answered by shard "
+                    + other);
+        }
     }
 
     // ---- what became of it ----------------------------------------------------------------------
 
-    int shards() {
-        return clients.shards();
+    /** A sentence for each write that {@link #readBack} did not find. */
+    List<String> lost() {
+        return open > 0 ? List.of("acknowledged writes could not be read back in time") : lost;
     }
 
     /** The shard of a request's key. */

@@ -1,31 +1,123 @@
 package io.quorate.benchmarks.scenario;
 
+import static io.quorate.benchmarks.scenario.ClientImpact.text;
+
 import io.quorate.node.ClusterHealth;
+import io.quorate.node.config.ShardCountFile;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
- * The limits that a scenario must keep, besides those that hold for all: no acknowledged write is
- * lost, and no safety property of Raft is violated. A limit of null or -1 is not checked.
- *
- * @param end             the health in the end
- * @param worst           the worst health on the way, which must be seen and not be passed
- * @param electionsMin    leaders that are elected after the load began, at least
- * @param electionsMax    and at most
- * @param longestGapNsMax without an acknowledged write
- * @param refusedBy       the circuit breaker that refuses requests
- * @param latencyNsMax    of those that are served, the 99th percentile
- * @param isServedInEnd   whether all that was asked in the last second is acknowledged
- * @param ofShards        what a cluster with shards must keep besides
+ * The checks that the table {@code [expect]} of a scenario asks for, one for each key. They come on
+ * top of those of all scenarios: no acknowledged write is lost, and no rule of Raft is broken.
  */
-public record ScenarioExpectations(ClusterHealth end, ClusterHealth worst, int electionsMin,
-        int electionsMax,
-        long longestGapNsMax, String refusedBy, long latencyNsMax, boolean isServedInEnd,
-        ShardImpactLimits ofShards) {
-    /** The limits of a cluster without shards. */
-    public ScenarioExpectations(final ClusterHealth end, final ClusterHealth worst,
-            final int electionsMin,
-            final int electionsMax, final long longestGapNsMax, final String refusedBy,
-            final long latencyNsMax, final boolean isServedInEnd) {
-        this(end, worst, electionsMin, electionsMax, longestGapNsMax, refusedBy, latencyNsMax,
-                isServedInEnd, ShardImpactLimits.NONE);
+public final class ScenarioExpectations {
+    private static final int ELECTIONS_MAX = 1000;
+
+    /** The result of one check. */
+    record Finding(boolean isGood, String sentence) {
+        @Override
+        public String toString() {
+            return (isGood ? "ok      " : "FAILED  ") + sentence;
+        }
+    }
+
+    private final List<Function<Observations, Finding>> checks = new ArrayList<>();
+    private final Optional<ClusterHealth> end;
+
+    ScenarioExpectations(final TomlTable table, final boolean hasShards) {
+        end = table.word("end", ScenarioExpectations::health);
+        expectHealth(end, ClusterEventLog::health, "health in the end is %s");
+        expectHealth(table.word("worst", ScenarioExpectations::health), ClusterEventLog::worst,
+                "health was %s at worst");
+        expect(table.number("elections-min", 0, ELECTIONS_MAX), (seen, min) ->
+                new Finding(seen.log().elections() >= min,
+                "leaders elected: " + seen.log().elections() + ", expected at least " + min));
+        expect(table.number("elections-max", 0, ELECTIONS_MAX),
+                (seen, max) -> atMost("leaders elected", seen.log().elections(), max));
+        expect(table.duration("longest-gap-max"),
+                (seen, maxNs) -> atMostNs("longest gap", seen.clients().gapNs(), maxNs));
+        expectOfClients(table);
+        if (hasShards) {
+            expectOfShards(table);
+        }
+        table.requireNoMore();
+    }
+
+    private void expectOfClients(final TomlTable table) {
+        final Optional<String> refusing = table.text("refused-by");
+        final Optional<Long> latencyNsMax = table.duration("latency-max");
+        if (table.truth("served-in-end")) {
+            checks.add(seen -> new Finding(seen.clients().isServedInEnd(),
+                    "requests of the last second are "
+                            + (seen.clients().isServedInEnd() ? "all" : "not all")
+                            + " acknowledged"));
+        }
+        expect(refusing, (seen, breaker) -> new Finding(seen.clients().refusedBy(breaker) > 0,
+                "breaker " + breaker + " refused " + seen.clients().refusedBy(breaker)
+                        + " requests"));
+        expect(latencyNsMax, (seen, maxNs) -> {
+            final long p99 = seen.clients().p99AfterFaultNs();
+            return new Finding(p99 >= 0 && p99 <= maxNs, "requests that were served took "
+                    + (p99 < 0 ? "for ever" : text(p99)) + " at p99, expected at most "
+                    + text(maxNs));
+        });
+    }
+
+    private void expectOfShards(final TomlTable table) {
+        expect(table.number("touched", 0, ShardCountFile.MAX), (seen, count) ->
+                new Finding(seen.touched().shards().size() == count, "a struck member led "
+                + seen.touched().shards().size() + " shards, expected " + count));
+        expect(table.duration("touched-wait-max"), (seen, maxNs) ->
+                atMostNs("longest wait of touched shards", seen.touched().waitNs(), maxNs));
+        expect(table.duration("others-wait-max"), (seen, maxNs) ->
+                atMostNs("longest wait of the other shards", seen.others().waitNs(), maxNs));
+        expect(table.number("others-errors-max", 0, Integer.MAX_VALUE),
+                (seen, max) -> atMost("errors of the other shards", seen.others().errors(), max));
+    }
+
+    private <T> void expect(final Optional<T> wanted,
+            final BiFunction<Observations, T, Finding> check) {
+        wanted.ifPresent(value -> checks.add(seen -> check.apply(seen, value)));
+    }
+
+    private void expectHealth(final Optional<ClusterHealth> wanted,
+            final Function<ClusterEventLog, ClusterHealth> found, final String sentence) {
+        expect(wanted, (seen, health) -> new Finding(found.apply(seen.log()) == health,
+                String.format(Locale.ROOT, sentence + ", expected %s", found.apply(seen.log()),
+                        health)));
+    }
+
+    private static Finding atMost(final String what, final long count, final long max) {
+        return new Finding(count <= max, what + ": " + count + ", expected at most " + max);
+    }
+
+    private static Finding atMostNs(final String what, final long ns, final long maxNs) {
+        return new Finding(ns <= maxNs,
+                what + " was " + text(ns) + ", expected at most " + text(maxNs));
+    }
+
+    private static ClusterHealth health(final String word) {
+        return Stream.of(ClusterHealth.values()).filter(each -> each.name().equalsIgnoreCase(word))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("must be GREEN, YELLOW or RED"));
+    }
+
+    /** Whether the scenario may end with that health. */
+    boolean allowsEnd(final ClusterHealth health) {
+        return end.orElse(health) == health;
+    }
+
+    /** Runs all checks, that for lost writes first. */
+    List<Finding> check(final Observations seen) {
+        final Stream<Finding> writes = seen.lost().isEmpty()
+                ? Stream.of(new Finding(true, "no acknowledged write is lost"))
+                : seen.lost().stream().map(sentence -> new Finding(false, sentence));
+        return Stream.concat(writes, checks.stream().map(check -> check.apply(seen))).toList();
     }
 }

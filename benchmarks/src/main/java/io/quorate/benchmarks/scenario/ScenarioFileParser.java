@@ -6,18 +6,16 @@ import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import io.quorate.benchmarks.cli.TypoSuggestion;
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.cluster.FaultStrength;
-import io.quorate.node.ClusterHealth;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
-import io.quorate.node.config.ShardCountFile;
 import io.quorate.server.BadInputException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Parses a scenario file, whose format is in examples/scenario.toml. Errors name the line and the
@@ -70,14 +68,13 @@ public final class ScenarioFileParser {
     }
 
     private Scenario scenario(final String name) {
-        if (!top.has("version")) {
+        if (top.number("version", VERSION, VERSION).isEmpty()) {
             throw top.wrong("version", "is missing; this Quorate reads version = " + VERSION);
         }
-        top.number("version", VERSION, VERSION, 0);
-        final String title = top.text("title");
+        final String title = top.text("title").orElse(name);
         final long lengthNs = positive(top, "length", 10 * SECOND_NS);
-        nodes = cluster.number("nodes", 1, NODES_MAX, 3);
-        observers = cluster.number("observers", 0, OBSERVERS_MAX, 0);
+        nodes = cluster.number("nodes", 1, NODES_MAX).orElse(3);
+        observers = cluster.number("observers", 0, OBSERVERS_MAX).orElse(0);
         final MemberJvmOptions jvm = new MemberJvmOptions(heapBytes(cluster), jvmFlags(cluster));
         final Map<String, String> settings = cluster.others();
         isInMemory = "memory".equals(settings.get("durability"));
@@ -86,10 +83,10 @@ public final class ScenarioFileParser {
         settings.putIfAbsent("segment", "4MiB");
         final LoadPlan load = load(top.table("load"));
         final List<ScenarioStep> steps = steps(lengthNs);
-        final ScenarioExpectations expected = expected(top.table("expect"),
+        final ScenarioExpectations expected = new ScenarioExpectations(top.table("expect"),
                 !settings.getOrDefault("shards", "1").equals("1"));
         top.requireNoMore();
-        final Scenario scenario = new Scenario(name, title == null ? name : title, nodes,
+        final Scenario scenario = new Scenario(name, title, nodes,
                 observers, jvm, settings, load, lengthNs, steps, expected);
         requireSound(scenario, settings);
         return scenario;
@@ -124,7 +121,7 @@ public final class ScenarioFileParser {
     }
 
     private static long positive(final TomlTable table, final String key, final long otherwise) {
-        final long value = table.duration(key, otherwise);
+        final long value = table.duration(key).orElse(otherwise);
         if (value <= 0) {
             throw table.wrong(key, "must be more than 0");
         }
@@ -136,7 +133,7 @@ public final class ScenarioFileParser {
      * and either 0 or at least what a node needs.
      */
     private static int heapBytes(final TomlTable table) {
-        final int bytes = table.size("touched-heap", 0);
+        final int bytes = table.size("touched-heap").orElse(0);
         if (bytes != 0 && bytes < HEAP_MIN || bytes % (1 << 20) != 0) {
             throw table.wrong("touched-heap", "must be whole MiB, 16MiB to 2047MiB, or 0B for what"
                     + " a node happens to touch");
@@ -149,10 +146,7 @@ public final class ScenarioFileParser {
      * the cores from the members.
      */
     private static List<String> jvmFlags(final TomlTable table) {
-        final String words = table.text("jvm");
-        if (words == null) {
-            return List.of("-XX:TieredStopAtLevel=1");
-        }
+        final String words = table.text("jvm").orElse("-XX:TieredStopAtLevel=1");
         final List<String> flags = words.isBlank() ? List.of() : List.of(words.strip().split(" +"));
         for (final String flag : flags) {
             if (!flag.startsWith("-")) {
@@ -164,8 +158,8 @@ public final class ScenarioFileParser {
     }
 
     private static LoadPlan load(final TomlTable table) {
-        final LoadPlan load = new LoadPlan(table.number("rate", 1, RATE_MAX, 200),
-                table.size("value", 32), positive(table, "response-timeout", SECOND_NS / 4),
+        final LoadPlan load = new LoadPlan(table.number("rate", 1, RATE_MAX).orElse(200),
+                table.size("value").orElse(32), positive(table, "response-timeout", SECOND_NS / 4),
                 positive(table, "call-timeout", 30 * SECOND_NS),
                 positive(table, "dead-timeout", SECOND_NS),
                 positive(table, "pause", SECOND_NS / 100));
@@ -192,25 +186,21 @@ public final class ScenarioFileParser {
             }
             steps.add(step);
         }
-        steps.sort(Comparator.comparingLong(ScenarioStep::atNs));
         return steps;
     }
 
     private ScenarioStep step(final TomlTable table) {
-        if (!table.has("at")) {
-            throw table.wrong("at", "is missing: give a time, such as at = \"2s\"");
-        }
-        final long atNs = table.duration("at", 0);
-        final Fault fault = table.word("fault", Fault::ofLabel);
-        final String mended = table.text("mend");
-        final int rate = table.number("rate", 1, RATE_MAX, 0);
-        if ((fault == null ? 0 : 1) + (mended == null ? 0 : 1) + (rate == 0 ? 0 : 1) != 1) {
+        final long atNs = table.duration("at").orElseThrow(
+                () -> table.wrong("at", "is missing: give a time, such as at = \"2s\""));
+        final Optional<Fault> fault = table.word("fault", Fault::ofLabel);
+        final Optional<String> mended = table.text("mend");
+        final Optional<Integer> rate = table.number("rate", 1, RATE_MAX);
+        if (Stream.of(fault, mended, rate).filter(Optional::isPresent).count() != 1) {
             throw table.wrong("at", "begins a step that must have one of fault, mend and rate");
         }
-        if (fault != null) {
-            return strike(table, atNs, fault);
-        }
-        return mended == null ? new ScenarioStep.Rate(atNs, rate) : mend(table, atNs, mended);
+        return fault.map(which -> strike(table, atNs, which))
+                .or(() -> mended.map(target -> mend(table, atNs, target)))
+                .orElseGet(() -> new ScenarioStep.Rate(atNs, rate.orElseThrow()));
     }
 
     private ScenarioStep strike(final TomlTable table, final long atNs, final Fault fault) {
@@ -234,9 +224,9 @@ public final class ScenarioFileParser {
         struck.addAll(targets);
         final FaultStrength usual = FaultStrength.usual(fault);
         final boolean hasTime = fault == Fault.CLOCK_STEP || fault == Fault.SLOW_NODE;
-        return new ScenarioStep.Strike(atNs, fault, targets, table.duration("for", 0),
+        return new ScenarioStep.Strike(atNs, fault, targets, table.duration("for").orElse(0L),
                 new FaultStrength(hasTime ? positive(table, "by", usual.byNs()) : usual.byNs(),
-                        fault == Fault.LOSSY_LINK ? table.share("share", usual.share())
+                        fault == Fault.LOSSY_LINK ? table.share("share").orElse(usual.share())
                                 : usual.share()));
     }
 
@@ -263,41 +253,10 @@ public final class ScenarioFileParser {
     }
 
     private ScenarioStep mend(final TomlTable table, final long atNs, final String target) {
-        if (!target.equals("all") && !struck.contains(target)) {
+        if (!target.equals(ScenarioStep.Mend.ALL) && !struck.contains(target)) {
             throw table.wrong("mend", "is \"" + target + "\", which no earlier step has hit; it"
                     + " may be all" + (struck.isEmpty() ? "" : ", " + String.join(", ", struck)));
         }
         return new ScenarioStep.Mend(atNs, target);
-    }
-
-    // ---- what is expected -----------------------------------------------------------------------
-
-    private static ScenarioExpectations expected(final TomlTable table, final boolean hasShards) {
-        final ScenarioExpectations expected =
-                new ScenarioExpectations(table.word("end", ScenarioFileParser::health),
-                        table.word("worst", ScenarioFileParser::health),
-                        table.number("elections-min", 0, 1000, -1),
-                        table.number("elections-max", 0, 1000, -1),
-                        table.duration("longest-gap-max", -1),
-                        table.text("refused-by"), table.duration("latency-max", -1),
-                        table.truth("served-in-end"), hasShards ? ofShards(table)
-                                : ShardImpactLimits.NONE);
-        table.requireNoMore();
-        return expected;
-    }
-
-    private static ShardImpactLimits ofShards(final TomlTable table) {
-        return new ShardImpactLimits(table.number("touched", 0, ShardCountFile.MAX, -1),
-                table.duration("touched-wait-max", -1), table.duration("others-wait-max", -1),
-                table.number("others-errors-max", 0, Integer.MAX_VALUE, -1));
-    }
-
-    private static ClusterHealth health(final String text) {
-        for (final ClusterHealth health : ClusterHealth.values()) {
-            if (health.name().equals(text.toUpperCase(Locale.ROOT))) {
-                return health;
-            }
-        }
-        throw new IllegalArgumentException("must be GREEN, YELLOW or RED");
     }
 }

@@ -1,13 +1,15 @@
 package io.quorate.benchmarks.scenario;
 
-import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.benchmarks.rig.ElectionEvent;
+import io.quorate.benchmarks.scenario.ScenarioExpectations.Finding;
 import io.quorate.benchmarks.trial.ElectionPhases;
 import io.quorate.results.Measure;
 import io.quorate.results.Trial;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The outcome of one run of a scenario.
@@ -17,89 +19,79 @@ import java.util.Locale;
  * @param failoverNs from the first fault until a write that was issued after it was acknowledged,
  *                   with shards by each that the struck member led; -1 if that never happened
  * @param elections  leaders that were elected
- * @param phases     of the election that it brought about; null if it brought none, or one of which
- *                   not all was seen before that write was acknowledged
- * @param streamEndNs from the first fault until a survivor heard the stream from a process that it
- *                   ended come to its end, before anybody suspected its leader; -1 if none did
+ * @param times      of the failover, and of its phases if all were seen; empty if there was no
+ *                   failover, or the run is not good
  */
-public record ScenarioOutcome(boolean isGood, List<String> lines, long failoverNs, int elections,
-        ElectionPhases phases, long streamEndNs) {
-    /** Keeps a copy. */
-    public ScenarioOutcome {
-        lines = List.copyOf(lines);
-    }
-
+public record ScenarioOutcome(boolean isGood, List<String> lines, long failoverNs, long elections,
+        Map<Measure, Long> times) {
     /** Adds the measured times to a trial, and marks it as failed if an expectation was not met. */
     public Trial addTo(final Trial trial) {
-        if (!isGood) {
-            return trial.flagged(Trial.FAILED);
-        }
-        if (phases == null) {
-            return failoverNs < 0 || elections == 0 ? trial
-                    : trial.with(Measure.FAILOVER_NS, failoverNs);
-        }
-        final Trial told = phases.addTo(trial).with(Measure.FAILOVER_NS, failoverNs)
-                .with(Measure.CLIENT_NS,
-                        failoverNs - (phases.establishedNs() - phases.faultNs()));
-        return streamEndNs < 0 ? told : told.with(Measure.STREAM_END_NS, streamEndNs);
+        return isGood ? trial.with(times) : trial.flagged(Trial.FAILED);
     }
 
-    /** The phases of the election that the first fault caused; null if there was none. */
-    private static ElectionPhases phases(final EventLog timeLine, final ClientImpact impact,
-            final long faultNs) {
-        final List<ElectionEvent> after = timeLine.eventsSince(faultNs);
-        final long endNs = faultNs + impact.failoverNs();
-        return impact.failoverNs() >= 0 && ElectionPhases.areWhole(after, endNs)
-                ? ElectionPhases.of(after, faultNs, endNs) : null;
-    }
-
-    /**
-     * Returns the time from the fault to the end of a stream; -1 if none ended before the leader
-     * was suspected, as a later end did not cause the suspicion.
-     */
-    private static long streamEndNs(final EventLog timeLine, final ElectionPhases phases,
-            final long faultNs) {
-        final long endNs = timeLine.streamEndNs(faultNs);
-        return endNs == -1 || phases == null || endNs - phases.suspectedNs() > 0 ? -1
-                : endNs - faultNs;
-    }
-
-    private ScenarioOutcome withPhases() {
-        final List<String> all = new ArrayList<>(lines);
-        all.add("");
-        all.add("failover");
-        FailoverTimesReport.course(this).forEach(line -> all.add("  " + line));
-        return new ScenarioOutcome(isGood, all, failoverNs, elections, phases, streamEndNs);
-    }
-
-    static ScenarioOutcome of(final Scenario scenario, final ClusterUnderTest cluster,
-            final EventLog timeLine, final ClientImpact impact, final ShardImpact shards,
-            final ExpectationCheck review, final long faultNs) {
+    static ScenarioOutcome of(final Scenario scenario, final String cluster,
+            final Observations seen) {
+        final boolean hasShards = seen.touched() != null;
+        final List<Finding> findings = scenario.expected().check(seen);
+        final boolean isGood = findings.stream().allMatch(Finding::isGood);
+        final long failoverNs =
+                hasShards ? seen.touched().failoverNs() : seen.clients().failoverNs();
         final List<String> lines = new ArrayList<>();
         lines.add(scenario.name() + ": " + scenario.title());
         lines.add(scenario.nodes() + " voters"
                 + (scenario.observers() == 0 ? "" : ", " + scenario.observers() + " observers")
-                + (shards == null ? "" : ", " + scenario.shards() + " shards")
-                + ", " + scenario.load().perSecond() + " writes/s, in " + cluster.label());
-        lines.add("");
-        lines.add("time line");
-        timeLine.entries().forEach(entry -> lines.add(
-                String.format(Locale.ROOT, "  t+%9.1f ms  %s", entry.atNs() / 1e6, entry.what())));
-        lines.add("");
-        lines.add("clients");
-        impact.lines().forEach(line -> lines.add("  " + line));
-        lines.add("");
-        if (shards != null) {
-            lines.add("shards, of which a struck member led those that are touched");
-            shards.lines().forEach(line -> lines.add("  " + line));
-            lines.add("");
+                + (hasShards ? ", " + scenario.shards() + " shards" : "")
+                + ", " + scenario.load().perSecond() + " writes/s, in " + cluster);
+        addSection(lines, "time line", seen.log().lines());
+        addSection(lines, "clients", seen.clients().lines());
+        if (hasShards) {
+            addSection(lines, "shards, of which a struck member led those that are touched",
+                    shardLines(seen));
         }
-        lines.add("verdict: " + (review.isGood() ? "as expected" : "NOT as expected"));
-        review.findings().forEach(finding -> lines.add("  " + finding));
-        final ElectionPhases phases = phases(timeLine, impact, faultNs);
-        final ScenarioOutcome outcome = new ScenarioOutcome(review.isGood(), lines,
-                shards == null ? impact.failoverNs() : shards.failoverNs(),
-                timeLine.elections(), phases, streamEndNs(timeLine, phases, faultNs));
-        return phases == null || !review.isGood() ? outcome : outcome.withPhases();
+        addSection(lines, "verdict: " + (isGood ? "as expected" : "NOT as expected"), findings);
+        final Map<Measure, Long> times = new EnumMap<>(Measure.class);
+        if (isGood && failoverNs >= 0 && seen.log().elections() > 0) {
+            times.put(Measure.FAILOVER_NS, failoverNs);
+            if (!hasShards) {                            // the elections of shards overlap
+                times.putAll(phases(seen.log().groups.get(0), seen.clients()));
+            }
+        }
+        if (times.containsKey(Measure.DETECT_NS)) {
+            addSection(lines, "failover", FailoverTimesReport.course(times));
+        }
+        return new ScenarioOutcome(isGood, lines, failoverNs, seen.log().elections(), times);
+    }
+
+    /** The phases of the election that the first fault caused; empty if not all were seen. */
+    private static Map<Measure, Long> phases(final GroupObserver group,
+            final ClientImpact clients) {
+        final long faultNs = clients.faultNs();
+        final List<ElectionEvent> events = group.eventsSince(faultNs);
+        final long endNs = faultNs + clients.failoverNs();
+        if (!ElectionPhases.areWhole(events, endNs)) {
+            return Map.of();
+        }
+        final ElectionPhases phases = ElectionPhases.of(events, faultNs, endNs).orElseThrow();
+        final Map<Measure, Long> times = phases.timesOfFailover(endNs);
+        // A stream that ended after the leader was suspected did not cause the suspicion.
+        group.streamEndNs(faultNs).filter(ns -> ns - phases.suspectedNs() <= 0)
+                .ifPresent(ns -> times.put(Measure.STREAM_END_NS, ns - faultNs));
+        return times;
+    }
+
+    private static List<String> shardLines(final Observations seen) {
+        final String touched = "touched      " + seen.touched();
+        final String others = "others       " + seen.others();
+        final String again = seen.touched().failoversNs()
+                .mapToObj(ns -> ns < 0 ? "never" : ClientImpact.text(ns))
+                .collect(Collectors.joining(", ", "answer again ", " after the fault"));
+        return seen.touched().shards().isEmpty() ? List.of(touched, others)
+                : List.of(touched, again, others);
+    }
+
+    private static void addSection(final List<String> lines, final String heading,
+            final List<?> content) {
+        lines.addAll(List.of("", heading));
+        content.forEach(line -> lines.add("  " + line));
     }
 }

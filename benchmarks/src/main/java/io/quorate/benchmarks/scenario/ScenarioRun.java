@@ -1,9 +1,6 @@
 package io.quorate.benchmarks.scenario;
 
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
-import io.quorate.node.ClusterHealth;
-import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -17,20 +14,18 @@ public final class ScenarioRun {
 
     private final Scenario scenario;
     private final ClusterUnderTest cluster;
-    private final EventLog timeLine;
-    private final ActiveFaults faults;
+    private final ClusterEventLog log;
+    private final ScenarioScript script;
     private final OpenLoopWriter traffic;
-    private long faultNs;
-    private int next;
 
     /** Prepares a run; the caller closes the cluster. */
     public ScenarioRun(final Scenario scenario, final ClusterUnderTest cluster) {
         this.scenario = scenario;
         this.cluster = cluster;
-        timeLine = scenario.shards() == 1 ? new ClusterEventLog(cluster, scenario)
+        log = scenario.shards() == 1 ? new ClusterEventLog(cluster, scenario)
                 : new ShardEventLog(cluster, scenario);
-        faults = new ActiveFaults(scenario, cluster, timeLine);
         traffic = new OpenLoopWriter(cluster, scenario);
+        script = new ScenarioScript(scenario, cluster, log, traffic.loop());
     }
 
     /**
@@ -42,90 +37,55 @@ public final class ScenarioRun {
      */
     public ScenarioOutcome run() {
         try (traffic) {
-            until(PATIENCE_NS, () -> timeLine.isReady() && traffic.warmUp());
-            if (!timeLine.isReady() || !traffic.warmUp()) {
+            if (!until(PATIENCE_NS, () -> log.isReady() && traffic.warmUp())) {
                 throw new IllegalStateException("the cluster has not come to work within 3 min,"
                         + " and so nothing was done to it");
             }
-            timeLine.start();
+            log.start();
             traffic.start();
-            act();
-            if (faults.isAnyStartedAgain()) {
-                until(cluster.startingNs(), this::isWhereItShouldEnd);
+            while (cluster.nowNs() - log.startNs() < scenario.lengthNs()) {
+                script.takeDueSteps();
+                cluster.turn(traffic.step() == 0);
+                log.look();
+            }
+            script.finish();
+            if (script.hasRestartedMember()) {
+                until(cluster.startingNs(), () -> {
+                    log.look();
+                    return scenario.expected().allowsEnd(log.health());
+                });
             }
             traffic.loop().stop();
             final long endNs = cluster.nowNs();
-            timeLine.end();
-            faults.mend("all");
+            log.end();
+            script.mend(ScenarioStep.Mend.ALL);
             until(DRAIN_NS, () -> traffic.loop().unanswered() == 0);
-            final long readUntilNs = cluster.nowNs() + DRAIN_NS;
-            final List<String> lost =
-                    traffic.readBack(() -> cluster.nowNs() - readUntilNs >= 0);
+            until(DRAIN_NS, traffic.readBack());
             cluster.verify();
-            final long firstNs = faultNs == 0 ? endNs : faultNs;
-            final ClientImpact impact =
-                    new ClientImpact(traffic, timeLine.startNs(), firstNs, endNs);
-            final ShardImpact shards = timeLine instanceof ShardEventLog log
-                    ? new ShardImpact(traffic, log.touched(), firstNs, endNs) : null;
-            return ScenarioOutcome.of(scenario, cluster, timeLine, impact, shards,
-                    new ExpectationCheck(scenario.expected(), timeLine, impact, shards, traffic,
-                            lost), faultNs);
+            return ScenarioOutcome.of(scenario, cluster.label(), observations(endNs));
         }
     }
 
-    private boolean isWhereItShouldEnd() {
-        final ClusterHealth end = scenario.expected().end();
-        return end == null || timeLine.health() == end;
-    }
-
-    private void until(final long patienceNs, final BooleanSupplier holds) {
+    /** Runs cluster and load until a condition holds; returns false if the time is over first. */
+    private boolean until(final long patienceNs, final BooleanSupplier holds) {
         final long lateNs = cluster.nowNs() + patienceNs;
-        while (!holds.getAsBoolean() && cluster.nowNs() - lateNs < 0) {
-            cluster.turn(traffic.step() == 0);
-            timeLine.look();
-        }
-    }
-
-    private void act() {
-        final long endNs = timeLine.startNs() + scenario.lengthNs();
-        while (cluster.nowNs() - endNs < 0) {
-            faults.mendDue();
-            while (isDue() && isPossible(scenario.steps().get(next))) {
-                take(scenario.steps().get(next++));
+        while (!holds.getAsBoolean()) {
+            if (cluster.nowNs() - lateNs >= 0) {
+                return false;
             }
-            final int work = traffic.step();
-            cluster.turn(work == 0);
-            timeLine.look();
+            cluster.turn(traffic.step() == 0);
         }
-        if (isDue()) {
-            take(scenario.steps().get(next));            // which says who was never there
-        }
+        return true;
     }
 
-    private boolean isDue() {
-        return next < scenario.steps().size() && cluster.nowNs() - timeLine.startNs()
-                >= scenario.steps().get(next).atNs();
-    }
-
-    /**
-     * Whether the step's targets exist now; the leader may just have been lost, as after a pause of
-     * the host.
-     */
-    private boolean isPossible(final ScenarioStep step) {
-        return !(step instanceof ScenarioStep.Strike strike) || faults.areThere(strike);
-    }
-
-    private void take(final ScenarioStep step) {
-        if (step instanceof ScenarioStep.Mend mend) {
-            faults.mend(mend.target());
-            return;
+    private Observations observations(final long endNs) {
+        final long faultNs = script.faultNs() == 0 ? endNs : script.faultNs();
+        final ClientImpact clients = new ClientImpact(traffic, log.startNs(), faultNs, endNs);
+        if (!(log instanceof ShardEventLog shards)) {
+            return new Observations(log, clients, null, null, traffic.lost());
         }
-        faultNs = faultNs == 0 ? cluster.nowNs() : faultNs;
-        if (step instanceof ScenarioStep.Strike strike) {
-            faults.strike(strike);
-        } else if (step instanceof ScenarioStep.Rate rate) {
-            traffic.loop().rate(rate.perSecond());
-            timeLine.note(String.format(Locale.ROOT, "load of %,d writes/s", rate.perSecond()));
-        }
+        return new Observations(log, clients,
+                new ShardImpact(traffic, shards.touched(), faultNs, endNs),
+                new ShardImpact(traffic, shards.untouched(), faultNs, endNs), traffic.lost());
     }
 }

@@ -26,8 +26,10 @@ public sealed interface ScenarioStep {
         }
     }
 
-    /** Ends the faults of a target; {@code all} ends every fault. */
+    /** Ends the faults of a target. */
     record Mend(long atNs, String target) implements ScenarioStep {
+        /** The target that ends every fault. */
+        static final String ALL = "all";
     }
 
     /** Changes the rate of the load. */

@@ -1,14 +1,13 @@
 package io.quorate.benchmarks.scenario;
 
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
-import io.quorate.node.ClusterHealth;
 import io.quorate.node.NodeConfig;
 import io.quorate.shard.ShardConfig;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -16,93 +15,95 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * Records who leads each shard of a cluster, and the health of the shard with the worst health.
- */
-final class ShardEventLog extends EventLog {
-    private final Scenario scenario;
-    private final List<ClusterEventLog> shards;
-    private final List<Integer> preferred = new ArrayList<>();  // by shard; 0 for nobody
+/** Writes the time line of a cluster with shards, which tells who leads which of them. */
+final class ShardEventLog extends ClusterEventLog {
+    private final List<Set<Integer>> preferred;          // by shard
     private final int[] leaders;                         // by shard; 0 for none
-    private final NavigableSet<Integer> touched = new TreeSet<>();
-    private boolean isOver;
+    private final Set<Integer> touched = new TreeSet<>();
 
     ShardEventLog(final ClusterUnderTest cluster, final Scenario scenario) {
-        super(cluster);
-        this.scenario = scenario;
-        shards = cluster.groups().stream()
-                .map(group -> new ClusterEventLog(group, scenario)).toList();
-        leaders = new int[shards.size()];
+        super(cluster, scenario);
+        leaders = new int[groups.size()];
         final NodeConfig config = scenario.config();
-        for (int shard = 0; shard < shards.size(); shard++) {
-            final Set<Integer> first =
-                    ShardConfig.of(config, shard).roles().priorities().keySet();
-            preferred.add(first.size() == 1 ? first.iterator().next() : 0);
-        }
+        preferred = IntStream.range(0, leaders.length)
+                .mapToObj(shard -> ShardConfig.of(config, shard).roles().priorities().keySet())
+                .toList();
     }
 
+    /** Also waits until each shard that prefers one member is led by it. */
     @Override
     boolean isReady() {
-        for (int shard = 0; shard < leaders.length; shard++) {
-            final ClusterEventLog log = shards.get(shard);
-            if (!log.isReady()
-                    || preferred.get(shard) != 0 && preferred.get(shard) != log.leader()) {
-                return false;
-            }
-        }
-        return true;
+        return super.isReady() && where(shard -> preferred.get(shard).size() == 1
+                && !preferred.get(shard).contains(groups.get(shard).leader())).isEmpty();
     }
 
     @Override
     void start() {
-        begin();
-        touched.clear();
-        shards.forEach(ClusterEventLog::start);
-        IntStream.range(0, leaders.length).forEach(i -> leaders[i] = shards.get(i).leader());
-        beginWith(healthNow());
-        note("load begins; " + leading() + "; health " + health());
-    }
-
-    private String leading() {
-        final Map<Integer, Integer> led = new TreeMap<>();
-        for (final int leader : leaders) {
-            led.merge(leader, 1, Integer::sum);
-        }
-        return led.entrySet().stream().map(each -> (each.getKey() == 0 ? "nobody leads "
-                : "member " + each.getKey() + " leads ") + each.getValue())
-                .collect(Collectors.joining(", ")) + " of " + leaders.length + " shards";
-    }
-
-    private ClusterHealth healthNow() {
-        return shards.stream().map(ClusterEventLog::health).max(ClusterHealth::compareTo)
-                .orElseThrow();
+        super.start();
+        Arrays.setAll(leaders, shard -> groups.get(shard).leader());
     }
 
     @Override
-    void look() {
-        if (isOver) {
-            return;
-        }
-        shards.forEach(ClusterEventLog::look);
+    void noteLeaders() {
         final Map<Integer, List<Integer>> elected = new TreeMap<>();
         for (int shard = 0; shard < leaders.length; shard++) {
-            final int leader = shards.get(shard).leader();
+            final int leader = groups.get(shard).leader();
             if (leader != leaders[shard] && leader != 0) {
                 elected.computeIfAbsent(leader, none -> new ArrayList<>()).add(shard);
             }
             leaders[shard] = leader;
         }
         elected.forEach((member, won) -> note("member " + member + " leads " + names(won)));
-        onHealth(healthNow(), this::reason);
     }
 
-    private String reason(final ClusterHealth now) {
-        final List<Integer> ill = where(shard -> shards.get(shard).health() == now);
-        return switch (now) {
+    @Override
+    void onStrike(final int member) {
+        final List<Integer> led = ledBy(member);
+        touched.addAll(led);
+        note("touched: " + (led.isEmpty() ? "no shard" : names(led) + ", led by member " + member));
+    }
+
+    @Override
+    void end() {
+        note("load ends; " + describeLeaders());
+    }
+
+    @Override
+    String describeLeaders() {
+        return IntStream.rangeClosed(0, scenario.nodes()).filter(id -> !ledBy(id).isEmpty())
+                .mapToObj(id -> (id == 0 ? "nobody" : "member " + id) + " leads "
+                        + ledBy(id).size())
+                .collect(Collectors.joining(", ")) + " of " + leaders.length + " shards";
+    }
+
+    @Override
+    String describeHealth() {
+        final String worst = names(where(shard -> groups.get(shard).health() == health()));
+        return switch (health()) {
             case GREEN -> "every shard has a leader and all its copies";
-            case YELLOW -> "a copy of " + names(ill) + " is missing or behind";
-            case RED -> "no majority follows a leader in " + names(ill);
+            case YELLOW -> "a copy of " + worst + " is missing or behind";
+            case RED -> "no majority follows a leader in " + worst;
         };
+    }
+
+    /** Returns the member that leads most shards; 0 for none. */
+    @Override
+    int leader() {
+        return IntStream.rangeClosed(1, scenario.nodes()).boxed().filter(id -> !ledBy(id).isEmpty())
+                .max(Comparator.comparingInt(id -> ledBy(id).size())).orElse(0);
+    }
+
+    /** Returns the shards whose leader was hit by a fault. */
+    List<Integer> touched() {
+        return List.copyOf(touched);
+    }
+
+    List<Integer> untouched() {
+        return where(shard -> !touched.contains(shard));
+    }
+
+    private List<Integer> ledBy(final int member) {
+        return where(shard -> groups.get(shard).leader() == member);
     }
 
     private List<Integer> where(final IntPredicate holds) {
@@ -110,58 +111,8 @@ final class ShardEventLog extends EventLog {
     }
 
     /** Formats a set of shards for output: as all shards, one shard, or a list. */
-    private String names(final Collection<Integer> some) {
+    private String names(final List<Integer> some) {
         return some.size() == leaders.length ? "all " + leaders.length + " shards"
                 : (some.size() == 1 ? "shard " : "shards ") + list(some);
-    }
-
-    static String list(final Collection<Integer> some) {
-        return some.stream().map(String::valueOf).collect(Collectors.joining(", "));
-    }
-
-    @Override
-    void onStrike(final int member) {
-        final List<Integer> led = where(shard -> leaders[shard] == member);
-        touched.addAll(led);
-        note("touched: " + (led.isEmpty() ? "no shard"
-                : names(led) + ", led by member " + member));
-    }
-
-    @Override
-    void end() {
-        note("load ends; " + leading());
-        isOver = true;
-    }
-
-    @Override
-    int leader() {
-        int most = 0;
-        long led = 0;
-        for (int id = 1; id <= scenario.nodes(); id++) {
-            final int member = id;
-            final long now = IntStream.of(leaders).filter(leader -> leader == member).count();
-            if (now > led) {
-                most = id;
-                led = now;
-            }
-        }
-        return most;
-    }
-
-    @Override
-    boolean runs(final int member) {
-        return shards.get(0).runs(member);
-    }
-
-    // ---- results --------------------------------------------------------------------------------
-
-    /** Returns the shards whose leader was hit by a fault. */
-    NavigableSet<Integer> touched() {
-        return touched;
-    }
-
-    @Override
-    int elections() {
-        return shards.stream().mapToInt(ClusterEventLog::elections).sum();
     }
 }

@@ -4,11 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.benchmarks.cli.TypoSuggestion;
 import io.quorate.node.Units;
 import io.quorate.server.BadInputException;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * Reads a table of a TOML file strictly: errors name file, line and key, and an unknown key is an
@@ -19,7 +23,7 @@ final class TomlTable {
     private final TomlLineNumbers lines;
     private final String path;
     private final JsonNode node;
-    private final List<String> known = new ArrayList<>();
+    private final Set<String> known = new LinkedHashSet<>();
 
     TomlTable(final String file, final TomlLineNumbers lines, final String path,
             final JsonNode node) {
@@ -32,119 +36,79 @@ final class TomlTable {
         }
     }
 
+    private JsonNode value(final String key) {
+        known.add(key);
+        return node.path(key);
+    }
+
     /** A table within this one; empty if it is not there. */
     TomlTable table(final String key) {
-        known.add(key);
-        return new TomlTable(file, lines, TomlLineNumbers.join(path, key), node.path(key));
+        return new TomlTable(file, lines, TomlLineNumbers.join(path, key), value(key));
     }
 
     /** All tables of one name, in their order. */
     List<TomlTable> tables(final String key) {
-        known.add(key);
-        final List<TomlTable> tables = new ArrayList<>();
-        final JsonNode list = node.path(key);
+        final JsonNode list = value(key);
         if (!list.isMissingNode() && !list.isArray()) {
             throw wrong(key, "must stand in double brackets: [[" + key + "]]");
         }
-        for (int i = 0; i < list.size(); i++) {
-            tables.add(new TomlTable(file, lines, TomlLineNumbers.join(path, key) + '[' + i + ']',
-                    list.get(i)));
-        }
-        return tables;
+        return IntStream.range(0, list.size()).mapToObj(i -> new TomlTable(file, lines,
+                TomlLineNumbers.join(path, key) + '[' + i + ']', list.get(i))).toList();
     }
 
-    boolean has(final String key) {
-        known.add(key);
-        return node.has(key);
+    /** The value of a key, if it is there; {@code rule} says what {@code isValid} requires. */
+    private Optional<JsonNode> valid(final String key, final Predicate<JsonNode> isValid,
+            final String rule) {
+        final Optional<JsonNode> value = value(key).asOptional();
+        if (value.isPresent() && !isValid.test(value.get())) {
+            throw wrong(key, rule);
+        }
+        return value;
     }
 
-    /** The text of a key; null if the key is missing. */
-    String text(final String key) {
-        known.add(key);
-        final JsonNode value = node.path(key);
-        if (value.isMissingNode()) {
-            return null;
-        }
-        if (!value.isTextual()) {
-            throw wrong(key, "must be a text in quotes");
-        }
-        return value.asText();
+    Optional<String> text(final String key) {
+        return valid(key, JsonNode::isTextual, "must be a text in quotes").map(JsonNode::asText);
     }
 
     /** Reads a key whose value is one string or a list of strings. */
     List<String> texts(final String key) {
-        known.add(key);
-        final JsonNode value = node.path(key);
-        final List<String> texts = new ArrayList<>();
-        if (value.isArray()) {
-            value.forEach(each -> texts.add(each.asText()));
-        } else if (!value.isMissingNode()) {
-            texts.add(value.asText());
-        }
-        return texts;
+        final JsonNode value = value(key);
+        return (value.isArray() ? value.valueStream() : value.asOptional().stream())
+                .map(JsonNode::asText).toList();
     }
 
-    int number(final String key, final int min, final int max, final int otherwise) {
-        known.add(key);
-        final JsonNode value = node.path(key);
-        if (value.isMissingNode()) {
-            return otherwise;
-        }
-        if (!value.isInt() || value.asInt() < min || value.asInt() > max) {
-            throw wrong(key, "must be a whole number from " + min + " to " + max + ", not "
-                    + value);
-        }
-        return value.asInt();
+    Optional<Integer> number(final String key, final int min, final int max) {
+        return valid(key, value -> value.isInt() && value.asInt() >= min && value.asInt() <= max,
+                "must be a whole number from " + min + " to " + max + ", not " + value(key))
+                .map(JsonNode::asInt);
     }
 
-    double share(final String key, final double otherwise) {
-        known.add(key);
-        final JsonNode value = node.path(key);
-        if (value.isMissingNode()) {
-            return otherwise;
-        }
-        if (!value.isNumber() || value.asDouble() < 0 || value.asDouble() > 1) {
-            throw wrong(key, "must be a number from 0 to 1, not " + value);
-        }
-        return value.asDouble();
+    Optional<Double> share(final String key) {
+        return valid(key, it -> it.isNumber() && it.asDouble() >= 0 && it.asDouble() <= 1,
+                "must be a number from 0 to 1, not " + value(key)).map(JsonNode::asDouble);
     }
 
     boolean truth(final String key) {
-        known.add(key);
-        final JsonNode value = node.path(key);
-        if (!value.isMissingNode() && !value.isBoolean()) {
-            throw wrong(key, "must be true or false, not " + value);
-        }
-        return value.asBoolean();
+        return valid(key, JsonNode::isBoolean, "must be true or false, not " + value(key))
+                .map(JsonNode::asBoolean).orElse(false);
     }
 
-    /** Reads a duration in nanoseconds; {@code otherwise} if the key is missing. */
-    long duration(final String key, final long otherwise) {
-        return quantity(key, otherwise, Units::parseDuration);
+    /** Reads a duration, in nanoseconds. */
+    Optional<Long> duration(final String key) {
+        return word(key, Units::parseDuration);
     }
 
-    /** Reads a size in bytes; {@code otherwise} if the key is missing. */
-    int size(final String key, final int otherwise) {
-        return (int) Math.min(Integer.MAX_VALUE, quantity(key, otherwise, Units::parseSize));
+    /** Reads a size, in bytes. */
+    Optional<Integer> size(final String key) {
+        return word(key, Units::parseSize).map(bytes -> (int) Math.min(Integer.MAX_VALUE, bytes));
     }
 
-    private long quantity(final String key, final long otherwise,
-            final Function<String, Long> parser) {
-        final String text = text(key);
-        return text == null ? otherwise : parsed(key, text, parser);
-    }
-
-    /** Parses a text with the given parser; null if the key is missing. */
-    <T> T word(final String key, final Function<String, T> parser) {
-        final String text = text(key);
-        return text == null ? null : parsed(key, text, parser);
-    }
-
-    private <T> T parsed(final String key, final String text, final Function<String, T> parser) {
+    /** Reads a text by a parser that throws {@code IllegalArgumentException}. */
+    <T> Optional<T> word(final String key, final Function<String, T> parser) {
         try {
-            return parser.apply(text);
+            return text(key).map(parser);
         } catch (final IllegalArgumentException e) {
-            throw wrong(key, e.getMessage() + " (it is \"" + text + "\")");
+            throw wrong(key, e.getMessage() + " (it is \"" + value(key).asText() + "\")");
         }
     }
 
@@ -152,8 +116,7 @@ final class TomlTable {
     Map<String, String> others() {
         final Map<String, String> values = new TreeMap<>();
         node.properties().forEach(entry -> {
-            if (!known.contains(entry.getKey())) {
-                known.add(entry.getKey());
+            if (known.add(entry.getKey())) {
                 flatten(entry.getKey(), entry.getValue(), values);
             }
         });

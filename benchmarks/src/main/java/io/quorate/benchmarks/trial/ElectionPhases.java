@@ -3,9 +3,13 @@ package io.quorate.benchmarks.trial;
 import io.quorate.benchmarks.rig.ElectionEvent.Kind;
 import io.quorate.benchmarks.rig.ElectionEvent;
 import io.quorate.results.Measure;
-import io.quorate.results.Trial;
+import java.util.EnumMap;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * The phases of one election, derived from what the members recorded after the fault.
@@ -26,33 +30,30 @@ public record ElectionPhases(long faultNs, long lastHeardNs, long suspectedNs, l
     static final long UNHEARD = Long.MIN_VALUE;
 
     /**
-     * Returns the phases of the last election that was won by {@code endNs}.
+     * Returns the phases of the last election that was won by {@code endNs}. Empty if none was, as
+     * when the struck member had just lost its leadership.
      *
      * @param events all events since the fault, in order
-     * @param endNs when the client saw the first commit, or when the election was over
-     * @throws IllegalStateException if the events tell of no election
+     * @param endNs  when the client saw the first commit, or when the election was over
+     * @throws IllegalStateException if the events lack a phase of that election
      */
-    public static ElectionPhases of(final List<ElectionEvent> events, final long faultNs,
+    public static Optional<ElectionPhases> of(final List<ElectionEvent> events, final long faultNs,
             final long endNs) {
-        final ElectionEvent elected = last(events,
-                event -> event.kind() == Kind.ELECTED && event.atNs() - endNs <= 0);
-        final Predicate<ElectionEvent> isWinners = event -> event.member() == elected.member()
-                && event.term() == elected.term();
-        final long established = Math.min(endNs, first(events,
-                isWinners.and(event -> event.kind() == Kind.ESTABLISHED)).atNs());
-        final long heard = Math.min(established, first(events,
-                event -> event.kind() == Kind.HEARS_LEADER && event.term() == elected.term()
-                        && event.leader() == elected.member()).atNs());
-        final long won = Math.min(heard, elected.atNs());
-        final long stood = Math.min(won, first(events,
-                isWinners.and(event -> event.kind() == Kind.STANDS)).atNs());
-        final long suspected = Math.min(stood, events.stream()
-                .filter(event -> event.kind() == Kind.SUSPECTS).mapToLong(ElectionEvent::atNs)
-                .findFirst().orElse(stood));
-        final long rounds = events.stream().filter(event -> event.kind() == Kind.STANDS
-                && event.term() <= elected.term()).count();
-        return new ElectionPhases(faultNs, lastHeard(events, elected.member()), suspected, stood,
-                won, heard, established, (int) rounds);
+        return lastElected(events, endNs).map(elected -> {
+            final ToLongFunction<Kind> firstNs = kind -> first(events, kind, elected)
+                    .orElseThrow(() -> new IllegalStateException(
+                            "no whole election since the fault: " + events));
+            final long established = Math.min(endNs, firstNs.applyAsLong(Kind.ESTABLISHED));
+            final long heard = Math.min(established, firstNs.applyAsLong(Kind.HEARS_LEADER));
+            final long won = Math.min(heard, elected.atNs());
+            final long stood = Math.min(won, firstNs.applyAsLong(Kind.STANDS));
+            final long suspected = Math.min(stood, all(events, Kind.SUSPECTS)
+                    .mapToLong(ElectionEvent::atNs).findFirst().orElse(stood));
+            final long rounds =
+                    all(events, Kind.STANDS).filter(each -> each.term() <= elected.term()).count();
+            return new ElectionPhases(faultNs, lastHeard(events, elected.member()), suspected,
+                    stood, won, heard, established, (int) rounds);
+        });
     }
 
     /**
@@ -61,59 +62,61 @@ public record ElectionPhases(long faultNs, long lastHeardNs, long suspectedNs, l
      * between.
      */
     private static long lastHeard(final List<ElectionEvent> events, final int winner) {
-        final List<ElectionEvent> contacts =
-                events.stream().filter(event -> event.kind() == Kind.LAST_HEARD).toList();
-        final long term = contacts.stream().mapToLong(ElectionEvent::term).min().orElse(0);
-        return contacts.stream().filter(event -> event.member() == winner && event.term() == term)
+        final long term =
+                all(events, Kind.LAST_HEARD).mapToLong(ElectionEvent::term).min().orElse(0);
+        return all(events, Kind.LAST_HEARD)
+                .filter(event -> event.member() == winner && event.term() == term)
                 .mapToLong(ElectionEvent::atNs).reduce((earlier, later) -> later).orElse(UNHEARD);
-    }
-
-    /**
-     * Returns the phases of the election after a fault. Returns null if none was won by
-     * {@code endNs}, as when the faulted member had just lost its leadership.
-     */
-    static ElectionPhases ofFault(final List<ElectionEvent> events, final long faultNs,
-            final long endNs) {
-        return events.stream().noneMatch(
-                event -> event.kind() == Kind.ELECTED && event.atNs() - endNs <= 0) ? null
-                        : of(events, faultNs, endNs);
     }
 
     /** Returns whether the events contain a complete election that was won by {@code endNs}. */
     public static boolean areWhole(final List<ElectionEvent> events, final long endNs) {
-        final ElectionEvent elected = events.stream().filter(event -> event.kind() == Kind.ELECTED
-                && event.atNs() - endNs <= 0).reduce((earlier, later) -> later).orElse(null);
-        return elected != null && List.of(Kind.STANDS, Kind.ESTABLISHED, Kind.HEARS_LEADER)
-                .stream().allMatch(kind -> events.stream().anyMatch(event -> event.kind() == kind
-                        && event.term() == elected.term() && elected.member()
-                                == (kind == Kind.HEARS_LEADER ? event.leader() : event.member())));
+        return lastElected(events, endNs).filter(elected ->
+                Stream.of(Kind.STANDS, Kind.ESTABLISHED, Kind.HEARS_LEADER)
+                .allMatch(kind -> first(events, kind, elected).isPresent())).isPresent();
     }
 
-    private static ElectionEvent first(final List<ElectionEvent> events,
-            final Predicate<ElectionEvent> wanted) {
-        return events.stream().filter(wanted).findFirst().orElseThrow(() -> missing(events));
+    private static Optional<ElectionEvent> lastElected(final List<ElectionEvent> events,
+            final long endNs) {
+        return all(events, Kind.ELECTED).filter(event -> event.atNs() - endNs <= 0)
+                .reduce((earlier, later) -> later);
     }
 
-    private static ElectionEvent last(final List<ElectionEvent> events,
-            final Predicate<ElectionEvent> wanted) {
-        return events.stream().filter(wanted).reduce((earlier, later) -> later)
-                .orElseThrow(() -> missing(events));
+    /** The time of the first event of a kind that is about the winner and its term. */
+    private static Optional<Long> first(final List<ElectionEvent> events, final Kind kind,
+            final ElectionEvent elected) {
+        final ToIntFunction<ElectionEvent> about =
+                kind == Kind.HEARS_LEADER ? ElectionEvent::leader : ElectionEvent::member;
+        return all(events, kind).filter(event -> event.term() == elected.term()
+                && about.applyAsInt(event) == elected.member())
+                .map(ElectionEvent::atNs).findFirst();
     }
 
-    private static IllegalStateException missing(final List<ElectionEvent> events) {
-        return new IllegalStateException("no whole election since the fault: " + events);
+    private static Stream<ElectionEvent> all(final List<ElectionEvent> events, final Kind kind) {
+        return events.stream().filter(event -> event.kind() == kind);
     }
 
-    /** Adds the phases to a trial. */
-    public Trial addTo(final Trial trial) {
-        final Trial told = lastHeardNs == UNHEARD ? trial
-                : trial.with(Measure.LAST_HEARD_NS, lastHeardNs - faultNs);
-        return told.with(Measure.ELECTION_NS, heardNs - faultNs)
-                .with(Measure.DETECT_NS, suspectedNs - faultNs)
-                .with(Measure.STAND_NS, stoodNs - suspectedNs)
-                .with(Measure.VOTE_NS, electedNs - stoodNs)
-                .with(Measure.ANNOUNCE_NS, heardNs - electedNs)
-                .with(Measure.ESTABLISH_NS, establishedNs - heardNs)
-                .with(Measure.ROUNDS, rounds);
+    /** The lengths of the phases, in a new map. */
+    Map<Measure, Long> times() {
+        final Map<Measure, Long> times = new EnumMap<>(Map.of(
+                Measure.ELECTION_NS, heardNs - faultNs,
+                Measure.DETECT_NS, suspectedNs - faultNs,
+                Measure.STAND_NS, stoodNs - suspectedNs,
+                Measure.VOTE_NS, electedNs - stoodNs,
+                Measure.ANNOUNCE_NS, heardNs - electedNs,
+                Measure.ESTABLISH_NS, establishedNs - heardNs,
+                Measure.ROUNDS, (long) rounds));
+        if (lastHeardNs != UNHEARD) {
+            times.put(Measure.LAST_HEARD_NS, lastHeardNs - faultNs);
+        }
+        return times;
+    }
+
+    /** The same for a client, whose first commit after the fault came at {@code committedNs}. */
+    public Map<Measure, Long> timesOfFailover(final long committedNs) {
+        final Map<Measure, Long> times = times();
+        times.put(Measure.FAILOVER_NS, committedNs - faultNs);
+        times.put(Measure.CLIENT_NS, committedNs - establishedNs);
+        return times;
     }
 }

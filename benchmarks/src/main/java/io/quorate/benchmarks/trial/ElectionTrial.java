@@ -110,7 +110,7 @@ public final class ElectionTrial implements RepeatableTrial {
     public void recover() {
         rig.awaitLeader();
         final List<ElectionEvent> events = rig.eventsSince(faultNs);
-        phases = ElectionPhases.ofFault(events, faultNs, System.nanoTime());
+        phases = ElectionPhases.of(events, faultNs, System.nanoTime()).orElse(null);
         moments = (cause == Cause.CRASH
                 ? new TrialEvents(faultNs).began(rig.members(), victim, true)
                 : new TrialEvents(faultNs).beganCold(rig.members())).elections(events);
@@ -127,6 +127,6 @@ public final class ElectionTrial implements RepeatableTrial {
 
     @Override
     public Trial measured(final Trial trial) {
-        return phases == null ? trial.flagged(Trial.MISSED) : phases.addTo(trial);
+        return phases == null ? trial.flagged(Trial.MISSED) : trial.with(phases.times());
     }
 }

@@ -112,7 +112,7 @@ public final class FailoverTrial implements RepeatableTrial {
         }
         client.drain();
         final List<ElectionEvent> events = rig.eventsSince(faultNs);
-        phases = ElectionPhases.ofFault(events, faultNs, client.firstAfterFaultNs());
+        phases = ElectionPhases.of(events, faultNs, client.firstAfterFaultNs()).orElse(null);
         moments = new TrialEvents(faultNs).began(rig.members(), victim, fault.endsProcess())
                 .elections(events);
         unanswered = client.unanswered();
@@ -151,9 +151,7 @@ public final class FailoverTrial implements RepeatableTrial {
         if (phases == null) {
             return trial.flagged(Trial.MISSED);
         }
-        final Trial told = phases.addTo(trial)
-                .with(Measure.FAILOVER_NS, client.firstAfterFaultNs() - faultNs)
-                .with(Measure.CLIENT_NS, client.firstAfterFaultNs() - phases.establishedNs())
+        final Trial told = trial.with(phases.timesOfFailover(client.firstAfterFaultNs()))
                 .with(Measure.UNANSWERED, unanswered);
         final RecoveryTimeMeter brownout = client.brownout();
         return brownout.isOver()

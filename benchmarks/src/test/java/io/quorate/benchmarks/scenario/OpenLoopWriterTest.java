@@ -1,7 +1,6 @@
 package io.quorate.benchmarks.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.benchmarks.cluster.Fault;
@@ -9,6 +8,7 @@ import io.quorate.benchmarks.cluster.FaultStrength;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 class OpenLoopWriterTest {
@@ -38,7 +38,12 @@ class OpenLoopWriterTest {
                 cluster.strike(member, Fault.CRASH, FaultStrength.usual(Fault.CRASH), 0);
             }
             final long lateNs = cluster.nowNs() + TimeUnit.SECONDS.toNanos(1);
-            assertNull(writer.readBack(() -> cluster.nowNs() - lateNs >= 0));
+            final BooleanSupplier isReadBack = writer.readBack();
+            while (!isReadBack.getAsBoolean() && cluster.nowNs() - lateNs < 0) {
+                cluster.turn(writer.step() == 0);
+            }
+            assertEquals(List.of("acknowledged writes could not be read back in time"),
+                    writer.lost());
         } finally {
             Thread.currentThread().setUncaughtExceptionHandler(null);
         }

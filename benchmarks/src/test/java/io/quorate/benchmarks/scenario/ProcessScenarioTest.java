@@ -55,7 +55,8 @@ class ProcessScenarioTest {
 
         final ScenarioOutcome outcome = assertGood(LONG, "tcp", "fault = \"kill9\"");
 
-        assertTrue(outcome.streamEndNs() > 0, String.join("\n", outcome.lines()));
+        assertTrue(outcome.times().getOrDefault(Measure.STREAM_END_NS, 0L) > 0,
+                String.join("\n", outcome.lines()));
         // A word may wait in a socket while the link's end is seen: no order between these two.
         final long lastHeardNs = outcome.addTo(Trial.of("", Map.of(), 0, 0))
                 .get(Measure.LAST_HEARD_NS).orElseThrow();

@@ -1,10 +1,12 @@
 package io.quorate.benchmarks.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.cluster.Fault;
+import io.quorate.node.ClusterHealth;
 import io.quorate.server.BadInputException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -47,7 +49,8 @@ class ScenarioFileParserTest {
         assertEquals(0.5, strike.by().share());
         assertEquals(500_000_000, strike.forNs());
         assertEquals(new ScenarioStep.Rate(3_000_000_000L, 900), scenario.steps().get(1));
-        assertEquals(2, scenario.expected().electionsMax());
+        assertTrue(scenario.expected().allowsEnd(ClusterHealth.YELLOW));
+        assertFalse(scenario.expected().allowsEnd(ClusterHealth.GREEN));
     }
 
     @Test

@@ -136,6 +136,7 @@ class VirtualScenarioTest {
                 length = "2s"
                 [expect]
                 worst = "RED"
+                elections-max = 2
                 elections-min = 1
                 """), 1);
 
@@ -143,6 +144,7 @@ class VirtualScenarioTest {
         final String all = String.join("\n", outcome.lines());
         assertTrue(all.contains("FAILED  health was GREEN at worst, expected RED"), all);
         assertTrue(all.contains("FAILED  leaders elected: 0, expected at least 1"), all);
+        assertTrue(all.contains("ok      leaders elected: 0, expected at most 2"), all);
         assertTrue(all.contains("ok      no acknowledged write is lost"), all);
     }
 

@@ -8,10 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.benchmarks.rig.ElectionEvent.Kind;
 import io.quorate.benchmarks.rig.ElectionEvent;
 import io.quorate.results.Measure;
-import io.quorate.results.Trial;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -27,7 +25,7 @@ class ElectionPhasesTest {
         oneRound();
 
         assertEquals(new ElectionPhases(0, ElectionPhases.UNHEARD, 60, 61, 63, 64, 65, 1),
-                ElectionPhases.of(events, 0, 70));
+                ElectionPhases.of(events, 0, 70).orElseThrow());
     }
 
     private void oneRound() {
@@ -51,7 +49,7 @@ class ElectionPhasesTest {
         event(133, Kind.ESTABLISHED, 3, 3, 3);
 
         assertEquals(new ElectionPhases(0, ElectionPhases.UNHEARD, 60, 130, 131, 132, 133, 3),
-                ElectionPhases.of(events, 0, 140));
+                ElectionPhases.of(events, 0, 140).orElseThrow());
     }
 
     @Test
@@ -61,7 +59,7 @@ class ElectionPhasesTest {
         event(201, Kind.STANDS, 3, 3, 0);
         event(202, Kind.ELECTED, 3, 3, 3);
 
-        assertEquals(63, ElectionPhases.of(events, 0, 70).electedNs());
+        assertEquals(63, ElectionPhases.of(events, 0, 70).orElseThrow().electedNs());
     }
 
     @Test
@@ -73,7 +71,7 @@ class ElectionPhasesTest {
         event(66, Kind.HEARS_LEADER, 3, 2, 2);
 
         assertEquals(new ElectionPhases(0, ElectionPhases.UNHEARD, 60, 61, 63, 63, 63, 1),
-                ElectionPhases.of(events, 0, 63));
+                ElectionPhases.of(events, 0, 63).orElseThrow());
     }
 
     @Test
@@ -82,7 +80,7 @@ class ElectionPhasesTest {
         event(-2, Kind.LAST_HEARD, 3, 1, 1);
         oneRound();
 
-        final ElectionPhases phases = ElectionPhases.of(events, 0, 70);
+        final ElectionPhases phases = ElectionPhases.of(events, 0, 70).orElseThrow();
         assertEquals(-7, phases.lastHeardNs());
         assertEquals(Map.of(Measure.LAST_HEARD_NS, -7L, Measure.DETECT_NS, 60L),
                 told(phases, Measure.LAST_HEARD_NS, Measure.DETECT_NS));
@@ -97,7 +95,7 @@ class ElectionPhasesTest {
         event(52, Kind.LAST_HEARD, 2, 1, 1);
         oneRound();
 
-        assertEquals(52, ElectionPhases.of(events, 0, 70).lastHeardNs());
+        assertEquals(52, ElectionPhases.of(events, 0, 70).orElseThrow().lastHeardNs());
     }
 
     @Test
@@ -111,7 +109,7 @@ class ElectionPhasesTest {
         event(132, Kind.HEARS_LEADER, 2, 3, 3);
         event(133, Kind.ESTABLISHED, 3, 3, 3);
 
-        assertEquals(-2, ElectionPhases.of(events, 0, 140).lastHeardNs());
+        assertEquals(-2, ElectionPhases.of(events, 0, 140).orElseThrow().lastHeardNs());
     }
 
     @Test
@@ -119,14 +117,13 @@ class ElectionPhasesTest {
         event(-2, Kind.LAST_HEARD, 3, 1, 2);
         oneRound();
 
-        final ElectionPhases phases = ElectionPhases.of(events, 0, 70);
+        final ElectionPhases phases = ElectionPhases.of(events, 0, 70).orElseThrow();
         assertEquals(ElectionPhases.UNHEARD, phases.lastHeardNs());
         assertEquals(Map.of(), told(phases, Measure.LAST_HEARD_NS));
     }
 
     private static Map<Measure, Long> told(final ElectionPhases phases, final Measure... measures) {
-        final Map<Measure, Long> told =
-                new EnumMap<>(phases.addTo(Trial.of("b", Map.of(), 0, 42)).measures());
+        final Map<Measure, Long> told = phases.times();
         told.keySet().retainAll(List.of(measures));
         return told;
     }
@@ -150,9 +147,11 @@ class ElectionPhasesTest {
     }
 
     @Test
-    void marksWithoutAnElectionAreAnError() {
+    void eventsWithoutAnElectionHaveNoPhasesAndHalfAnElectionIsAnError() {
         event(60, Kind.SUSPECTS, 2, 1, 0);
 
+        assertTrue(ElectionPhases.of(events, 0, 70).isEmpty());
+        event(63, Kind.ELECTED, 2, 2, 2);
         assertThrows(IllegalStateException.class, () -> ElectionPhases.of(events, 0, 70));
     }
 

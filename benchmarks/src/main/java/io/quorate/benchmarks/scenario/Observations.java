@@ -1,0 +1,14 @@
+package io.quorate.benchmarks.scenario;
+
+import java.util.List;
+
+/**
+ * What was observed in one run of a scenario.
+ *
+ * @param touched the shards that a struck member led; null without shards
+ * @param others  the other shards; null without shards
+ * @param lost    a sentence for each acknowledged write that was not read back
+ */
+record Observations(ClusterEventLog log, ClientImpact clients, ShardImpact touched,
+        ShardImpact others, List<String> lost) {
+}
