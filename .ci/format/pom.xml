@@ -45,6 +45,8 @@
             <configuration>
               <executable>${java.home}/bin/java</executable>
               <arguments>
+                <!-- As for Maven itself: the second compiler costs more than it wins in a build. -->
+                <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-cp</argument>
                 <classpath/>
                 <argument>${project.basedir}/Format.java</argument>
