@@ -16,6 +16,8 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <!-- Several of its test classes do little but wait for election timeouts. -->
+    <test.jvms>3</test.jvms>
   </properties>
 
   <dependencies>
