@@ -19,7 +19,8 @@ final class ProcessSyscallCounter {
      * The system calls with which a member sends, receives and waits; {@code ?} marks those that
      * some architectures lack.
      */
-    private static final String CALLS = "trace=%network,?epoll_wait,?epoll_pwait,?poll,?ppoll";
+    private static final String CALLS =
+            "trace=%network,?epoll_wait,?epoll_pwait,?poll,?ppoll,sched_yield";
     private static final int CALLS_COLUMN = 3;
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -53,8 +54,9 @@ final class ProcessSyscallCounter {
     }
 
     /**
-     * Runs {@code work} and counts the process's system calls that send, receive or wait. Returns
-     * -1, without running it, if strace is missing or may not trace.
+     * Runs {@code work} and counts the process's system calls that send, receive or wait. Polls
+     * before a sleep, a yield and a look at the sockets each, are left out: their number depends on
+     * timing. Returns -1, without running the work, if strace is missing or may not trace.
      */
     static long calls(final long pid, final Runnable work) {
         if (ProgramFinder.find("strace").isEmpty()) {
@@ -73,8 +75,8 @@ final class ProcessSyscallCounter {
                 work.run();
                 strace.destroy();                        // it ends in order, and writes its table
                 strace.waitFor();
-                return Files.readAllLines(table).stream().filter(line -> line.endsWith("total"))
-                        .mapToLong(ProcessSyscallCounter::callsOf).sum();
+                final List<String> rows = Files.readAllLines(table);
+                return callsOf("total", rows) - 2 * callsOf("sched_yield", rows);
             } finally {
                 Files.delete(table);
             }
@@ -86,8 +88,9 @@ final class ProcessSyscallCounter {
         }
     }
 
-    private static long callsOf(final String total) {
-        return Long.parseLong(total.strip().split(" +", -1)[CALLS_COLUMN]);
+    private static long callsOf(final String name, final List<String> rows) {
+        return rows.stream().filter(row -> row.endsWith(name))
+                .mapToLong(row -> Long.parseLong(row.strip().split(" +", -1)[CALLS_COLUMN])).sum();
     }
 
     /** Waits until strace traces all threads; false if strace exited for lack of permission. */

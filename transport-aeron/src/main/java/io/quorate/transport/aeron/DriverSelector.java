@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -36,10 +37,13 @@ final class DriverSelector implements AutoCloseable {
     private final Map<DatagramChannel, SocketReadPredictor> open = new ConcurrentHashMap<>();
     private final Map<SocketAddress, SocketReadPredictor> receivers = new ConcurrentHashMap<>();
     private final Consumer<SelectionKey> onReadable = this::noteReadable;
+    private final BooleanSupplier hasNews = this::hasNews;
+    private final PollBeforeSleep polling = new PollBeforeSleep(System::nanoTime, Thread::yield);
     private final AtomicInteger clients = new AtomicInteger();
     private final IncomingStreams streams;
     private volatile boolean hasApplicationClients;
     private volatile boolean isOpen;                     // a thread that runs the driver may wait
+    private volatile boolean isWoken;
     private volatile Selector selector;                  // created by the first wait
     private String directory;                            // of the driver, for errors
     private long waits;
@@ -116,12 +120,25 @@ final class DriverSelector implements AutoCloseable {
                 open();
             }
             waits++;
-            selector.select(onReadable, timeoutMs);
+            if (!polling.poll(hasNews)) {
+                selector.select(onReadable, timeoutMs);
+            }
+            isWoken = false;                             // the caller now looks for its work
             waitedNs = System.nanoTime();
+            polling.onWaitEnded(waitedNs);
         } catch (final ClosedSelectorException driverIsClosed) {
             isOpen = false;
         } catch (final IOException failure) {
             throw failed("wait for the sockets", failure);
+        }
+    }
+
+    /** Whether a socket can be read or {@link #wake} was called; does not wait. */
+    private boolean hasNews() {
+        try {
+            return selector.selectNow(onReadable) > 0 || isWoken;
+        } catch (final IOException failure) {
+            throw failed("poll the sockets", failure);
         }
     }
 
@@ -138,6 +155,7 @@ final class DriverSelector implements AutoCloseable {
     void wake() {
         final Selector waiter = selector;
         if (waiter != null) {
+            isWoken = true;                              // a poll swallows the selector's wake-up
             waiter.wakeup();
         }
     }

@@ -72,7 +72,6 @@
  * socket when the driver opens it. {@code WaitingIdleStrategy} sets a flag before it looks at the
  * request queue, and a submitter reads the flag after it has written to the queue, so no wake-up is
  * lost. A wait lasts until the next deadline, 20 ms at most, because the driver has timers of its
- * own. A finished disk write wakes nobody, so while writes are pending the thread sleeps for
- * microseconds at a time.
+ * own. While datagrams follow each other closely, it begins with polls ({@code PollBeforeSleep}).
  */
 package io.quorate.transport.aeron;

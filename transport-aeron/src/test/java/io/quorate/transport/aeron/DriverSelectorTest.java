@@ -158,6 +158,16 @@ class DriverSelectorTest {
         assertTrue(two.await(FOREVER_NS));
     }
 
+    /** Waits that end at once make the thread poll, and a poll swallows a selector's wake-up. */
+    @Test
+    void aThreadThatPollsBeforeItSleepsMissesNoWakeUp() {
+        meet();
+        for (int i = 0; i < 100 * PollBeforeSleep.SHORT_WAITS_MIN; i++) {
+            two.wake();
+            assertTrue(ofTwo.selector().await(FOREVER_NS));
+        }
+    }
+
     /** The next term may be being prepared, and no message tells when there is room. */
     @Test
     void aTransportThatRefusedAMessageDoesNotWait() {
