@@ -1,6 +1,6 @@
 package io.quorate.node;
 
-import io.quorate.node.apply.SessionApplier;
+import io.quorate.node.apply.EntryExecutor;
 import io.quorate.node.requests.IncomingRequest;
 import io.quorate.session.SessionLimits;
 import io.quorate.wire.SessionEntry;
@@ -28,7 +28,7 @@ public record IngressConfig(int maxCommandLength, int maxReplyLength, int ringBy
         AdmissionLimits admission, List<Long> held, int oldMaxReply) {
     private static final int RING_BYTES_MIN = 4096;
     private static final int OWN_REPLY_BYTES = Math.max(MemberStatus.LENGTH_MIN,
-            Math.max(SessionApplier.OPENED_LENGTH, Overload.LENGTH));
+            Math.max(EntryExecutor.OPENED_LENGTH, Overload.LENGTH));
     private static final long STALENESS_NS = 1_000_000_000;
 
     /** Checks every range; the message of the exception names the value and its range. */

@@ -55,6 +55,11 @@ public final class SessionEntry {
         return type >= EntryType.SESSION_OPEN && type <= EntryType.SESSION_KEEP_ALIVE;
     }
 
+    /** Whether entries of {@code type} begin with this header, and so tell the log's time. */
+    public static boolean hasStamp(final int type) {
+        return isOne(type) || type == EntryType.DATE;
+    }
+
     /** Whether {@code length} bytes are enough for the payload of an entry of {@code type}. */
     public static boolean isWhole(final int type, final int length) {
         return length >= (type == EntryType.SESSION_OPEN ? MAX_REPLY : HEAD_LENGTH);

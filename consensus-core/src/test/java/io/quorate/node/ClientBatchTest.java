@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.counters.CounterValues;
 import io.quorate.node.replies.RemoteReplyBatch;
-import io.quorate.node.replies.UnsentReplies;
+import io.quorate.node.replies.ReplyOutbox;
 import io.quorate.node.requests.IncomingRequest;
 import io.quorate.raft.Role;
 import io.quorate.transport.loopback.LoopbackNetwork;
@@ -146,13 +146,14 @@ class ClientBatchTest {
         final CuttableTransport transport =
                 new CuttableTransport(new LoopbackNetwork().open(1, List.of(1)));
         transport.refuseReplies(true);
-        final UnsentReplies unsent = new UnsentReplies(2L * ClientReplies.lengthOf(100));
-        final RemoteReplyBatch batch = new RemoteReplyBatch(transport, counters.values(),
-                ClientReplies.allocated(), unsent, 100);
+        final ReplyOutbox unsent =
+                new ReplyOutbox(transport, counters.values(), 2L * ClientReplies.lengthOf(100));
+        final RemoteReplyBatch batch = new RemoteReplyBatch(unsent, ClientReplies.allocated(),
+                transport.frameCapacity(), 100);
         final List<String> told = new ArrayList<>();
         transport.onReply((client, reply) -> told.add(client + ": " + reply.correlation()));
         for (int i = 1; i <= 5; i++) {
-            batch.add(i % 2, Outcome.COMMITTED, 1, i, i, run, 100);
+            batch.add(i % 2, i, committed(i, 100));
         }
         batch.flush();
         counters.publish();
@@ -163,7 +164,7 @@ class ClientBatchTest {
         transport.refuseReplies(false);
         unsent.sendAgain();
         unsent.sendAgain();
-        batch.add(1, Outcome.COMMITTED, 1, 6, 6, run, 100);
+        batch.add(1, 6, committed(6, 100));
         batch.flush();
         assertEquals(List.of("0: 2", "1: 1", "1: 6"), told);
         counters.publish();
@@ -176,18 +177,23 @@ class ClientBatchTest {
                 new CuttableTransport(new LoopbackNetwork().open(1, List.of(1)));
         final List<String> told = new ArrayList<>();
         transport.onReply((client, reply) -> told.add(client + ": " + reply.correlation()));
-        final RemoteReplyBatch batch = new RemoteReplyBatch(transport, new CounterValues(),
-                ClientReplies.allocated(), new UnsentReplies(), 256 << 10);
+        final RemoteReplyBatch batch = new RemoteReplyBatch(
+                new ReplyOutbox(transport, new CounterValues(), ReplyOutbox.CAPACITY),
+                ClientReplies.allocated(), transport.frameCapacity(), 256 << 10);
         batch.flush();
         assertEquals(0, transport.batches(), "there is nothing to be said");
         final List<String> all = new ArrayList<>();
         for (int i = 0; i < 3_000; i++) {
             final int client = i < 2_990 ? 5 : i % 2;
             all.add(client + ": " + i);
-            batch.add(client, Outcome.COMMITTED, 1, i, 2L * i, run, i == 7 ? 200 << 10 : 8);
+            batch.add(client, i, committed(2L * i, i == 7 ? 200 << 10 : 8));
         }
         batch.flush();
         assertEquals(all, told);
         assertEquals(1 + 1 + 2 + 10, transport.batches());
+    }
+
+    private OutgoingReply committed(final long index, final int length) {
+        return new OutgoingReply().set(Outcome.COMMITTED, index, run, length);
     }
 }

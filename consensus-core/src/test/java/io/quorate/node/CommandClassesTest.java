@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class CommandClassesTest {
     /** The methods that are handed the commands, but for those of the formats in {@code wire}. */
     private static final String HANDLERS =
-            "io/quorate/(?!wire/|port/).*\\(.*(/DirectBuffer|/CommandBatchCursor);.*\\).*";
+            "io/quorate/(?!wire/|port/).*\\(.*(/DirectBuffer|/IncomingRequest);.*\\).*";
 
     @Test
     void theArchitecturePageListsTheClassesFromAClientsFrameToTheLog() throws Exception {

@@ -31,13 +31,15 @@ class LongRepliesTest {
     private final Submitter submitter = new Submitter(submitters, WINDOW);
     private final ManyToOneRingBuffer commands = submitters.requests();
     private final IncomingRequest request = new IncomingRequest();
+    private final OutgoingReply outgoing = new OutgoingReply();
     private final UnsafeBuffer text = new UnsafeBuffer(new byte[LONGEST]);
     private final List<Reply> replies = new ArrayList<>();
     private Outcome outcome = Outcome.COMMITTED;
     private int length;
     private final MessageHandler node = (type, buffer, at, bytes) -> {
         RequestRecord.read(type, buffer, at, bytes, request);
-        submitters.answer(0, (int) request.correlation(), outcome, 1, 7, text, length);
+        outgoing.set(outcome, 7, text, length).leaderId = 1;
+        submitters.answer(0, (int) request.correlation, outgoing);
     };
 
     LongRepliesTest() {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.apply.SessionApplier;
+import io.quorate.node.apply.EntryExecutor;
 import io.quorate.port.StateMachine;
 import io.quorate.session.SessionLimits;
 import io.quorate.storage.memory.MemoryLog;
@@ -92,7 +92,7 @@ class MixedRequestsTest {
         if (outcome == Outcome.COMMITTED && command.length > 0) {
             assertTrue(machines.stream().anyMatch(
                     machine -> Arrays.equals(command, machine.commands.get(index))));
-        } else if (outcome == Outcome.COMMITTED && reply.length == SessionApplier.OPENED_LENGTH) {
+        } else if (outcome == Outcome.COMMITTED && reply.length == EntryExecutor.OPENED_LENGTH) {
             sessions.put(index, new long[] {0, 1});
         }
     }

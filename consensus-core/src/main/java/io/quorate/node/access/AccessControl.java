@@ -1,6 +1,8 @@
 package io.quorate.node.access;
 
 import io.quorate.node.NodeCounter;
+import io.quorate.node.Outcome;
+import io.quorate.node.OutgoingReply;
 import io.quorate.node.counters.CounterValues;
 import io.quorate.port.SenderListener;
 import io.quorate.port.Transport;
@@ -33,15 +35,6 @@ public final class AccessControl {
     private String lastOrder = "";
     private long lastOrderNs;
 
-    /**
-     * Why a request is refused.
-     *
-     * @param missing the right that it needs
-     * @param reason  a sentence for its sender
-     */
-    public record Denial(Right missing, String reason) {
-    }
-
     AccessControl(final Keyring keyring, final Transport transport, final CounterValues counters,
             final NanoClock clock, final BiConsumer<Level, String> log) {
         this.keyring = keyring;
@@ -55,27 +48,14 @@ public final class AccessControl {
                 : keyring.clients() == SecurityMode.ACCEPTED ? Right.WRITE : null;
     }
 
-    /** Returns the key that authenticates a client's connection; null for clear text. */
-    public TrustedKey keyOf(final long client) {
-        return transport.clientKey(client);
-    }
-
-    /**
-     * Whether the member has authenticated with a key, which shows that its build supports sender
-     * names.
-     */
-    public boolean hasKey(final int memberId) {
-        return transport.memberKey(memberId) != null;
-    }
-
     /**
      * Checks a client's request. A key that was just withdrawn has no right, although its
      * connection may last a moment longer.
      *
-     * @param key what {@link #keyOf} has said
-     * @return null if the request is allowed
+     * @param key the one that authenticates its connection; null for clear text
+     * @return null if the request is allowed; else the refusal, whose index is the missing right
      */
-    public Denial checkClient(final long client, final TrustedKey key,
+    public OutgoingReply checkClient(final long client, final TrustedKey key,
             final ClientRequest request) {
         final Right held = key == null ? ofClearText : listedRight(key);
         final Right needed = RequiredRights.of(request.kind(), request.level(), request.session());
@@ -100,9 +80,9 @@ public final class AccessControl {
      * Checks the rights of a write that a member has forwarded. A write without a sender's name
      * gets the rights of clear text, never those of the forwarding member.
      *
-     * @return null if the request is allowed
+     * @return null if the request is allowed; else the refusal, whose index is the missing right
      */
-    public Denial checkForwarded(final int memberId, final String name, final int kind,
+    public OutgoingReply checkForwarded(final int memberId, final String name, final int kind,
             final long session) {
         final Right held = name.equals(SenderListener.UNKNOWN) ? ofClearText
                 : name.equals(SenderListener.MEMBER) ? Right.MEMBER : keyring.list().rightOf(name);
@@ -121,7 +101,7 @@ public final class AccessControl {
         return name.equals(SenderListener.UNKNOWN) ? "a client without a key" : name;
     }
 
-    private Denial deny(final String name, final String place, final Right held,
+    private OutgoingReply deny(final String name, final String place, final Right held,
             final Right needed, final String action) {
         final String why = " needs the right " + needed.label() + " to " + action + ", and "
                 + (held != null ? "has " + held.label()
@@ -137,7 +117,7 @@ public final class AccessControl {
         } else {
             unloggedRefusals++;
         }
-        return new Denial(needed, who(name) + why
+        return OutgoingReply.of(Outcome.REFUSED, needed.code(), who(name) + why
                 + "; use a key that has this right in the members' security.keys");
     }
 

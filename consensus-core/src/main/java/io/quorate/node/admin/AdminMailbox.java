@@ -1,8 +1,6 @@
 package io.quorate.node.admin;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -16,7 +14,7 @@ import org.agrona.concurrent.ManyToOneConcurrentLinkedQueue;
 public final class AdminMailbox {
     private final ManyToOneConcurrentLinkedQueue<AdminTask<?>> posted =
             new ManyToOneConcurrentLinkedQueue<>();
-    private final List<Deque<AdminTask<?>>> queues = new ArrayList<>();      // one for each class
+    private final List<AdminTask<?>> tasks = new ArrayList<>();      // in the order of arrival
     private final AtomicInteger size = new AtomicInteger();
     private volatile boolean isStopped;
 
@@ -42,20 +40,28 @@ public final class AdminMailbox {
 
     /** Whether a task of that class is under way. */
     public boolean isRunning(final Class<?> kind) {
-        return queueOf(kind) != null;
+        return underWay(kind) != null;
     }
 
     /** Continues the tasks that are under way, then takes new ones; returns how many moved on. */
     public int poll() {
         int work = 0;
-        for (int i = 0; i < queues.size(); i++) {
-            work += run(queues.get(i));
-        }
-        if (work > 0) {
-            queues.removeIf(Deque::isEmpty);
+        int at = 0;
+        while (at < tasks.size()) {
+            if (run(tasks.get(at))) {
+                work++;
+            } else {
+                at++;
+            }
         }
         for (AdminTask<?> task = nextPosted(); task != null; task = nextPosted()) {
-            take(task);
+            final AdminTask<?> other = underWay(task.getClass());
+            if (other == null || task.waitsFor(other)) {
+                tasks.add(task);
+                run(task);
+            } else {
+                size.decrementAndGet();
+            }
             work++;
         }
         return work;
@@ -65,51 +71,33 @@ public final class AdminMailbox {
         return isStopped ? null : posted.poll();
     }
 
-    private void take(final AdminTask<?> task) {
-        final Deque<AdminTask<?>> known = queueOf(task.getClass());
-        if (known == null) {
-            final Deque<AdminTask<?>> queue = new ArrayDeque<>(List.of(task));
-            queues.add(queue);
-            run(queue);
-            queues.removeIf(Deque::isEmpty);
-        } else if (task.waitsFor(known.peek())) {
-            known.add(task);
-        } else {
-            size.decrementAndGet();
-        }
-    }
-
-    private Deque<AdminTask<?>> queueOf(final Class<?> kind) {
-        for (int i = 0; i < queues.size(); i++) {
-            if (!queues.get(i).isEmpty() && queues.get(i).peek().getClass() == kind) {
-                return queues.get(i);
+    /** The first task of that class; null if there is none. */
+    private AdminTask<?> underWay(final Class<?> kind) {
+        for (int i = 0; i < tasks.size(); i++) {
+            if (tasks.get(i).getClass() == kind) {
+                return tasks.get(i);
             }
         }
         return null;
     }
 
-    /** Polls the first task, and the next whenever one has ended; returns how many have ended. */
-    private int run(final Deque<AdminTask<?>> queue) {
-        int ended = 0;
-        for (AdminTask<?> task = queue.peek(); task != null; task = queue.peek()) {
+    /** Polls a task if it is the first of its class; removes it and returns true if it ends. */
+    private boolean run(final AdminTask<?> task) {
+        if (task.equals(underWay(task.getClass()))) {
             task.poll();
-            if (!task.isDone()) {
-                break;
-            }
-            queue.poll();                        // empty if the task's user has stopped the node
-            size.decrementAndGet();
-            ended++;
         }
-        return ended;
+        if (task.isDone()) {
+            tasks.remove(task);
+            size.decrementAndGet();
+        }
+        return task.isDone();
     }
 
     /** Ends all tasks, as the node has stopped. */
     public void stop() {
         isStopped = true;
-        for (final Deque<AdminTask<?>> queue : List.copyOf(queues)) {
-            for (AdminTask<?> task = queue.poll(); task != null; task = queue.poll()) {
-                task.onStopped();
-            }
+        while (!tasks.isEmpty()) {
+            tasks.remove(0).onStopped();
         }
         stopPosted();
     }

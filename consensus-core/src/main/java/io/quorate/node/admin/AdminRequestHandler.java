@@ -1,17 +1,18 @@
 package io.quorate.node.admin;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.quorate.Quorate;
 import io.quorate.node.ChangeAnswer;
 import io.quorate.node.ConfigException;
 import io.quorate.node.Explanation;
-import io.quorate.node.IngressConfig;
 import io.quorate.node.MemberStatus;
 import io.quorate.node.NodeConfigBuilder;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.Outcome;
+import io.quorate.node.OutgoingReply;
 import io.quorate.node.access.SecurityStatusCodec;
 import io.quorate.node.health.ExplanationCodec;
 import io.quorate.node.health.ProcessReportCollector;
@@ -31,8 +32,8 @@ import io.quorate.raft.TransferOutcome;
 import io.quorate.wire.ClientRequest;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -51,27 +52,22 @@ public final class AdminRequestHandler {
     private final SnapshotManager snapshots;
     private final NodeCounters counters;
     private final Supplier<Explanation> explanation;
-    private final int replyCapacity;
     private final AdminMailbox mailbox = new AdminMailbox();
     private final MembershipChangeQueue changes;
     private final BackupRequestHandler backups;
 
-    /** What the node has for its administration. */
-    public record Parts(Raft raft, LogStorage log, RequestPipeline pipeline,
-            PeerAddresses addresses, SnapshotManager snapshots, NodeCounters counters,
-            Supplier<Explanation> explanation) {
-    }
-
-    public AdminRequestHandler(final int self, final Parts parts, final IngressConfig limits) {
+    public AdminRequestHandler(final int self, final Raft raft, final LogStorage log,
+            final RequestPipeline pipeline, final PeerAddresses addresses,
+            final SnapshotManager snapshots, final NodeCounters counters,
+            final Supplier<Explanation> explanation) {
         this.self = self;
-        raft = parts.raft;
-        log = parts.log;
-        pipeline = parts.pipeline;
-        snapshots = parts.snapshots;
-        counters = parts.counters;
-        explanation = parts.explanation;
-        replyCapacity = limits.replyCapacity();
-        changes = new MembershipChangeQueue(raft, parts.addresses, mailbox);
+        this.raft = raft;
+        this.log = log;
+        this.pipeline = pipeline;
+        this.snapshots = snapshots;
+        this.counters = counters;
+        this.explanation = explanation;
+        changes = new MembershipChangeQueue(raft, addresses, mailbox);
         backups = new BackupRequestHandler(raft, snapshots, pipeline.router);
     }
 
@@ -124,109 +120,108 @@ public final class AdminRequestHandler {
     }
 
     /** Handles a client's request that is neither a read nor becomes an entry. */
-    @SuppressWarnings("FutureReturnValueIgnored")        // the handler takes failures, too
+    @SuppressWarnings("FutureReturnValueIgnored")        // a failure becomes a refusal
     public void take(final IncomingRequest request) {
-        final long requester = request.requester();
-        final long correlation = request.correlation();
-        carryOut(request).whenComplete((reply, failure) -> answer(requester, correlation,
-                failure == null ? reply : AdminReply.refused(reasonOf(failure))));
-    }
-
-    /**
-     * Carries out a request and returns its reply. If the future fails, the request is refused with
-     * the failure's message.
-     */
-    private CompletableFuture<AdminReply> carryOut(final IncomingRequest request) {
-        return switch (request.kind()) {
-            case ClientRequest.STATUS -> now(describe(request));
-            case ClientRequest.MEMBERS -> now(members(request));
-            case ClientRequest.SNAPSHOT -> now(snapshot());
-            case ClientRequest.BACKUP -> now(backups.answer(request));
-            default -> mailbox.size() < TASKS_MAX ? begin(request) : now(Outcome.BACK_PRESSURED);
+        final long requester = request.requester;
+        final long correlation = request.correlation;
+        final Consumer<OutgoingReply> answer = reply -> {
+            if (!pipeline.submitters.isStopped()) {
+                pipeline.router.send(requester, correlation, raft.leaderId(), reply);
+            }
         };
+        switch (request.kind) {
+            case ClientRequest.STATUS -> answer.accept(describe(request));
+            case ClientRequest.MEMBERS -> answer.accept(members(request));
+            case ClientRequest.SNAPSHOT -> answer.accept(snapshot());
+            case ClientRequest.BACKUP -> answer.accept(backups.answer(request));
+            default -> (mailbox.size() < TASKS_MAX ? begin(request) : now(Outcome.BACK_PRESSURED))
+                    .exceptionally(AdminRequestHandler::refusal).thenAccept(answer);
+        }
     }
 
-    /** Begins a request that needs a task. */
-    private CompletableFuture<AdminReply> begin(final IncomingRequest request) {
-        return switch (request.kind()) {
+    /** Begins a request that needs a task. If the future fails, the request is refused. */
+    private CompletableFuture<OutgoingReply> begin(final IncomingRequest request) {
+        return switch (request.kind) {
             case ClientRequest.CHANGE -> onChange(request);
             case ClientRequest.TRANSFER -> onTransfer(request);
             case ClientRequest.SKIP -> onSkip(request);
-            case ClientRequest.FOUND -> found().thenApply(done -> AdminReply.of(Outcome.ANSWERED));
+            case ClientRequest.FOUND ->
+                found().thenApply(done -> OutgoingReply.of(Outcome.ANSWERED));
             case ClientRequest.UPGRADE -> onUpgrade();
             default -> now(Outcome.UNSUPPORTED);
         };
     }
 
     /** Answers a status request, whose level selects the content. */
-    private AdminReply describe(final IncomingRequest request) {
-        return switch (request.level()) {
+    private OutgoingReply describe(final IncomingRequest request) {
+        return switch (request.level) {
             case ExplanationCodec.LEVEL ->
-                whole(request, 0, new UnsafeBuffer(ExplanationCodec.encode(explanation.get())));
+                whole(request, 0, ExplanationCodec.encode(explanation.get()));
             case ReportCodec.COUNTERS_LEVEL ->
-                whole(request, 0, new UnsafeBuffer(ReportCodec.encodeCounters(counters::get)));
+                whole(request, 0, ReportCodec.encodeCounters(counters::get));
             case ReportCodec.REPORT_LEVEL ->
-                whole(request, 0,
-                        new UnsafeBuffer(ReportCodec.encode(ProcessReportCollector.report())));
-            case SecurityStatusCodec.LEVEL -> whole(request, 0,
-                    new UnsafeBuffer(SecurityStatusCodec.encode(pipeline.guard.status())));
+                whole(request, 0, ReportCodec.encode(ProcessReportCollector.report()));
+            case SecurityStatusCodec.LEVEL ->
+                whole(request, 0, SecurityStatusCodec.encode(pipeline.guard.status()));
             default -> status();
         };
     }
 
-    private AdminReply status() {
-        final UnsafeBuffer status = new UnsafeBuffer(new byte[MemberStatus.LENGTH]);
+    private OutgoingReply status() {
+        final byte[] status = new byte[MemberStatus.LENGTH];
         final Configuration.Member member = raft.configuration().member(self);
-        MemberStatus.write(status, self, member == null ? MemberRole.NONE : member.before(),
-                counters, VERSION);
-        return new AdminReply(Outcome.ANSWERED, counters.get(NodeCounter.APPLIED_INDEX), status);
+        MemberStatus.write(new UnsafeBuffer(status), self,
+                member == null ? MemberRole.NONE : member.before(), counters, VERSION);
+        return OutgoingReply.of(Outcome.ANSWERED, counters.get(NodeCounter.APPLIED_INDEX), status);
     }
 
     /**
      * Returns a reply that lists the members. While the log has no configuration, only a leader
      * answers, with the members from its configuration file.
      */
-    private AdminReply members(final IncomingRequest request) {
+    private OutgoingReply members(final IncomingRequest request) {
         return raft.configurationIndex() == 0 && raft.role() != Role.LEADER
-                ? AdminReply.of(Outcome.NOT_LEADER)
-                : whole(request, raft.configurationIndex(), raft.configuration().encode());
+                ? OutgoingReply.of(Outcome.NOT_LEADER)
+                : whole(request, raft.configurationIndex(),
+                        raft.configuration().encode().byteArray());
     }
 
     /**
      * Creates a reply with the complete body, or refuses if a local submitter has too little room
      * for it. Such a submitter can ask the node directly.
      */
-    private AdminReply whole(final IncomingRequest request, final long index,
-            final DirectBuffer body) {
-        return RequesterIds.isSubmitter(request.requester()) && body.capacity() > replyCapacity
-                ? AdminReply.of(Outcome.UNSUPPORTED)
-                : new AdminReply(Outcome.ANSWERED, index, body);
+    private OutgoingReply whole(final IncomingRequest request, final long index,
+            final byte[] body) {
+        return RequesterIds.isSubmitter(request.requester)
+                && body.length > pipeline.router.longestReplyTo(request.requester)
+                        ? OutgoingReply.of(Outcome.UNSUPPORTED)
+                        : OutgoingReply.of(Outcome.ANSWERED, index, body);
     }
 
-    private AdminReply snapshot() {
+    private OutgoingReply snapshot() {
         snapshots.ask();
-        return AdminReply.answered(counters.get(NodeCounter.APPLIED_INDEX), "");
+        return OutgoingReply.of(Outcome.ANSWERED, counters.get(NodeCounter.APPLIED_INDEX), "");
     }
 
-    private CompletableFuture<AdminReply> onSkip(final IncomingRequest request) {
-        if (request.length() != Long.BYTES && request.length() != Long.BYTES + 1) {
+    private CompletableFuture<OutgoingReply> onSkip(final IncomingRequest request) {
+        if (request.length != Long.BYTES && request.length != Long.BYTES + 1) {
             return now(Outcome.UNSUPPORTED);
         }
-        final long index = request.buffer().getLong(request.offset(), LITTLE_ENDIAN);
+        final long index = request.buffer.getLong(request.offset, LITTLE_ENDIAN);
         if (pipeline.sessions.hasSkipped(index)) {       // so a request may be given again
-            return CompletableFuture.completedFuture(AdminReply.answered(0, "agreed before"));
+            return completedFuture(OutgoingReply.of(Outcome.ANSWERED, 0, "agreed before"));
         }
         return mailbox.post(new SkipEntryTask(raft, log, pipeline.pending, index,
-                request.length() > Long.BYTES));
+                request.length > Long.BYTES));
     }
 
-    private CompletableFuture<AdminReply> onChange(final IncomingRequest request) {
+    private CompletableFuture<OutgoingReply> onChange(final IncomingRequest request) {
         final MembershipChange change;
         try {
-            change = MembershipChange.decode(request.buffer(), request.offset(), request.length());
+            change = MembershipChange.decode(request.buffer, request.offset, request.length);
             requireAddresses(change);
         } catch (final IllegalArgumentException | IllegalStateException | ConfigException e) {
-            return now(AdminReply.refused(e.getMessage()));
+            return CompletableFuture.failedFuture(e);
         }
         return change(change).thenApply(AdminRequestHandler::changed);
     }
@@ -242,59 +237,50 @@ public final class AdminRequestHandler {
         }
     }
 
-    private static AdminReply changed(final ChangeAnswer told) {
+    private static OutgoingReply changed(final ChangeAnswer told) {
         if (told.code() == Raft.NOT_LEADER) {
-            return AdminReply.of(Outcome.NOT_LEADER);
+            return OutgoingReply.of(Outcome.NOT_LEADER);
         } else if (told.code() == Raft.BACK_PRESSURED) {
-            return AdminReply.of(Outcome.BACK_PRESSURED);
+            return OutgoingReply.of(Outcome.BACK_PRESSURED);
         }
-        return told.isDone() ? AdminReply.answered(told.code(), told.toString())
-                : AdminReply.refused(told.toString());
+        return told.isDone()
+                ? OutgoingReply.of(Outcome.ANSWERED, told.code(), told.toString())
+                : OutgoingReply.refused(told.toString());
     }
 
-    private CompletableFuture<AdminReply> onTransfer(final IncomingRequest request) {
-        if (request.length() != Integer.BYTES) {
+    private CompletableFuture<OutgoingReply> onTransfer(final IncomingRequest request) {
+        if (request.length != Integer.BYTES) {
             return now(Outcome.UNSUPPORTED);
         }
         return raft.role() != Role.LEADER ? now(Outcome.NOT_LEADER)
-                : transfer(request.buffer().getInt(request.offset(), LITTLE_ENDIAN))
+                : transfer(request.buffer.getInt(request.offset, LITTLE_ENDIAN))
                         .thenApply(this::transferred);
     }
 
-    private AdminReply transferred(final TransferOutcome outcome) {
+    private OutgoingReply transferred(final TransferOutcome outcome) {
         return switch (outcome) {
-            case DONE -> AdminReply.answered(0, outcome.name());
-            case LOST -> AdminReply.refused(outcome + ": member " + raft.leaderId()
+            case DONE -> OutgoingReply.of(Outcome.ANSWERED, 0, outcome.name());
+            case LOST -> OutgoingReply.refused(outcome + ": member " + raft.leaderId()
                     + " leads in term " + raft.term() + " (0 is none)");
-            default -> AdminReply.refused(outcome.name());
+            default -> OutgoingReply.refused(outcome.name());
         };
     }
 
-    private CompletableFuture<AdminReply> onUpgrade() {
+    private CompletableFuture<OutgoingReply> onUpgrade() {
         final UpgradeTask task = new UpgradeTask(raft);
         return mailbox.post(task).handle((done, failure) -> failure == null
-                ? AdminReply.of(Outcome.ANSWERED)
-                : task.isLeader() ? AdminReply.refused(reasonOf(failure))
-                : AdminReply.of(Outcome.NOT_LEADER));
+                ? OutgoingReply.of(Outcome.ANSWERED)
+                : task.isLeader() ? refusal(failure)
+                : OutgoingReply.of(Outcome.NOT_LEADER));
     }
 
-    private static String reasonOf(final Throwable failure) {
-        return (failure instanceof CompletionException ? failure.getCause() : failure).getMessage();
+    private static OutgoingReply refusal(final Throwable failure) {
+        return OutgoingReply.refused(
+                (failure instanceof CompletionException ? failure.getCause() : failure)
+                        .getMessage());
     }
 
-    private static CompletableFuture<AdminReply> now(final Outcome outcome) {
-        return now(AdminReply.of(outcome));
-    }
-
-    private static CompletableFuture<AdminReply> now(final AdminReply reply) {
-        return CompletableFuture.completedFuture(reply);
-    }
-
-    /** Answers a request. A node that has stopped answers nothing. */
-    private void answer(final long requester, final long correlation, final AdminReply reply) {
-        if (!pipeline.submitters.isStopped()) {
-            pipeline.router.send(requester, correlation, reply.outcome(), raft.leaderId(),
-                    reply.index(), reply.body(), reply.body().capacity());
-        }
+    private static CompletableFuture<OutgoingReply> now(final Outcome outcome) {
+        return completedFuture(OutgoingReply.of(outcome));
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.Quorate;
 import io.quorate.node.Outcome;
+import io.quorate.node.OutgoingReply;
 import io.quorate.node.replies.ResponseRouter;
 import io.quorate.node.requests.IncomingRequest;
 import io.quorate.node.snapshots.SnapshotManager;
@@ -27,7 +28,6 @@ final class BackupRequestHandler {
     private static final long UNUSED_NS_MAX = TimeUnit.MINUTES.toNanos(1);
     private static final int PIECE_BYTES = 64 << 10;
 
-    private final long clusterId;
     private final Raft raft;
     private final SnapshotManager snapshots;
     private final ResponseRouter router;
@@ -37,7 +37,6 @@ final class BackupRequestHandler {
 
     BackupRequestHandler(final Raft raft, final SnapshotManager snapshots,
             final ResponseRouter router) {
-        clusterId = snapshots.clusterId();
         this.raft = raft;
         this.snapshots = snapshots;
         this.router = router;
@@ -55,26 +54,26 @@ final class BackupRequestHandler {
         return exports.entrySet().iterator().next();
     }
 
-    AdminReply answer(final IncomingRequest request) {
-        if (request.length() != BackupSnapshotOffer.REQUEST_LENGTH) {
-            return AdminReply.of(Outcome.UNSUPPORTED);
+    OutgoingReply answer(final IncomingRequest request) {
+        if (request.length != BackupSnapshotOffer.REQUEST_LENGTH) {
+            return OutgoingReply.of(Outcome.UNSUPPORTED);
         }
-        final long number = request.buffer().getLong(request.offset(), LITTLE_ENDIAN);
+        final long number = request.buffer.getLong(request.offset, LITTLE_ENDIAN);
         final long position =
-                request.buffer().getLong(request.offset() + Long.BYTES, LITTLE_ENDIAN);
-        final int pieceBytes = Math.min(PIECE_BYTES, router.longestReplyTo(request.requester()));
-        return switch (request.level()) {
+                request.buffer.getLong(request.offset + Long.BYTES, LITTLE_ENDIAN);
+        final int pieceBytes = Math.min(PIECE_BYTES, router.longestReplyTo(request.requester));
+        return switch (request.level) {
             case BackupSnapshotOffer.OPEN -> open(number, pieceBytes);
             case BackupSnapshotOffer.READ -> read(exports.get(number), position, pieceBytes);
             case BackupSnapshotOffer.CLOSE -> close(number);
-            default -> AdminReply.of(Outcome.UNSUPPORTED);
+            default -> OutgoingReply.of(Outcome.UNSUPPORTED);
         };
     }
 
-    private AdminReply open(final long number, final int pieceBytes) {
+    private OutgoingReply open(final long number, final int pieceBytes) {
         if (snapshots.takesNone()) {
-            return AdminReply.refused("its state machine takes no snapshots, and a back-up is one;"
-                    + " implement snapshot(), beginRestore() and restore()");
+            return OutgoingReply.refused("its state machine takes no snapshots, and a back-up is"
+                    + " one; implement snapshot(), beginRestore() and restore()");
         }
         if (!exports.containsKey(number) && exports.size() == EXPORTS_MAX) {
             close(oldest().getKey());
@@ -84,40 +83,39 @@ final class BackupRequestHandler {
         export.onUsed(nowNs);
         export.prepare(snapshots.appliedIndex());
         final Snapshot snapshot = export.snapshot();
-        return snapshot == null ? AdminReply.answered(export.progress(), "")
-                : answered(snapshot, new BackupSnapshotOffer(clusterId, snapshot.lastIndex(),
+        if (snapshot == null) {
+            return OutgoingReply.of(Outcome.ANSWERED, export.progress(), "");
+        }
+        return OutgoingReply.of(Outcome.ANSWERED, snapshot.lastIndex(),
+                new BackupSnapshotOffer(snapshots.clusterId(), snapshot.lastIndex(),
                         snapshot.lastTerm(), snapshot.length(), snapshot.digest(), pieceBytes,
                         Quorate.version()).encode());
     }
 
-    private AdminReply read(final SnapshotExport export, final long position,
+    private OutgoingReply read(final SnapshotExport export, final long position,
             final int pieceBytes) {
         if (export == null || export.snapshot() == null) {
-            return AdminReply.of(Outcome.ANSWERED);
+            return OutgoingReply.of(Outcome.ANSWERED);
         }
         export.onUsed(nowNs);
         final Snapshot snapshot = export.snapshot();
         if (position < 0 || position >= snapshot.length()) {
-            return AdminReply.refused("the snapshot has no byte " + position);
+            return OutgoingReply.refused("the snapshot has no byte " + position);
         }
         final byte[] piece = new byte[(int) Math.min(pieceBytes, snapshot.length() - position)];
         try {
             snapshot.read(position, new UnsafeBuffer(piece), 0, piece.length);
-            return answered(snapshot, piece);
+            return OutgoingReply.of(Outcome.ANSWERED, snapshot.lastIndex(), piece);
         } catch (final StorageException e) {
-            return AdminReply.refused(e.getMessage());   // no request stops a member
+            return OutgoingReply.refused(e.getMessage());   // no request stops a member
         }
     }
 
-    private static AdminReply answered(final Snapshot snapshot, final byte[] body) {
-        return new AdminReply(Outcome.ANSWERED, snapshot.lastIndex(), new UnsafeBuffer(body));
-    }
-
-    private AdminReply close(final long number) {
+    private OutgoingReply close(final long number) {
         final SnapshotExport export = exports.remove(number);
         if (export != null) {
             export.close();
         }
-        return AdminReply.of(Outcome.ANSWERED);
+        return OutgoingReply.of(Outcome.ANSWERED);
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.node.admin;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.node.Outcome;
+import io.quorate.node.OutgoingReply;
 import io.quorate.node.replies.PendingCommands;
 import io.quorate.port.LogStorage;
 import io.quorate.raft.Raft;
@@ -17,7 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * decision is committed. The decision takes no place among the commands that wait for their
  * replies, as the held entry may have filled them.
  */
-final class SkipEntryTask extends AdminTask<AdminReply> {
+final class SkipEntryTask extends AdminTask<OutgoingReply> {
     private final Raft raft;
     private final LogStorage log;
     private final PendingCommands pending;
@@ -47,15 +48,16 @@ final class SkipEntryTask extends AdminTask<AdminReply> {
         if (decisionIndex == 0) {
             begin();
         } else if (raft.role() != Role.LEADER || raft.term() != term) {
-            complete(AdminReply.of(Outcome.INDETERMINATE));
+            complete(OutgoingReply.of(Outcome.INDETERMINATE));
         } else if (raft.commitIndex() >= decisionIndex) {
-            complete(AdminReply.answered(decisionIndex, "agreed by entry " + decisionIndex));
+            complete(OutgoingReply.of(Outcome.ANSWERED, decisionIndex,
+                    "agreed by entry " + decisionIndex));
         }
     }
 
     private void begin() {
         if (raft.role() != Role.LEADER) {
-            complete(AdminReply.of(Outcome.NOT_LEADER));
+            complete(OutgoingReply.of(Outcome.NOT_LEADER));
             return;
         }
         final String refusal = refusal();
@@ -68,7 +70,7 @@ final class SkipEntryTask extends AdminTask<AdminReply> {
         decisionIndex = raft.propose(EntryType.SKIP, payload, 0, payload.capacity());
         term = raft.term();
         if (decisionIndex < 0) {
-            complete(AdminReply.of(Outcome.BACK_PRESSURED));
+            complete(OutgoingReply.of(Outcome.BACK_PRESSURED));
         }
     }
 
@@ -85,12 +87,12 @@ final class SkipEntryTask extends AdminTask<AdminReply> {
         final int type = EntryFrame.type(entry, 0);
         final boolean isCommand =
                 type == EntryType.COMMAND || type == EntryType.SESSION_COMMAND;
-        final boolean hasTime = SessionEntry.isOne(type) || type == EntryType.DATE;
-        return isCommand || withTimers && hasTime ? null : "entry " + index + " is no command";
+        return isCommand || withTimers && SessionEntry.hasStamp(type) ? null
+                : "entry " + index + " is no command";
     }
 
     @Override
     protected void onStopped() {
-        complete(AdminReply.of(Outcome.INDETERMINATE));
+        complete(OutgoingReply.of(Outcome.INDETERMINATE));
     }
 }

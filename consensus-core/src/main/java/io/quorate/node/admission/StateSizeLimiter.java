@@ -72,11 +72,6 @@ public final class StateSizeLimiter {
         }
     }
 
-    /** How many bytes a command adds to the state at most. */
-    public long addedBytes(final DirectBuffer command, final int offset, final int length) {
-        return machine == null ? 0 : machine.addedBytes(command, offset, length);
-    }
-
     /** How many bytes this leader's next commands may add; 0 while that is unknown. */
     public long freeBytes() {
         if (machine == null || isRestoring) {
@@ -90,7 +85,7 @@ public final class StateSizeLimiter {
     }
 
     /**
-     * Checks whether this leader may append a command with those {@link #addedBytes}.
+     * Checks whether this leader may append a command that adds so many bytes at most.
      *
      * @return {@link Outcome#ACCEPTED}; {@link Outcome#TOO_LARGE}, see {@link #refusal}; or
      *         {@link Outcome#BACK_PRESSURED} while the size of the state is unknown
@@ -107,7 +102,7 @@ public final class StateSizeLimiter {
         return growth <= freeBytes() ? Outcome.ACCEPTED : refuse(growth);
     }
 
-    /** Counts the {@link #addedBytes} of commands that were appended. */
+    /** Counts what appended commands may add to the state. */
     public void onAppended(final long added) {
         newerBytes += added;
     }

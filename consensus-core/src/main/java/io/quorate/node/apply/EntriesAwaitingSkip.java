@@ -7,6 +7,7 @@ import io.quorate.session.SessionTable;
 import io.quorate.wire.EntryFrame;
 import io.quorate.wire.EntryType;
 import java.util.List;
+import org.agrona.DirectBuffer;
 import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -21,7 +22,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Skipped entries are remembered with the sessions, and so in snapshots. A member that has executed
  * an entry which the others skip notices that, and stops.
  */
-public final class EntriesAwaitingSkip {
+final class EntriesAwaitingSkip {
     private static final int RUN_BYTES = 64 << 10;
     private static final long NONE = Long.MAX_VALUE;
 
@@ -77,7 +78,7 @@ public final class EntriesAwaitingSkip {
         return decided.contains(index);
     }
 
-    private static long skipped(final UnsafeBuffer payload, final int at) {
+    private static long skipped(final DirectBuffer payload, final int at) {
         return payload.getLong(at, LITTLE_ENDIAN);
     }
 
@@ -97,7 +98,7 @@ public final class EntriesAwaitingSkip {
     }
 
     /** Checks, when a decision to skip is applied, that this member has skipped the named entry. */
-    void onDecision(final long index, final UnsafeBuffer payload, final int at) {
+    void onDecision(final long index, final DirectBuffer payload, final int at) {
         final long skipped = skipped(payload, at);
         if (!table.hasSkipped(skipped)) {
             throw new IllegalStateException("this member has executed entry " + skipped + ", which"

@@ -63,9 +63,8 @@ public final class DutyCycle {
         apply = new ApplyPipeline(config, limits, policy, storage, stateMachine, clocks, pipeline,
                 raft);
         onLost = raft::onConnectionLost;
-        admin = new AdminRequestHandler(config.self(),
-                new AdminRequestHandler.Parts(raft, storage.log(),
-                        pipeline, peerAddresses, apply.snapshots, counters, this::explain), limits);
+        admin = new AdminRequestHandler(config.self(), raft, storage.log(), pipeline, peerAddresses,
+                apply.snapshots, counters, this::explain);
         pipeline.requests.adminHandler(admin::take);
         health = new HealthPolicy(HealthLimits.off(), raft, config, nowNs);
         counterPublisher = new CounterPublisher(counters, raft, storage, transport, pipeline,

@@ -2,6 +2,7 @@ package io.quorate.node.local;
 
 import io.quorate.node.IngressConfig;
 import io.quorate.node.Outcome;
+import io.quorate.node.OutgoingReply;
 import io.quorate.node.requests.RequestRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -106,31 +107,27 @@ public final class LocalSubmitters {
     /**
      * Adds a reply for a submitter. A long reply that finds no room is replaced by an error text.
      */
-    public void answer(final int submitter, final int slot, final Outcome outcome,
-            final int leaderId, final long index, final DirectBuffer reply, final int length) {
+    public void answer(final int submitter, final int slot, final OutgoingReply reply) {
         final ReplyRing to = rings[submitter];
-        if (length <= to.ringReplyLength) {
-            put(to, slot, outcome, leaderId, index, reply, length);
-        } else if (to.longReplies.write(reply, length)) {
-            put(to, slot, outcome, leaderId, index, reply, -length);
-        } else if (outcome == Outcome.COMMITTED) {
-            put(to, slot, Outcome.ANSWER_TOO_LONG, leaderId, index, NO_ROOM, NO_ROOM.capacity());
-        } else {
-            put(to, slot, outcome == Outcome.ANSWERED ? Outcome.REFUSED : outcome, leaderId, 0,
-                    NO_ROOM, NO_ROOM.capacity());
+        int length = reply.length;
+        if (length > to.ringReplyLength) {
+            length = to.longReplies.write(reply.body, length) ? -length : sayNoRoom(reply).length;
         }
-    }
-
-    private void put(final ReplyRing to, final int slot, final Outcome outcome, final int leaderId,
-            final long index, final DirectBuffer reply, final int length) {
         final int needed = ReplyRing.lengthOf(length);
         if (to != batchRing || batchLength + needed > batchLimit) {
             flush();
             batchRing = to;
             batchLimit = Math.min(BATCH_BYTES, to.records.maxMsgLength());
         }
-        ReplyRing.write(batch, batchLength, slot, outcome, leaderId, index, reply, length);
+        ReplyRing.write(batch, batchLength, slot, reply, length);
         batchLength += needed;
+    }
+
+    private static OutgoingReply sayNoRoom(final OutgoingReply reply) {
+        return reply.outcome == Outcome.COMMITTED
+                ? reply.set(Outcome.ANSWER_TOO_LONG, reply.index, NO_ROOM, NO_ROOM.capacity())
+                : reply.set(reply.outcome == Outcome.ANSWERED ? Outcome.REFUSED : reply.outcome, 0,
+                        NO_ROOM, NO_ROOM.capacity());
     }
 
     /** Sends the batched replies to their submitter. */

@@ -1,6 +1,6 @@
 package io.quorate.node.local;
 
-import io.quorate.node.Outcome;
+import io.quorate.node.OutgoingReply;
 import java.util.function.BooleanSupplier;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
@@ -78,15 +78,14 @@ public final class ReplyRing {
     }
 
     static void write(final MutableDirectBuffer target, final int at, final int slot,
-            final Outcome outcome, final int leaderId, final long index, final DirectBuffer reply,
-            final int replyLength) {
+            final OutgoingReply reply, final int replyLength) {
         target.putInt(at + SLOT, slot);
-        target.putInt(at + LEADER_ID, leaderId);
-        target.putInt(at + OUTCOME, outcome.code());
+        target.putInt(at + LEADER_ID, reply.leaderId);
+        target.putInt(at + OUTCOME, reply.outcome.code());
         target.putInt(at + REPLY_LENGTH, replyLength);
-        target.putLong(at + INDEX, index);
+        target.putLong(at + INDEX, reply.index);
         if (replyLength > 0) {
-            target.putBytes(at + REPLY, reply, 0, replyLength);
+            target.putBytes(at + REPLY, reply.body, 0, replyLength);
         }
     }
 

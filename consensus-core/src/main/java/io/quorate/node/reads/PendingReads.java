@@ -4,22 +4,25 @@ import io.quorate.node.Clocks;
 import io.quorate.node.IngressConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.Outcome;
+import io.quorate.node.OutgoingReply;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.counters.CounterValues;
 import io.quorate.node.replies.ReplyBuffer;
+import io.quorate.node.replies.RequesterIds;
 import io.quorate.node.replies.ResponseRouter;
+import io.quorate.port.SenderListener;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Transport;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Reads;
 import io.quorate.raft.Role;
+import io.quorate.security.TrustedKey;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.ExpandableRingBuffer.MessageConsumer;
 import org.agrona.ExpandableRingBuffer;
 import org.agrona.MutableDirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Answers reads. A read that needs no confirmation is answered at once. The others wait, in order,
@@ -41,12 +44,14 @@ public final class PendingReads {
     private static final int QUEUE_BYTES = 4 << 10;      // initial size, small enough for a cache
     // the ring takes records of an eighth of its size
     private static final int MESSAGES_PER_RING = 8;
-    private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
 
     private final Raft raft;
     private final Reads reads;
     private final StateMachine stateMachine;
+    private final SenderListener senders;                // null if the state machine is none
+    private final Transport transport;
     private final ResponseRouter router;
+    private final OutgoingReply answer = new OutgoingReply();
     private final CounterValues counters;
     private final SuspendDetector watch;
     private final long stalenessNs;
@@ -65,12 +70,12 @@ public final class PendingReads {
     private long waitingBytes;
     private long requester;                              // of the read that is being answered
     private long correlation;
-    private QuerySenderAnnouncer senders;                      // null unless the state machine asks
 
     public PendingReads(final Raft raft, final StateMachine stateMachine,
-            final ResponseRouter router,
-            final CounterValues counters, final Clocks clocks, final IngressConfig limits,
-            final long spanNs) {
+            final ResponseRouter router, final CounterValues counters, final Clocks clocks,
+            final IngressConfig limits, final long spanNs, final Transport transport) {
+        this.transport = transport;
+        senders = stateMachine.ability(SenderListener.class);
         this.raft = raft;
         this.stateMachine = stateMachine;
         this.router = router;
@@ -105,11 +110,6 @@ public final class PendingReads {
             answerTo(who, number);
             wait(level, query, offset, length);
         }
-    }
-
-    /** Arranges that the state machine, if it listens for senders, is told who sent each query. */
-    public void announceSenders(final Transport transport) {
-        senders = QuerySenderAnnouncer.of(stateMachine, transport);
     }
 
     private void answerTo(final long who, final long number) {
@@ -236,7 +236,7 @@ public final class PendingReads {
     }
 
     private void refuse(final Outcome outcome) {
-        send(outcome, 0, NOTHING, 0);
+        send(answer.set(outcome));
     }
 
     private void answer(final DirectBuffer query, final int offset, final int length,
@@ -247,7 +247,7 @@ public final class PendingReads {
         final int replied;
         try {
             if (senders != null) {
-                senders.announce(requester);
+                senders.onSender(senderName());
             }
             if (mayHold && held.hold(requester, correlation, query, offset, length)) {
                 return;
@@ -260,7 +260,7 @@ public final class PendingReads {
             return;
         }
         if (replied >= 0 && replied <= maxReplyLength) {
-            send(Outcome.ANSWERED, appliedIndex, reply, replied);
+            send(answer.set(Outcome.ANSWERED, appliedIndex, reply, replied));
         } else if (replied == StateMachine.NO_QUERIES) {
             refuse(Outcome.UNSUPPORTED);
         } else {
@@ -268,15 +268,23 @@ public final class PendingReads {
         }
     }
 
-    private void fail(final DirectBuffer why) {
+    /** Asks the transport only now, so that a query which waits needs no room for a name. */
+    private String senderName() {
+        if (RequesterIds.isSubmitter(requester)) {
+            return SenderListener.MEMBER;
+        }
+        final TrustedKey key = transport.clientKey(requester);
+        return key == null ? SenderListener.UNKNOWN : key.name();
+    }
+
+    private void fail(final String why) {
         if (reply.hasGrown()) {
             reply = null;
         }
-        send(Outcome.REFUSED, 0, why, why.capacity());
+        send(OutgoingReply.refused(why));
     }
 
-    private void send(final Outcome outcome, final long index,
-            final DirectBuffer bytes, final int length) {
-        router.send(requester, correlation, outcome, raft.leaderId(), index, bytes, length);
+    private void send(final OutgoingReply outgoing) {
+        router.send(requester, correlation, raft.leaderId(), outgoing);
     }
 }

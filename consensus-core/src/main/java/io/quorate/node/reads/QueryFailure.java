@@ -1,27 +1,23 @@
 package io.quorate.node.reads;
 
-import java.nio.charset.StandardCharsets;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
-
 /** Describes to the client why its query failed. Allocates. */
 public final class QueryFailure {
     private QueryFailure() {
     }
 
     /** Returns the error text for a query in which the state machine threw {@code reason}. */
-    static DirectBuffer thrown(final Throwable reason) {
+    static String thrown(final Throwable reason) {
         final StackTraceElement[] trace = reason.getStackTrace();
-        return text("the state machine threw " + describe(reason)
-                + (trace.length == 0 ? "" : " at " + trace[0]) + " as it read");
+        return "the state machine threw " + describe(reason)
+                + (trace.length == 0 ? "" : " at " + trace[0]) + " as it read";
     }
 
     /** Returns the error text for a reply length that is negative or above {@code longest}. */
-    static DirectBuffer length(final int length, final int longest) {
-        return text(length < 0
+    static String length(final int length, final int longest) {
+        return length < 0
                 ? "the state machine returned " + length + ", which is no length of an answer"
                 : "the answer has " + length + " bytes, above max-reply (" + longest
-                        + "): ask for less, or raise it");
+                        + "): ask for less, or raise it";
     }
 
     /** The exception and its message; its class alone if the message cannot be read. */
@@ -31,9 +27,5 @@ public final class QueryFailure {
         } catch (final RuntimeException | StackOverflowError e) {
             return reason.getClass().getName();
         }
-    }
-
-    private static DirectBuffer text(final String words) {
-        return new UnsafeBuffer(words.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -1,14 +1,11 @@
 package io.quorate.node.replies;
 
 import io.quorate.node.Outcome;
+import io.quorate.node.OutgoingReply;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
-import io.quorate.session.SessionTable;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.agrona.BitUtil;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Knows who waits for which entry. It keeps a queue of ranges: entries that follow one another, of
@@ -30,10 +27,6 @@ public final class PendingCommands {
     private static final int BYTES_BEFORE = 5;   // of all ranges that were added before it
     private static final int FIELDS = 6;
     private static final int RANGES_AT_FIRST = 64;
-    private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
-    private static final DirectBuffer NOT_KEPT = new UnsafeBuffer(("its reply was lost and not"
-            + " kept, as sessions held all of session.replies; raise that")
-            .getBytes(StandardCharsets.UTF_8));
 
     private final Raft raft;
     private final ResponseRouter router;
@@ -119,18 +112,8 @@ public final class PendingCommands {
         return uncommitted;
     }
 
-    /**
-     * Answers the request that waits for an entry which was applied.
-     *
-     * @param outcome     its outcome
-     * @param answerIndex the index at which its command was executed, which is lower for a
-     *                    repetition
-     * @param reply       holds the state machine's reply, from 0 on
-     * @param length      of the reply, {@link SessionTable#TOO_LONG},
-     *                    {@link SessionTable#NOT_KEPT} or {@link SessionTable#SKIPPED}
-     */
-    public void applied(final long index, final long term, final Outcome outcome,
-            final long answerIndex, final DirectBuffer reply, final int length) {
+    /** Answers the request that waits for an entry which was applied, if there is one. */
+    public void applied(final long index, final long term, final OutgoingReply reply) {
         answeredIndex = index;
         final int at = at(head);
         if (head == tail || index < ranges[at + FIRST]) {
@@ -139,16 +122,8 @@ public final class PendingCommands {
         if (index == ranges[at + LAST]) {
             head++;
         }
-        if (ranges[at + TERM] != term) {
-            answer(at, index, Outcome.INDETERMINATE, 0, NOTHING, 0);
-        } else if (length >= 0) {
-            answer(at, index, outcome, answerIndex, reply, length);
-        } else if (length == SessionTable.SKIPPED) {
-            answer(at, index, Outcome.UNSUPPORTED, 0, NOTHING, 0);
-        } else {
-            final DirectBuffer why = length == SessionTable.NOT_KEPT ? NOT_KEPT : NOTHING;
-            answer(at, index, Outcome.ANSWER_TOO_LONG, answerIndex, why, why.capacity());
-        }
+        router.send(ranges[at + REQUESTER], ranges[at + CORRELATION] + index,
+                ranges[at + TERM] == term ? reply : reply.set(Outcome.INDETERMINATE));
     }
 
     /** Sends replies now instead of at the end of the cycle. */
@@ -205,14 +180,9 @@ public final class PendingCommands {
         final long first = Math.max(ranges[at + FIRST], after + 1);
         final long last = Math.min(ranges[at + LAST], upTo);
         for (long index = first; index <= last; index++) {
-            answer(at, index, Outcome.INDETERMINATE, 0, NOTHING, 0);
+            router.send(ranges[at + REQUESTER], ranges[at + CORRELATION] + index,
+                    Outcome.INDETERMINATE);
         }
         return (int) Math.max(0, last - first + 1);
-    }
-
-    private void answer(final int at, final long entry, final Outcome outcome, final long index,
-            final DirectBuffer reply, final int length) {
-        router.send(ranges[at + REQUESTER], ranges[at + CORRELATION] + entry, outcome,
-                raft.status().reachableLeader(), index, reply, length);
     }
 }

@@ -1,22 +1,16 @@
 package io.quorate.node.replies;
 
-import io.quorate.node.NodeCounter;
-import io.quorate.node.Outcome;
-import io.quorate.node.counters.CounterValues;
-import io.quorate.port.Transport;
+import io.quorate.node.OutgoingReply;
 import io.quorate.wire.ClientReplies;
 import org.agrona.BufferUtil;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Joins consecutive replies to the same client into one message, as many as fit into a frame. */
 public final class RemoteReplyBatch {
     private static final int BYTES_MAX = 64 << 10;
 
-    private final Transport transport;
-    private final CounterValues counters;
+    private final ReplyOutbox outbox;
     private final ClientReplies message;
-    private final UnsentReplies unsent;
     private final int limit;
     private final int capacityMax;
     private final UnsafeBuffer body;             // grows with the first reply beyond the limit
@@ -29,37 +23,32 @@ public final class RemoteReplyBatch {
      * Creates an empty batch.
      *
      * @param message        reused for each message
-     * @param unsent         takes the batches that the transport refuses for now
      * @param maxReplyLength bytes of the longest reply, which is sent alone if it does not fit into
      *                       a frame
      */
-    public RemoteReplyBatch(final Transport transport, final CounterValues counters,
-            final ClientReplies message, final UnsentReplies unsent, final int maxReplyLength) {
-        this.unsent = unsent;
-        this.transport = transport;
-        this.counters = counters;
+    public RemoteReplyBatch(final ReplyOutbox outbox, final ClientReplies message,
+            final int frameCapacity, final int maxReplyLength) {
+        this.outbox = outbox;
         this.message = message;
-        limit = Math.min(transport.frameCapacity(), BYTES_MAX) - message.fixedLength();
+        limit = Math.min(frameCapacity, BYTES_MAX) - message.fixedLength();
         capacityMax = ClientReplies.lengthOf(maxReplyLength);
         body = new UnsafeBuffer(BufferUtil.allocateDirectAligned(Math.max(0, limit), Long.BYTES));
     }
 
     /** Adds a reply. */
-    public void add(final long to, final Outcome outcome, final int leaderId,
-            final long correlation,
-            final long index, final DirectBuffer reply, final int replyLength) {
-        if (to != client || length + ClientReplies.lengthOf(replyLength) > limit) {
+    public void add(final long to, final long correlation, final OutgoingReply reply) {
+        if (to != client || length + ClientReplies.lengthOf(reply.length) > limit) {
             flush();
-            makeRoom(ClientReplies.lengthOf(replyLength));
+            makeRoom(ClientReplies.lengthOf(reply.length));
         }
         client = to;
-        if (count > 0 && ClientReplies.isNext(body, record, outcome.code(), leaderId, correlation,
-                index, replyLength)) {
-            length = ClientReplies.join(body, record, length, reply, replyLength);
+        if (count > 0 && ClientReplies.isNext(body, record, reply.outcome.code(), reply.leaderId,
+                correlation, reply.index, reply.length)) {
+            length = ClientReplies.join(body, record, length, reply.body, reply.length);
         } else {
             record = length;
-            length = ClientReplies.write(body, length, outcome.code(), leaderId, correlation,
-                    index, reply, replyLength);
+            length = ClientReplies.write(body, length, reply.outcome.code(), reply.leaderId,
+                    correlation, reply.index, reply.body, reply.length);
         }
         count++;
     }
@@ -71,27 +60,13 @@ public final class RemoteReplyBatch {
         }
     }
 
-    /**
-     * Sends the batch. If the connection does not take it now, it is held; if there is no room for
-     * that, its replies are dropped and counted.
-     */
+    /** Sends the batch. */
     public void flush() {
-        if (count == 0) {
-            return;
+        if (count > 0) {
+            message.body(body, length);
+            outbox.send(client, message, body, length, count);
+            count = 0;
+            length = 0;
         }
-        if ((unsent.isHolding(client) || !send(client, body, length)) && !hold(client)) {
-            counters.add(NodeCounter.REPLIES_LOST, count);
-        }
-        count = 0;
-        length = 0;
-    }
-
-    private boolean hold(final long to) {
-        return unsent.hold(to, body, length, copy -> send(to, copy, copy.capacity()));
-    }
-
-    private boolean send(final long to, final DirectBuffer replies, final int bytes) {
-        message.body(replies, bytes);
-        return transport.reply(to, message, replies, 0, bytes);
     }
 }

@@ -1,7 +1,7 @@
 package io.quorate.node.replies;
 
-import io.quorate.node.NodeCounter;
 import io.quorate.node.Outcome;
+import io.quorate.node.OutgoingReply;
 import io.quorate.node.counters.CounterValues;
 import io.quorate.node.local.LocalSubmitters;
 import io.quorate.port.Transport;
@@ -23,15 +23,15 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class ResponseRouter {
     private final Raft raft;
-    private final Transport transport;
     private final CounterValues counters;
     private final LocalSubmitters submitters;
-    private final UnsentReplies unsent = new UnsentReplies();
+    private final ReplyOutbox outbox;
     private final RemoteReplyBatch toClients;
     private final ClientReply toMember;
     private final int longestToLocal;
     private final int longestToRemote;
     private final UnsafeBuffer leaderAddress = new UnsafeBuffer(0, 0);
+    private final OutgoingReply refusal = new OutgoingReply();
     private int addressOf;
 
     /**
@@ -45,13 +45,14 @@ public final class ResponseRouter {
             final LocalSubmitters submitters, final ClientReply toMember,
             final ClientReplies toClient, final int replyCapacity) {
         this.raft = raft;
-        this.transport = transport;
         this.counters = counters;
         this.submitters = submitters;
         this.toMember = toMember;
         longestToLocal = replyCapacity;
         longestToRemote = Math.max(replyCapacity, Configuration.LENGTH_MAX);
-        toClients = new RemoteReplyBatch(transport, counters, toClient, unsent, longestToRemote);
+        outbox = new ReplyOutbox(transport, counters, ReplyOutbox.CAPACITY);
+        toClients =
+                new RemoteReplyBatch(outbox, toClient, transport.frameCapacity(), longestToRemote);
     }
 
     /** Returns the length in bytes of the longest reply that the requester can receive whole. */
@@ -59,47 +60,41 @@ public final class ResponseRouter {
         return RequesterIds.isSubmitter(requester) ? longestToLocal : longestToRemote;
     }
 
-    /** Answers a request. The reply's bytes are copied before this returns. */
-    public void send(final long requester, final long correlation, final Outcome outcome,
-            final int leaderId, final long index, final DirectBuffer reply, final int length) {
-        counters.countAnswer(outcome);
+    /** Answers a request with an outcome alone. */
+    public void send(final long requester, final long correlation, final Outcome outcome) {
+        send(requester, correlation, refusal.set(outcome));
+    }
+
+    /** Answers a request, and names the leader if it can be reached. */
+    public void send(final long requester, final long correlation, final OutgoingReply reply) {
+        send(requester, correlation, raft.status().reachableLeader(), reply);
+    }
+
+    /** Answers a request. The reply may be changed; its bytes are copied before this returns. */
+    public void send(final long requester, final long correlation, final int leaderId,
+            final OutgoingReply reply) {
+        counters.countAnswer(reply.outcome);
+        reply.leaderId = leaderId;
         final boolean isLocal = RequesterIds.isSubmitter(requester);
         final int longest = longestReplyTo(requester);
-        Outcome told = outcome;
-        DirectBuffer body = reply;
-        int bytes = Math.min(length, longest);
-        if (length > longest && outcome == Outcome.COMMITTED) {  // by a leader with a higher limit
-            told = Outcome.ANSWER_TOO_LONG;
-            bytes = 0;
-        } else if (outcome == Outcome.NOT_LEADER && leaderId != 0 && !isLocal) {
-            body = addressOf(leaderId);
-            bytes = body.capacity();
+        if (reply.length > longest && reply.outcome == Outcome.COMMITTED) {
+            // It was forwarded to a leader with a higher limit.
+            reply.set(Outcome.ANSWER_TOO_LONG, reply.index, reply.body, 0);
+        } else if (reply.outcome == Outcome.NOT_LEADER && leaderId != 0 && !isLocal) {
+            reply.body = addressOf(leaderId);
+            reply.length = reply.body.capacity();
+        } else {
+            reply.length = Math.min(reply.length, longest);
         }
         if (isLocal) {
-            submitters.answer(RequesterIds.submitter(requester), (int) correlation, told, leaderId,
-                    index, body, bytes);
+            submitters.answer(RequesterIds.submitter(requester), (int) correlation, reply);
         } else if (RequesterIds.isClient(requester)) {
-            toClients.add(requester, told, leaderId, correlation, index, body, bytes);
+            toClients.add(requester, correlation, reply);
         } else {
-            sendToMember(requester, correlation, told, leaderId, index, body, bytes);
+            toMember.outcome(reply.outcome.code(), leaderId).index(reply.index)
+                    .correlation(correlation).body(reply.body, 0, reply.length);
+            outbox.send(requester, toMember, reply.body, reply.length, 1);
         }
-    }
-
-    private void sendToMember(final long member, final long correlation, final Outcome outcome,
-            final int leaderId, final long index, final DirectBuffer body, final int length) {
-        if ((unsent.isHolding(member)
-                || !offer(member, correlation, outcome, leaderId, index, body, length))
-                && !unsent.hold(member, body, length, copy -> offer(member, correlation, outcome,
-                        leaderId, index, copy, copy.capacity()))) {
-            counters.increment(NodeCounter.REPLIES_LOST);
-        }
-    }
-
-    private boolean offer(final long member, final long correlation, final Outcome outcome,
-            final int leaderId, final long index, final DirectBuffer body, final int length) {
-        toMember.outcome(outcome.code(), leaderId).index(index).correlation(correlation)
-                .body(body, 0, length);
-        return transport.send(RequesterIds.member(member), toMember, body, 0, length);
     }
 
     /** The leader's address as bytes, which are kept until the leader changes. */
@@ -116,7 +111,7 @@ public final class ResponseRouter {
     /** Sends the replies of this cycle in batches, after those that could not be sent earlier. */
     public void flush() {
         submitters.flush();
-        unsent.sendAgain();
+        outbox.sendAgain();
         toClients.flush();
     }
 }

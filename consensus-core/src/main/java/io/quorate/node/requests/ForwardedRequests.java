@@ -2,13 +2,13 @@ package io.quorate.node.requests;
 
 import io.quorate.node.NodeCounter;
 import io.quorate.node.Outcome;
+import io.quorate.node.OutgoingReply;
 import io.quorate.node.counters.CounterValues;
 import io.quorate.node.replies.ResponseRouter;
 import io.quorate.port.Transport;
 import io.quorate.raft.Raft;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -23,7 +23,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * connection to the leader is full.
  */
 public final class ForwardedRequests {
-    private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
     private static final int PLACES = 1 << 14;
     private static final int MASK = PLACES - 1;
 
@@ -39,6 +38,7 @@ public final class ForwardedRequests {
     private final int[] sizes = new int[PLACES];         // 0 where the reply has come
     private final long[] deadlinesNs = new long[PLACES];
     private final UnsafeBuffer copy = new UnsafeBuffer(0, 0);
+    private final OutgoingReply passedOn = new OutgoingReply();
     private final ResponseRouter router;
     private long first;
     private long next;
@@ -75,14 +75,11 @@ public final class ForwardedRequests {
         if (leaderId == 0 || raft.membership().hasLeft(raft.commitIndex())) {
             return Outcome.NOT_LEADER;
         }
-        if (next - first == PLACES) {
+        if (next - first == PLACES || !send(request)) {
             return Outcome.BACK_PRESSURED;
         }
-        if (!send(request)) {
-            return Outcome.BACK_PRESSURED;
-        }
-        requesters[(int) next & MASK] = request.requester();
-        correlations[(int) next & MASK] = request.correlation();
+        requesters[(int) next & MASK] = request.requester;
+        correlations[(int) next & MASK] = request.correlation;
         sizes[(int) next & MASK] = request.bytes();
         bytes += request.bytes();
         deadlinesNs[(int) next & MASK] = nowNs + timeoutNs;
@@ -92,16 +89,16 @@ public final class ForwardedRequests {
     }
 
     private boolean send(final IncomingRequest request) {
-        message.term(term).correlation(next).session(request.session())
-                .seq(request.seq(), request.firstOutstanding());
+        message.term(term).correlation(next).session(request.session)
+                .seq(request.seq, request.firstOutstanding);
         final String name = guard.nameFor(request, leaderId);
         if (!name.isEmpty()) {
             return onBehalf.send(transport, leaderId, message, name, request);
         }
-        message.kind(request.kind(), request.level())
-                .body(request.buffer(), request.offset(), request.length());
-        return transport.send(leaderId, message, request.buffer(), request.offset(),
-                request.length());
+        message.kind(request.kind, request.level)
+                .body(request.buffer, request.offset, request.length);
+        return transport.send(leaderId, message, request.buffer, request.offset,
+                request.length);
     }
 
     /** Passes the leader's reply on to the client. */
@@ -115,8 +112,8 @@ public final class ForwardedRequests {
         }
         if (isWaiting(number)) {
             copy.wrap(reply.buffer(), ClientReply.bodyOffset(), reply.bodyLength());
-            answer(number, outcome, reply.index(), copy,
-                    outcome == Outcome.NOT_LEADER ? 0 : reply.bodyLength());
+            answer(number, passedOn.set(outcome, reply.index(), copy,
+                    outcome == Outcome.NOT_LEADER ? 0 : reply.bodyLength()));
         }
     }
 
@@ -131,7 +128,7 @@ public final class ForwardedRequests {
         while (first < next && (isOver || !isWaiting(first)
                 || nowNs - deadlinesNs[(int) first & MASK] >= 0)) {
             if (isWaiting(first)) {
-                answer(first, Outcome.INDETERMINATE, 0, NOTHING, 0);
+                answer(first, passedOn.set(Outcome.INDETERMINATE));
                 expired++;
             }
             first++;
@@ -143,12 +140,11 @@ public final class ForwardedRequests {
         return sizes[(int) number & MASK] != 0;
     }
 
-    private void answer(final long number, final Outcome outcome, final long index,
-            final DirectBuffer reply, final int length) {
+    private void answer(final long number, final OutgoingReply reply) {
         final int at = (int) number & MASK;
         bytes -= sizes[at];
         sizes[at] = 0;
-        router.send(requesters[at], correlations[at], outcome, leaderId, index, reply, length);
+        router.send(requesters[at], correlations[at], leaderId, reply);
     }
 
     /** Returns the bytes of the unanswered requests, as the circuit breakers count them. */

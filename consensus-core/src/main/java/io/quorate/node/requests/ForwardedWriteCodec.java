@@ -29,9 +29,9 @@ final class ForwardedWriteCodec {
             final String name, final IncomingRequest request) {
         body.putByte(0, (byte) name.length());
         final int at = 1 + body.putStringWithoutLengthAscii(1, name);
-        body.putBytes(at, request.buffer(), request.offset(), request.length());
-        message.kind(ClientRequest.ON_BEHALF, request.kind()).body(body, 0, at + request.length());
-        return transport.send(to, message, body, 0, at + request.length());
+        body.putBytes(at, request.buffer, request.offset, request.length);
+        message.kind(ClientRequest.ON_BEHALF, request.kind).body(body, 0, at + request.length);
+        return transport.send(to, message, body, 0, at + request.length);
     }
 
     /**
@@ -39,14 +39,15 @@ final class ForwardedWriteCodec {
      * has none.
      */
     String unwrap(final IncomingRequest request) {
-        final DirectBuffer bytes = request.buffer();
-        final int length = request.length() == 0 ? 0 : bytes.getByte(request.offset());
-        if (length < 1 || length > TrustedKey.NAME_LENGTH_MAX || length >= request.length()) {
+        final DirectBuffer bytes = request.buffer;
+        final int length = request.length == 0 ? 0 : bytes.getByte(request.offset);
+        if (length < 1 || length > TrustedKey.NAME_LENGTH_MAX || length >= request.length) {
             return null;
         }
-        final int at = request.offset() + 1;
-        request.kind(request.level(), 0);
-        request.body(bytes, at + length, request.length() - 1 - length);
+        final int at = request.offset + 1;
+        request.kind = request.level;
+        request.level = 0;
+        request.body(bytes, at + length, request.length - 1 - length);
         return name(bytes, at, length);
     }
 

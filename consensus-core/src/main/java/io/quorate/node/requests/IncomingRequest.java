@@ -1,15 +1,20 @@
 package io.quorate.node.requests;
 
-import io.quorate.node.ReadLevel;
 import io.quorate.node.reads.PendingReads;
-import io.quorate.node.replies.RequesterIds;
+import io.quorate.node.replies.PendingCommands;
 import io.quorate.wire.ClientRequest;
+import io.quorate.wire.CommandRun;
 import io.quorate.wire.EntryType;
 import org.agrona.DirectBuffer;
 
 /**
  * One request, wherever it comes from: who waits for its reply, what it asks for, and where its
  * body lies. The body is not copied, so a request is valid only during the call that hands it over.
+ *
+ * <p>For a {@link CommandRun} it stands for the next command that is not yet appended, forwarded or
+ * refused. All are of one session, with numbers that rise by one, or all are without a session. A
+ * client's run has one requester, and its correlations rise by one. A run that was joined from the
+ * commands of submitters has a requester and a correlation for each command.
  */
 public final class IncomingRequest {
     /** What a request counts for the circuit breakers beside its body, in bytes. */
@@ -17,42 +22,35 @@ public final class IncomingRequest {
     /** The same for a read. */
     public static final int READ_OVERHEAD = PendingReads.OVERHEAD;
 
-    private long requester;
-    private long correlation;
-    private int kind;
-    private int level;
-    private long session;
-    private long seq;
-    private long firstOutstanding;
-    private DirectBuffer buffer;
-    private int offset;
-    private int length;
+    /** Where the reply goes; see {@link RequesterIds}. */
+    public long requester;
+    /** The requester's number for this request, which the reply repeats. */
+    public long correlation;
+    /** One of the kinds of {@link ClientRequest}. */
+    public int kind;
+    public int level;
+    /** Holds the command, query or argument: {@link #length} bytes from {@link #offset} on. */
+    public DirectBuffer buffer;
+    public int offset;
+    public int length;
+    long session;                                // 0 for none
+    long seq;
+    long firstOutstanding;
+    int runEnd;                                  // in the buffer; 0 if this is no run
+    long[] requesters;                           // these two are null but for a joined run
+    long[] correlations;
+    private int nth;                             // in a joined run
 
     /** Sets all fields from a message that has been validated. */
     void wrap(final long from, final ClientRequest message) {
-        from(from, message.correlation());
-        kind(message.kind(), message.level());
-        session(message.session(), message.seq(), message.firstOutstanding());
+        requester = from;
+        correlation = message.correlation();
+        kind = message.kind();
+        level = message.level();
+        session = message.session();
+        seq = message.seq();
+        firstOutstanding = message.firstOutstanding();
         body(message.buffer(), ClientRequest.bodyOffset(), message.bodyLength());
-    }
-
-    /** Sets {@link #requester} and {@link #correlation}. */
-    void from(final long who, final long number) {
-        requester = who;
-        correlation = number;
-    }
-
-    /** Sets {@link #kind()} and {@link #level}. */
-    void kind(final int requestKind, final int requestLevel) {
-        kind = requestKind;
-        level = requestLevel;
-    }
-
-    /** Sets {@link #session()}, {@link #seq} and {@link #firstOutstanding}. */
-    void session(final long id, final long number, final long lowestUnanswered) {
-        session = id;
-        seq = number;
-        firstOutstanding = lowestUnanswered;
     }
 
     /** Sets where the command, query or argument lies. */
@@ -63,59 +61,11 @@ public final class IncomingRequest {
         }
         offset = at;
         length = bytesLength;
-    }
-
-    /** Where the reply goes; see {@link RequesterIds}. */
-    public long requester() {
-        return requester;
-    }
-
-    /** The requester's number for this request, which the reply repeats. */
-    public long correlation() {
-        return correlation;
-    }
-
-    /** One of the kinds of {@link ClientRequest}. */
-    public int kind() {
-        return kind;
-    }
-
-    /** The code of a read's {@link ReadLevel}. */
-    public int level() {
-        return level;
-    }
-
-    /** The session; 0 for none. */
-    public long session() {
-        return session;
-    }
-
-    /** The command's number in its session. */
-    public long seq() {
-        return seq;
-    }
-
-    /** The lowest number of the session whose reply the client still waits for. */
-    public long firstOutstanding() {
-        return firstOutstanding;
-    }
-
-    /** Returns the buffer that holds the body, starting at {@link #offset}. */
-    public DirectBuffer buffer() {
-        return buffer;
-    }
-
-    public int offset() {
-        return offset;
-    }
-
-    /** Bytes of the body. */
-    public int length() {
-        return length;
+        runEnd = 0;
     }
 
     /** Returns the bytes that the circuit breakers count for this request until it is answered. */
-    public int bytes() {
+    int bytes() {
         return length + (kind == ClientRequest.READ ? READ_OVERHEAD : OVERHEAD);
     }
 
@@ -129,5 +79,78 @@ public final class IncomingRequest {
             case ClientRequest.CLOSE_SESSION -> EntryType.SESSION_CLOSE;
             default -> 0;
         };
+    }
+
+    // ---- a run of commands ----------------------------------------------------------------------
+
+    /** Reads the body as a run, and moves to its first command. */
+    void beginRun() {
+        kind = ClientRequest.COMMAND;
+        level = 0;
+        runEnd = offset + length;
+        nth = 0;
+        count(0);
+        moveTo(offset);
+    }
+
+    /** Whether this is a command of a run; false after its last one, and for any other request. */
+    boolean isInRun() {
+        return offset < runEnd;
+    }
+
+    /** Where this command begins in the run, with its length. */
+    int place() {
+        return offset - CommandRun.HEAD_LENGTH;
+    }
+
+    /** Moves to the next command of the run. */
+    void next() {
+        count(1);
+        moveTo(place() + CommandRun.lengthOf(length));
+    }
+
+    /**
+     * Moves past commands that were appended as one frame, and adds their requesters to
+     * {@code pending}.
+     *
+     * @param to    where these commands end
+     * @param bytes what they count for the circuit breakers
+     */
+    void onAppended(final long firstIndex, final int count, final int to, final int bytes,
+            final PendingCommands pending) {
+        int done = 0;
+        while (done < count) {
+            final int range = requesters == null ? count : rangeLength(count - done);
+            pending.add(firstIndex + done, range, requester, correlation,
+                    done + range == count ? bytes : 0);
+            count(range);
+            done += range;
+        }
+        moveTo(to);
+    }
+
+    /** How many of the next commands share a requester and have consecutive correlation ids. */
+    private int rangeLength(final int most) {
+        int range = 1;
+        while (range < most && requesters[nth + range] == requester
+                && correlations[nth + range] == correlation + range) {
+            range++;
+        }
+        return range;
+    }
+
+    private void count(final int commands) {
+        nth += commands;
+        seq += commands;
+        correlation += commands;
+        if (requesters != null && nth < requesters.length) {
+            requester = requesters[nth];
+            correlation = correlations[nth];
+        }
+    }
+
+    private void moveTo(final int place) {
+        offset = CommandRun.commandOffset(place);
+        length = place < runEnd ? CommandRun.commandLength(buffer, place) : 0;
     }
 }

@@ -18,11 +18,8 @@ public final class LocalIngress {
     private final RequestDispatcher requests;
     private final MessageHandler onRecord = this::onRecord;
     private final IncomingRequest request = new IncomingRequest();
-    private final IncomingRequest first = new IncomingRequest();         // of the run
-    private final UnsafeBuffer run;
-    private final long[] requesters;
-    private final long[] correlations;
-    private final CommandBatchCursor cursor;
+    private final IncomingRequest run = new IncomingRequest();
+    private final UnsafeBuffer joined;
     private int count;
     private int end;
 
@@ -31,10 +28,9 @@ public final class LocalIngress {
             final int runCapacity) {
         this.submitters = submitters;
         this.requests = requests;
-        run = new UnsafeBuffer(BufferUtil.allocateDirectAligned(runCapacity, Long.BYTES));
-        requesters = new long[runCapacity / CommandRun.lengthOf(0)];
-        correlations = new long[requesters.length];
-        cursor = new CommandBatchCursor(requesters, correlations);
+        joined = new UnsafeBuffer(BufferUtil.allocateDirectAligned(runCapacity, Long.BYTES));
+        run.requesters = new long[runCapacity / CommandRun.lengthOf(0)];
+        run.correlations = new long[run.requesters.length];
     }
 
     /** Whether no request is waiting. */
@@ -60,7 +56,7 @@ public final class LocalIngress {
     private void onRecord(final int type, final MutableDirectBuffer ring, final int at,
             final int length) {
         RequestRecord.read(type, ring, at, length, request);
-        if (request.kind() == ClientRequest.READ) {          // has no place among the commands
+        if (request.kind == ClientRequest.READ) {          // has no place among the commands
             requests.take(request);
             return;
         }
@@ -75,34 +71,35 @@ public final class LocalIngress {
     }
 
     private boolean fits() {
-        return request.kind() == ClientRequest.COMMAND
-                && end + CommandRun.lengthOf(request.length()) <= run.capacity();
+        return request.kind == ClientRequest.COMMAND
+                && end + CommandRun.lengthOf(request.length) <= joined.capacity();
     }
 
     private boolean continuesSession() {
-        return request.session() == first.session() && (request.session() == 0
-                || request.seq() == first.seq() + count
-                        && request.firstOutstanding() == first.firstOutstanding());
+        return request.session == run.session && (request.session == 0
+                || request.seq == run.seq + count
+                        && request.firstOutstanding == run.firstOutstanding);
     }
 
     private void join() {
         if (count == 0) {
-            first.from(request.requester(), request.correlation());
-            first.session(request.session(), request.seq(), request.firstOutstanding());
+            run.session = request.session;
+            run.seq = request.seq;
+            run.firstOutstanding = request.firstOutstanding;
         }
-        requesters[count] = request.requester();
-        correlations[count] = request.correlation();
+        run.requesters[count] = request.requester;
+        run.correlations[count] = request.correlation;
         count++;
-        end = CommandRun.write(run, end, request.buffer(), request.offset(), request.length());
+        end = CommandRun.write(joined, end, request.buffer, request.offset, request.length);
     }
 
     private void flush() {
         if (count > 0) {
-            first.body(run, 0, end);
-            cursor.wrap(first);
+            run.body(joined, 0, end);
+            run.beginRun();
             count = 0;
             end = 0;
-            requests.take(cursor);
+            requests.takeRun(run);
         }
     }
 }

@@ -26,6 +26,7 @@ import io.quorate.wire.VoteReply;
 import java.util.List;
 import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.Int2ObjectHashMap;
 
 /**
  * Checks each frame from another member and passes its message on: to Raft, or to the forwarded
@@ -41,20 +42,7 @@ public final class MessageReceiver implements FrameHandler {
     private int[] peers = {};
     private Liveness links = Liveness.NONE;
     private Predicate<Message> filter = message -> true;
-    private final RequestVote requestVote = new RequestVote();
-    private final VoteReply voteReply = new VoteReply();
-    private final AppendEntries appendEntries = new AppendEntries();
-    private final AppendReply appendReply = new AppendReply();
-    private final InstallSnapshot installSnapshot = new InstallSnapshot();
-    private final SnapshotReply snapshotReply = new SnapshotReply();
-    private final ReadRequest readRequest = new ReadRequest();
-    private final ReadReply readReply = new ReadReply();
-    private final TimeoutNow timeoutNow = new TimeoutNow();
-    private final Check check = new Check();
-    private final CheckReply checkReply = new CheckReply();
-    private final AddressReport addressReport = new AddressReport();
-    private final ClientRequest clientRequest = new ClientRequest();
-    private final ClientReply clientReply = new ClientReply();
+    private final Int2ObjectHashMap<Message> flyweights = new Int2ObjectHashMap<>();     // by type
 
     public MessageReceiver(final RaftConfig config, final Raft raft,
             final RequestDispatcher requests,
@@ -64,6 +52,11 @@ public final class MessageReceiver implements FrameHandler {
         this.forwarded = forwarded;
         this.counters = counters;
         clusterId = config.clusterId();
+        List.of(new RequestVote(), new VoteReply(), new AppendEntries(), new AppendReply(),
+                new InstallSnapshot(), new SnapshotReply(), new ReadRequest(), new ReadReply(),
+                new TimeoutNow(), new Check(), new CheckReply(), new AddressReport(),
+                new ClientRequest(), new ClientReply())
+                .forEach(message -> flyweights.put(message.type(), message));
     }
 
     /** Sets the liveness links, which are informed of each message from a member. */
@@ -88,7 +81,7 @@ public final class MessageReceiver implements FrameHandler {
             counters.countDropped(validity);
             return;
         }
-        final Message message = flyweight(Message.typeOf(buffer, offset));
+        final Message message = flyweights.get(Message.typeOf(buffer, offset));
         if (message == null) {
             counters.increment(NodeCounter.MALFORMED);
             return;
@@ -96,36 +89,16 @@ public final class MessageReceiver implements FrameHandler {
         message.wrap(buffer, offset, length);
         if (!isKnown(message.from())) {
             counters.increment(NodeCounter.UNKNOWN_MEMBER);
-        } else if (filter.test(message) && message != addressReport) {
+        } else if (filter.test(message) && message.type() != MessageType.ADDRESS_REPORT) {
             links.onHeard(message.from());
             receive(message);
         }
     }
 
-    private Message flyweight(final int type) {
-        return switch (type) {
-            case MessageType.REQUEST_VOTE -> requestVote;
-            case MessageType.VOTE_REPLY -> voteReply;
-            case MessageType.APPEND_ENTRIES -> appendEntries;
-            case MessageType.APPEND_REPLY -> appendReply;
-            case MessageType.INSTALL_SNAPSHOT -> installSnapshot;
-            case MessageType.SNAPSHOT_REPLY -> snapshotReply;
-            case MessageType.READ_REQUEST -> readRequest;
-            case MessageType.READ_REPLY -> readReply;
-            case MessageType.TIMEOUT_NOW -> timeoutNow;
-            case MessageType.CHECK -> check;
-            case MessageType.CHECK_REPLY -> checkReply;
-            case MessageType.ADDRESS_REPORT -> addressReport;
-            case MessageType.CLIENT_REQUEST -> clientRequest;
-            case MessageType.CLIENT_REPLY -> clientReply;
-            default -> null;
-        };
-    }
-
     private void receive(final Message message) {
         switch (message.type()) {
-            case MessageType.CLIENT_REQUEST -> requests.onForwarded(clientRequest);
-            case MessageType.CLIENT_REPLY -> forwarded.onReply(clientReply);
+            case MessageType.CLIENT_REQUEST -> requests.onForwarded((ClientRequest) message);
+            case MessageType.CLIENT_REPLY -> forwarded.onReply((ClientReply) message);
             default -> raft.hear(message);
         }
     }

@@ -5,6 +5,7 @@ import io.quorate.node.Outcome;
 import io.quorate.node.admission.AdmissionControl;
 import io.quorate.node.admission.StateSizeLimiter;
 import io.quorate.node.replies.PendingCommands;
+import io.quorate.port.GrowingStateMachine;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
 import io.quorate.session.SessionLimits;
@@ -21,7 +22,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * sessions get a head with a time stamp, so that all members see the same time.
  *
  * <p>Commands of a run share an {@link EntryFrame}, which saves a header, a checksum and all checks
- * for each command but the first. No command waits for others to fill a frame.
+ * for each command but the run. No command waits for others to fill a frame.
  * <pre>
  *  +----------------+--------+-----------+--------+-----------+----
  *  | session's head | length |  command  | length |  command  | ...     several
@@ -40,6 +41,7 @@ public final class Proposer {
     private final LogClock clock;
     private final AdmissionControl admission;
     private final StateSizeLimiter room;
+    private final GrowingStateMachine growing;           // null if the state machine is none
     private final TimeEntryProposer times;
     private final boolean areTimesNeeded;
     private final int runCapacity;
@@ -60,6 +62,7 @@ public final class Proposer {
         admission = parts.admission;
         times = parts.timeEntries;
         room = parts.room;
+        growing = room.machine();
         guard = parts.guard;
         areTimesNeeded = times.areNeeded();
         runCapacity = Math.min(FRAME_BYTES_MAX, maxPayloadLength) - SessionEntry.HEAD_LENGTH;
@@ -81,20 +84,19 @@ public final class Proposer {
      *
      * @return false if those are fewer than two: then {@link #propose} decides on the next one
      */
-    boolean proposeFrame(final CommandBatchCursor run) {
-        final IncomingRequest first = run.next();
-        final int type = first.entryType();
-        if (2 * first.length() > runCapacity || raft.role() != Role.LEADER
+    boolean proposeFrame(final IncomingRequest run) {
+        final int type = run.entryType();
+        if (2 * run.length > runCapacity || raft.role() != Role.LEADER
                 || times.mustWait(type)) {
             return false;
         }
-        final DirectBuffer head = writeHead(type, first);
+        final DirectBuffer head = writeHead(type, run);
         final int most = Math.min(pending.room(), raft.room(head.capacity() + runCapacity));
         final long bytesMax = admission.roomForCommands();
         final long growthMax = room.freeBytes();
-        final DirectBuffer commands = first.buffer();
+        final DirectBuffer commands = run.buffer;
         final int from = run.place();
-        final int limit = Math.min(run.end(), from + runCapacity);
+        final int limit = Math.min(run.runEnd, from + runCapacity);
         int to = from;
         int count = 0;
         int bytes = 0;
@@ -106,7 +108,7 @@ public final class Proposer {
                     || bytes + IncomingRequest.OVERHEAD + length > bytesMax) {
                 break;
             }
-            final long added = room.addedBytes(commands, CommandRun.commandOffset(to), length);
+            final long added = addedBytes(commands, CommandRun.commandOffset(to), length);
             if (added > growthMax - growth) {
                 break;
             }
@@ -137,33 +139,33 @@ public final class Proposer {
         if (times.mustWait(type)) {
             return Outcome.BACK_PRESSURED;
         }
-        if (request.kind() != ClientRequest.COMMAND) {
+        if (request.kind != ClientRequest.COMMAND) {
             return append(type, request, 0);
         }
         if (!admission.admitsCommand(request.bytes())) {
             return Outcome.OVERLOADED;
         }
-        final long added = room.addedBytes(request.buffer(), request.offset(), request.length());
+        final long added = addedBytes(request.buffer, request.offset, request.length);
         final Outcome ofRoom =
-                room.check(added, request.buffer(), request.offset(), request.length());
+                room.check(added, request.buffer, request.offset, request.length);
         return ofRoom == Outcome.ACCEPTED ? append(type, request, added) : ofRoom;
     }
 
-    /** Why {@link #propose} has last returned {@link Outcome#TOO_LARGE}. */
-    DirectBuffer whyTooLarge() {
-        return room.refusal();
+    /** How many bytes a command adds to the state at most. */
+    private long addedBytes(final DirectBuffer command, final int offset, final int length) {
+        return growing == null ? 0 : growing.addedBytes(command, offset, length);
     }
 
     private Outcome append(final int type, final IncomingRequest request, final long growth) {
         final DirectBuffer head = writeHead(type, request);
-        final int length = type == EntryType.SESSION_OPEN ? 0 : request.length();
+        final int length = type == EntryType.SESSION_OPEN ? 0 : request.length;
         if (pending.room() <= 0 || raft.room(head.capacity() + length) == 0) {
             return Outcome.BACK_PRESSURED;
         }
         final long index =
-                raft.append(type, 1, head, request.buffer(), request.offset(), length);
+                raft.append(type, 1, head, request.buffer, request.offset, length);
         onAppended(type, growth);
-        pending.add(index, 1, request.requester(), request.correlation(), request.bytes());
+        pending.add(index, 1, request.requester, request.correlation, request.bytes());
         return Outcome.ACCEPTED;
     }
 
@@ -187,7 +189,7 @@ public final class Proposer {
         }
         SessionEntry.stamp(sessionHead, 0, stampMs());
         SessionEntry.write(sessionHead, 0,
-                request.session(), request.seq(), request.firstOutstanding());
+                request.session, request.seq, request.firstOutstanding);
         if (type != EntryType.SESSION_OPEN) {
             return sessionHead;
         }

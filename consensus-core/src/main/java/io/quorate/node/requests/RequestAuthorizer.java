@@ -1,19 +1,19 @@
 package io.quorate.node.requests;
 
 import io.quorate.node.Outcome;
+import io.quorate.node.OutgoingReply;
 import io.quorate.node.access.AccessControl;
 import io.quorate.node.access.MemberSecurity;
 import io.quorate.node.replies.RequesterIds;
 import io.quorate.node.replies.ResponseRouter;
 import io.quorate.port.SenderListener;
+import io.quorate.port.Transport;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
 import io.quorate.security.SecurityStatus;
 import io.quorate.security.TrustedKey;
 import io.quorate.session.SessionTable;
 import io.quorate.wire.ClientRequest;
-import java.nio.charset.StandardCharsets;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Stands at the doors for clients and for other members, and refuses what their rights do not
@@ -28,13 +28,15 @@ public final class RequestAuthorizer implements AutoCloseable {
     private final Raft raft;
     private final SessionTable sessions;
     private final ResponseRouter router;
-    private final CommandBatchCursor refusedRun = new CommandBatchCursor();
+    private final Transport transport;
     private MemberSecurity security;                     // these two are null while it is off
     private AccessControl access;
     private String sender = SenderListener.UNKNOWN;      // of the request that came in last
     private long appliedIndex;
 
-    RequestAuthorizer(final Raft raft, final SessionTable sessions, final ResponseRouter router) {
+    RequestAuthorizer(final Raft raft, final SessionTable sessions, final ResponseRouter router,
+            final Transport transport) {
+        this.transport = transport;
         this.raft = raft;
         this.sessions = sessions;
         this.router = router;
@@ -67,58 +69,50 @@ public final class RequestAuthorizer implements AutoCloseable {
 
     /** Whether a client's request is permitted; if not, sends the refusal. */
     boolean admitsClient(final IncomingRequest request, final ClientRequest message) {
-        final TrustedKey key = access.keyOf(request.requester());
+        final TrustedKey key = transport.clientKey(request.requester);
         sender = key == null ? SenderListener.UNKNOWN : key.name();
-        return admits(request, access.checkClient(request.requester(), key, message));
+        return admits(request, access.checkClient(request.requester, key, message));
     }
 
     /** Checks the rights of a write that a member has forwarded in that sender's name. */
     boolean admitsForwarded(final IncomingRequest request, final int memberId, final String name) {
         sender = name;
         return admits(request,
-                access.checkForwarded(memberId, name, request.kind(), request.session()));
+                access.checkForwarded(memberId, name, request.kind, request.session));
     }
 
-    /**
-     * Whether a request has the right that it needs. If not, refuses it with that right's code as
-     * the index.
-     */
-    private boolean admits(final IncomingRequest request, final AccessControl.Denial denial) {
+    /** Whether a request may go on; if not, refuses it. {@code denial} is null for a right held. */
+    private boolean admits(final IncomingRequest request, final OutgoingReply denial) {
         if (denial != null) {
-            refuse(request, Outcome.REFUSED, denial.missing().code(), denial.reason());
+            refuse(request, denial);
             return false;
         }
-        final long session = request.session();
+        final long session = request.session;
         if (session == 0 || raft.role() != Role.LEADER || sender.equals(SenderListener.MEMBER)) {
             return true;
         }
         if (session > appliedIndex && session <= raft.lastIndex()) {
-            refuse(request, Outcome.BACK_PRESSURED, 0, "");      // a new leader has yet to apply it
+            // A new leader has yet to apply the entry that opens it.
+            refuse(request, OutgoingReply.of(Outcome.BACK_PRESSURED));
             return false;
         }
         final String owner = sessions.ownerOf(session);
         if (session > appliedIndex || !(owner.isEmpty() || owner.equals(sender))) {
-            request.session(NO_SUCH_SESSION, request.seq(), request.firstOutstanding());
+            request.session = NO_SUCH_SESSION;
         }
         return true;
     }
 
-    /** Refuses a request, or each command of a batch. */
-    private void refuse(final IncomingRequest request, final Outcome outcome, final long index,
-            final String reason) {
-        if (request.kind() == ClientRequest.COMMANDS) {
-            for (refusedRun.wrap(request); refusedRun.hasNext(); refusedRun.skip()) {
-                refuse(refusedRun.next(), outcome, index, reason);
-            }
-            return;
-        }
-        final UnsafeBuffer words = new UnsafeBuffer(reason.getBytes(StandardCharsets.UTF_8));
-        router.send(request.requester(), request.correlation(), outcome,
-                raft.status().reachableLeader(), index, words, words.capacity());
+    /** Refuses a request, or each command of a run. */
+    private void refuse(final IncomingRequest request, final OutgoingReply refusal) {
+        do {
+            router.send(request.requester, request.correlation, refusal);
+            request.next();
+        } while (request.isInRun());
     }
 
     private String senderOf(final IncomingRequest request) {
-        return RequesterIds.isSubmitter(request.requester()) ? SenderListener.MEMBER : sender;
+        return RequesterIds.isSubmitter(request.requester) ? SenderListener.MEMBER : sender;
     }
 
     /** The owner of the session that a request opens; empty before the upgrade or without keys. */
@@ -128,11 +122,11 @@ public final class RequestAuthorizer implements AutoCloseable {
 
     /**
      * Returns the sender's name to forward a request with; empty if there is none, or if the leader
-     * may be an old build.
+     * may be an old build: one that has proved a key is not.
      */
     String nameFor(final IncomingRequest request, final int leaderId) {
-        return isOn() && (raft.upgrade().isInLog() || access.hasKey(leaderId)) ? senderOf(request)
-                : SenderListener.UNKNOWN;
+        return isOn() && (raft.upgrade().isInLog() || transport.memberKey(leaderId) != null)
+                ? senderOf(request) : SenderListener.UNKNOWN;
     }
 
     @Override

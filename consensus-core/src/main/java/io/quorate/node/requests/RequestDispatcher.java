@@ -3,8 +3,10 @@ package io.quorate.node.requests;
 import io.quorate.node.IngressConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.Outcome;
+import io.quorate.node.OutgoingReply;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.admission.AdmissionControl;
+import io.quorate.node.admission.StateSizeLimiter;
 import io.quorate.node.counters.CounterValues;
 import io.quorate.node.reads.PendingReads;
 import io.quorate.node.replies.RequesterIds;
@@ -19,7 +21,6 @@ import io.quorate.wire.MessageType;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Checks the frames of clients, and decides what happens to each request. This member answers reads
@@ -28,8 +29,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * forwarded is never forwarded again.
  */
 public final class RequestDispatcher implements ClientHandler {
-    private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
-
     private final Raft raft;
     private final Proposer proposer;
     private final PendingReads reads;
@@ -38,13 +37,14 @@ public final class RequestDispatcher implements ClientHandler {
     private final RequestAuthorizer guard;
     private final ForwardedWriteCodec onBehalf = new ForwardedWriteCodec();
     private final AdmissionControl admission;
+    private final StateSizeLimiter room;
     private final CounterValues counters;
     private final long clusterId;
     private final boolean isForwarding;
     private final int maxCommandLength;
     private final ClientRequest message = new ClientRequest();
     private final IncomingRequest received = new IncomingRequest();
-    private final CommandBatchCursor receivedRun = new CommandBatchCursor();
+    private final OutgoingReply refusal = new OutgoingReply();
     private final Long2LongHashMap newest = new Long2LongHashMap(0);   // by member and incarnation
     private long newestTerm;
     private Consumer<IncomingRequest> admin;
@@ -60,6 +60,7 @@ public final class RequestDispatcher implements ClientHandler {
         router = parts.router;
         guard = parts.guard;
         admission = parts.admission;
+        room = parts.room;
         isForwarding = limits.isForwarding();
         maxCommandLength = limits.maxCommandLength();
     }
@@ -90,12 +91,14 @@ public final class RequestDispatcher implements ClientHandler {
             refuse(received, Outcome.NOT_LEADER);
             return;
         }
+        if (received.kind == ClientRequest.COMMANDS) {
+            received.beginRun();
+        }
         if (guard.isOn() && !guard.admitsClient(received, message)) {
             return;
         }
-        if (received.kind() == ClientRequest.COMMANDS) {
-            receivedRun.wrap(received);
-            take(receivedRun);
+        if (received.isInRun()) {
+            takeRun(received);
         } else {
             take(received);
         }
@@ -139,12 +142,12 @@ public final class RequestDispatcher implements ClientHandler {
         return isNew;
     }
 
-    /** Handles a batch of commands: a frame at a time where possible, otherwise one by one. */
-    void take(final CommandBatchCursor run) {
-        while (run.hasNext()) {
+    /** Handles a run of commands: a frame at a time where possible, otherwise one by one. */
+    void takeRun(final IncomingRequest run) {
+        while (run.isInRun()) {
             if (!proposer.proposeFrame(run)) {
-                take(run.next());
-                run.skip();
+                take(run);
+                run.next();
             }
         }
     }
@@ -154,16 +157,16 @@ public final class RequestDispatcher implements ClientHandler {
      * to open, stay alive and close, and an operator must get answers.
      */
     void take(final IncomingRequest request) {
-        final boolean isRead = request.kind() == ClientRequest.READ;
-        if (request.length() > maxCommandLength) {
+        final boolean isRead = request.kind == ClientRequest.READ;
+        if (request.length > maxCommandLength) {
             refuse(request, Outcome.TOO_LARGE);
-        } else if ((isRead || request.kind() == ClientRequest.COMMAND)
+        } else if ((isRead || request.kind == ClientRequest.COMMAND)
                 && !admission.admits(request.bytes())) {
             refuse(request, Outcome.OVERLOADED, admission.refusal());
         } else if (isRead) {
-            reads.onRead(request.requester(), request.correlation(),
-                    ReadLevel.ofCode(request.level()), request.buffer(), request.offset(),
-                    request.length());
+            reads.onRead(request.requester, request.correlation,
+                    ReadLevel.ofCode(request.level), request.buffer, request.offset,
+                    request.length);
         } else if (request.entryType() != 0) {
             write(request);
         } else {
@@ -179,19 +182,19 @@ public final class RequestDispatcher implements ClientHandler {
         if (outcome == Outcome.OVERLOADED) {
             refuse(request, outcome, admission.refusal());
         } else if (outcome == Outcome.TOO_LARGE) {
-            refuse(request, outcome, proposer.whyTooLarge());
+            refuse(request, outcome, room.refusal());
         } else if (outcome != Outcome.ACCEPTED) {
             refuse(request, outcome);
         }
     }
 
     private void refuse(final IncomingRequest request, final Outcome outcome) {
-        refuse(request, outcome, NOTHING);
+        router.send(request.requester, request.correlation, outcome);
     }
 
     private void refuse(final IncomingRequest request, final Outcome outcome,
             final DirectBuffer why) {
-        router.send(request.requester(), request.correlation(), outcome,
-                raft.status().reachableLeader(), 0, why, why.capacity());
+        router.send(request.requester, request.correlation,
+                refusal.set(outcome, 0, why, why.capacity()));
     }
 }

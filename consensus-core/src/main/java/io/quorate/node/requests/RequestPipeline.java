@@ -33,7 +33,7 @@ import io.quorate.wire.Message;
  *                                             ├─► Proposer ─► log ─► PendingCommands ─┐
  *                                             ├─► ForwardedRequests ─► leader ────────┤
  *                                             ├─► PendingReads ───────────────────────┤
- *                                             └─► AdminRequestHandler ──────────────────────┤
+ *                                             └─► AdminRequestHandler ────────────────┤
  *   submitters, clients, members ◄── ResponseRouter ◄─────────────────────────────────┘
  * </pre>
  */
@@ -78,14 +78,13 @@ public final class RequestPipeline {
         router = new ResponseRouter(raft, transport, counters, submitters,
                 sentBy(config, ClientReply.allocated()), sentBy(config, ClientReplies.allocated()),
                 limits.replyCapacity());
-        guard = new RequestAuthorizer(raft, sessions, router);
+        guard = new RequestAuthorizer(raft, sessions, router, transport);
         forwarded = new ForwardedRequests(raft, transport, counters, guard,
                 sentBy(config, ClientRequest.allocated()), router,
                 FORWARD_TIMEOUT * config.electionTimeoutNsMax(), clocks.monotonic().nanoTime());
         pending = new PendingCommands(raft, router, config.maxUncommitted());
         reads = new PendingReads(raft, stateMachine, router, counters, clocks, limits,
-                config.electionTimeoutNsMin());
-        reads.announceSenders(transport);
+                config.electionTimeoutNsMin(), transport);
         admission = new AdmissionControl(limits.admission(),
                 () -> pending.bytes() + forwarded.bytes() + reads.bytes(),
                 pending::uncommittedBytes, new UnappliedBytes(storage.log()), counters);

@@ -47,10 +47,13 @@ public final class RequestRecord {
     /** Wraps a request around the ring's record of that type. */
     public static void read(final int type, final DirectBuffer ring, final int at,
             final int length, final IncomingRequest request) {
-        request.from(RequesterIds.ofSubmitter(type - 1), ring.getInt(at + SLOT));
-        request.kind(ring.getInt(at + KIND), ring.getInt(at + LEVEL));
-        request.session(ring.getLong(at + SESSION), ring.getLong(at + SEQ),
-                ring.getLong(at + FIRST_OUTSTANDING));
+        request.requester = RequesterIds.ofSubmitter(type - 1);
+        request.correlation = ring.getInt(at + SLOT);
+        request.kind = ring.getInt(at + KIND);
+        request.level = ring.getInt(at + LEVEL);
+        request.session = ring.getLong(at + SESSION);
+        request.seq = ring.getLong(at + SEQ);
+        request.firstOutstanding = ring.getLong(at + FIRST_OUTSTANDING);
         request.body(ring, at + HEAD_LENGTH, length - HEAD_LENGTH);
     }
 

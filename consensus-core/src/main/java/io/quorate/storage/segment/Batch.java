@@ -88,11 +88,11 @@ public final class Batch {
     }
 
     /**
-     * Returns a batch's {@code digest} updated with the frame at position {@code frame}. A digest
+     * Returns a batch's {@code digest} updated with the checksum of its next frame. A digest
      * starts as 0.
      */
-    static int digest(final int digest, final DirectBuffer memory, final int frame) {
-        return Integer.rotateLeft((digest ^ EntryFrame.crc(memory, frame)) * 0x9E37_79B1, 15);
+    static int digest(final int digest, final int frameCrc) {
+        return Integer.rotateLeft((digest ^ frameCrc) * 0x9E37_79B1, 15);
     }
 
     /**
@@ -128,7 +128,7 @@ public final class Batch {
             }
             term = EntryFrame.term(memory, position);
             index += EntryFrame.count(memory, position);
-            digest = digest(digest, memory, position);
+            digest = digest(digest, EntryFrame.crc(memory, position));
             position += length;
         }
         return index == lastIndex(memory, at) + 1

@@ -131,7 +131,7 @@ final class BatchWriter {
     }
 
     private void addToDigest(final DirectBuffer memory, final int frame) {
-        digest = Batch.digest(digest, memory, frame);
+        digest = Batch.digest(digest, EntryFrame.crc(memory, frame));
     }
 
     /** Publishes the open batch, if there is one. */

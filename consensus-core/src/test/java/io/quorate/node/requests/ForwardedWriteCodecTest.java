@@ -23,7 +23,8 @@ class ForwardedWriteCodecTest {
             for (int at = 0; at < body.length; at++) {
                 body[at] = (byte) (at == 0 ? random.nextInt(12) - 2 : random.nextInt(140));
             }
-            request.kind(ClientRequest.ON_BEHALF, ClientRequest.COMMAND);
+            request.kind = ClientRequest.ON_BEHALF;
+            request.level = ClientRequest.COMMAND;
             request.body(new UnsafeBuffer(body), 0, body.length);
 
             final String name = codec.unwrap(request);
@@ -32,8 +33,8 @@ class ForwardedWriteCodecTest {
                 assertEquals(new String(body, 1, body[0], StandardCharsets.US_ASCII), name);
                 assertTrue(name.chars().allMatch(letter -> letter > ' '), name);
                 assertEquals(List.of(ClientRequest.COMMAND, 1 + name.length(), body.length),
-                        List.of(request.kind(), request.offset(),
-                                request.offset() + request.length()));
+                        List.of(request.kind, request.offset,
+                                request.offset + request.length));
             }
         }
         assertTrue(read > 1000, "read " + read);
