@@ -1,5 +1,6 @@
 package io.quorate.benchmarks;
 
+import io.quorate.benchmarks.deployed.ProcFiles;
 import io.quorate.benchmarks.deployed.ProcessorTime;
 import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
@@ -11,9 +12,6 @@ import io.quorate.node.MemberStatus;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.Reply;
 import io.quorate.shard.ShardedClient;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +20,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -85,7 +82,7 @@ public class ShardsFailoverBenchmark {
         cluster.await("GREEN with a third of the leaders at each member", this::isReady);
         if (idleShare == 0) {
             idleShare = settledShare();
-            memoryBytes = memoryBytes(cluster.member(1).pid());
+            memoryBytes = ProcFiles.memoryBytes(cluster.member(1).pid());
         } else {
             cpuShare();
         }
@@ -118,16 +115,6 @@ public class ShardsFailoverBenchmark {
     private long cpuNs() {
         return cluster.members().stream().map(MemberProcess::handle)
                 .mapToLong(ProcessorTime::cpuNs).sum();
-    }
-
-    /** Returns the anonymous resident memory of a process; 0 on systems other than Linux. */
-    private static long memoryBytes(final long pid) {
-        try (Stream<String> lines = Files.lines(Path.of("/proc", Long.toString(pid), "status"))) {
-            return lines.filter(line -> line.startsWith("RssAnon:"))
-                    .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) << 10).sum();
-        } catch (final IOException e) {
-            return 0;
-        }
     }
 
     private boolean isReady() {

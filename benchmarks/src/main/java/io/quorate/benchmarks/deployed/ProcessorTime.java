@@ -25,7 +25,7 @@ public record ProcessorTime(long otherNs, long compilerNs) {
 
     /** Reads the processor time that a process's live threads have used since it started. */
     public static ProcessorTime of(final long pid) {
-        return ProcessSyscallCounter.threads(pid).stream().map(ProcessorTime::ofThread)
+        return ProcFiles.threads(pid).stream().map(ProcessorTime::ofThread)
                 .reduce(NONE, ProcessorTime::plus);
     }
 

@@ -5,10 +5,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -20,15 +18,12 @@ import java.util.stream.Stream;
 public class ChildProcess {
     private static final long END_SECONDS = 30;
     private static final int TOLD_LINES = 5;
-    private static final Set<Process> RUNNING = new HashSet<>();
-    private static boolean isJvmEnding;                  // these three are guarded by the class
-    private static boolean hasShutdownHook;
 
     private final String name;
     private final Path log;
     private final ProcessBuilder builder;
     private Process process;                             // null before the first start
-    private OrphanGuard guard = OrphanGuard.NONE;
+    private OrphanGuard guard;
     private ProcessThrottle throttle;                    // null until this process needs one
     private boolean isWanted;
     private boolean isPaused;
@@ -59,14 +54,8 @@ public class ChildProcess {
                 .flatMap(List::stream).toList();
     }
 
-    /** Kills all children and waits for their end; none is started afterwards. */
-    static synchronized void endAll() {
-        isJvmEnding = true;
-        RUNNING.forEach(Process::destroyForcibly);
-        RUNNING.forEach(ChildProcess::awaitExit);
-    }
-
-    private static boolean awaitExit(final Process process) {
+    /** Waits a while for the end of a process, whatever interrupts; returns whether it ended. */
+    static boolean awaitExit(final Process process) {
         return !process.onExit().completeOnTimeout(process, END_SECONDS, TimeUnit.SECONDS).join()
                 .isAlive();
     }
@@ -84,23 +73,14 @@ public class ChildProcess {
     /** Starts the process, once the previous one has ended. */
     public final void start() {
         awaitEnd();
-        process = launch(name, builder);
-        guard = OrphanGuard.killing(process);
+        OrphanGuard.unlessJvmEnds(name, this::launch);
         isWanted = true;
     }
 
-    private static synchronized Process launch(final String name, final ProcessBuilder builder) {
-        if (isJvmEnding) {
-            throw new IllegalStateException(name + " is not started, as this JVM ends");
-        }
-        if (!hasShutdownHook) {
-            Runtime.getRuntime().addShutdownHook(new Thread(ChildProcess::endAll, "end children"));
-            hasShutdownHook = true;
-        }
+    private void launch() {
         try {
-            final Process started = builder.start();
-            RUNNING.add(started);
-            return started;
+            process = builder.start();
+            guard = OrphanGuard.killing(process);
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot start " + name + " as a process", e);
         }
@@ -141,9 +121,6 @@ public class ChildProcess {
             throw new IllegalStateException(name + " does not end; its process id is " + pid());
         }
         guard.close();
-        synchronized (ChildProcess.class) {
-            RUNNING.remove(process);
-        }
         clean();
     }
 
@@ -167,7 +144,7 @@ public class ChildProcess {
 
     private boolean hasThrottle() {
         if (throttle == null && isWanted && process.isAlive()) {
-            throttle = new ProcessThrottle(pid());
+            throttle = new ProcessThrottle(guard);
         }
         return throttle != null;
     }

@@ -34,7 +34,7 @@ public final class DirectoryTree {
         }
     }
 
-    /** Removes a directory; does nothing if there is none. */
+    /** Removes a directory or a file; does nothing if there is none. */
     public static void remove(final Path top) {
         try {
             for (final Path path : paths(top).stream().sorted(Comparator.reverseOrder()).toList()) {

@@ -1,7 +1,6 @@
 package io.quorate.benchmarks.process;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,11 +88,7 @@ public final class FakedWallClock {
      * this id would fail on it.
      */
     static void forget(final long pid) {
-        try {
-            Files.deleteIfExists(SHARED_MEMORY.resolve("faketime_shm_" + pid));
-            Files.deleteIfExists(SHARED_MEMORY.resolve("sem.faketime_sem_" + pid));
-        } catch (final IOException e) {
-            throw new UncheckedIOException("cannot tidy " + SHARED_MEMORY, e);
-        }
+        DirectoryTree.remove(SHARED_MEMORY.resolve("faketime_shm_" + pid));
+        DirectoryTree.remove(SHARED_MEMORY.resolve("sem.faketime_sem_" + pid));
     }
 }

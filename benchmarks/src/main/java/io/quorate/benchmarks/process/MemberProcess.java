@@ -1,20 +1,27 @@
 package io.quorate.benchmarks.process;
 
+import io.quorate.node.ConfigException;
 import io.quorate.node.NodeCounter;
+import io.quorate.node.NodeCounters;
 import io.quorate.raft.Role;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.agrona.concurrent.status.CountersReader;
 
 /**
  * Runs one member as {@code quorate node} does, across restarts. Its directory {@code member-N},
  * its settings and its log stay, side by side.
  */
 public final class MemberProcess extends ChildProcess {
+    private static final String COUNTERS = "counters.dat";
+
     private final Path directory;
     private final Path file;
-    private final List<MemberCounters> counters;         // by shard
+    private final List<Path> shards;                     // their directories
+    private final CountersReader[] counters;             // by shard; null until they are published
     private final FakedWallClock clock;                  // null where it is the host's
 
     /** A member that has not started; {@link #configure} it first. */
@@ -24,11 +31,10 @@ public final class MemberProcess extends ChildProcess {
                 beside(parent, id, ".log"));
         directory = beside(parent, id, "");
         file = beside(parent, id, ".properties");
-        counters = plan.shards() == 1 ? List.of(new MemberCounters(directory))
-                : IntStream.range(0, plan.shards())
-                        .mapToObj(shard -> new MemberCounters(directory.resolve("shard-" + shard)))
-                        .toList();
-        clock = plan.hasFakedClocks()
+        shards = plan.shards() == 1 ? List.of(directory) : IntStream.range(0, plan.shards())
+                .mapToObj(shard -> directory.resolve("shard-" + shard)).toList();
+        counters = new CountersReader[shards.size()];
+        clock = plan.hasFakedClocks
                 ? new FakedWallClock(FakedWallClock.library(), beside(parent, id, ".clock")) : null;
         if (clock != null) {
             environment().putAll(clock.environment());
@@ -62,7 +68,8 @@ public final class MemberProcess extends ChildProcess {
         if (clock != null) {
             FakedWallClock.forget(pid());
         }
-        counters.forEach(MemberCounters::delete);
+        Arrays.fill(counters, null);
+        shards.forEach(shard -> DirectoryTree.remove(shard.resolve(COUNTERS)));
     }
 
     /** Moves the wall clock of the process ahead. */
@@ -104,7 +111,18 @@ public final class MemberProcess extends ChildProcess {
     /** Whether the process runs, publishes counters and is not paused. */
     @Override
     public boolean runs() {
-        return super.runs() && counters.stream().allMatch(MemberCounters::areThere);
+        return super.runs() && IntStream.range(0, counters.length).allMatch(this::hasCounters);
+    }
+
+    private boolean hasCounters(final int shard) {
+        if (counters[shard] == null && Files.exists(shards.get(shard).resolve(COUNTERS))) {
+            try {
+                counters[shard] = NodeCounters.read(shards.get(shard));
+            } catch (final ConfigException beingCreated) {
+                return false;
+            }
+        }
+        return counters[shard] != null;
     }
 
     /** Whether it runs and leads. */
@@ -121,8 +139,9 @@ public final class MemberProcess extends ChildProcess {
     }
 
     /** Reads a counter of any shard. */
+    @SuppressWarnings("EnumOrdinal")                     // as counters are published
     public long counter(final int shard, final NodeCounter counter) {
-        return counters.get(shard).get(counter);
+        return counters[shard] == null ? 0 : counters[shard].getCounterValue(counter.ordinal());
     }
 
     /** Describes the member's progress, for error messages. */

@@ -1,56 +1,105 @@
 package io.quorate.benchmarks.process;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Deque;
+import java.util.concurrent.ConcurrentLinkedDeque;
 
 /**
- * Cleans up after this JVM if it is killed, when no shutdown hook runs. A shell waits at a pipe,
- * which the kernel closes however this process ends. It takes no processor time until then. Where
- * there is no shell, nothing is guarded.
+ * Ends a process or removes a directory when this JVM ends, in whatever way. A shutdown hook does
+ * that for the newest guard first, so that processes end before their directory goes. If the JVM is
+ * killed, a shell does it: it waits at a pipe, which the kernel then closes, and takes no processor
+ * time before. The same shell sends signals, which is much cheaper than a program for each.
  */
 public final class OrphanGuard implements AutoCloseable {
-    /** Guards nothing. */
-    public static final OrphanGuard NONE = new OrphanGuard(null);
+    private static final String UNTIL_THE_PIPE_ENDS = "trap '' INT TERM HUP; while read -r signal;"
+            + " do kill -\"$signal\" \"$1\" && echo sent || echo failed; done; ";
+    private static final Deque<OrphanGuard> OPEN = new ConcurrentLinkedDeque<>();
+    private static boolean isJvmEnding;                  // guarded by the class
 
-    private final Process shell;
-
-    private OrphanGuard(final Process shell) {
-        this.shell = shell;
+    static {
+        Runtime.getRuntime().addShutdownHook(new Thread(OrphanGuard::cleanUpAll, "clean up"));
     }
 
-    /**
-     * Starts a guard that kills {@code child} when this JVM ends. Close it once the child has
-     * ended.
-     */
-    public static OrphanGuard killing(final Process child) {
-        return start("kill -9 \"$1\"", Long.toString(child.pid()));
+    private final String subject;
+    private final Runnable cleanUp;
+    private final Process shell;                         // null on a host without one
+
+    private OrphanGuard(final String subject, final Runnable cleanUp, final String shellCleanUp) {
+        this.subject = subject;
+        this.cleanUp = cleanUp;
+        shell = shell(UNTIL_THE_PIPE_ENDS + shellCleanUp, subject);
+        OPEN.push(this);
     }
 
-    /**
-     * Starts a guard that removes {@code directory} after this JVM, and the children that wrote to
-     * it, have ended.
-     */
-    static OrphanGuard removing(final Path directory) {
-        return start("sleep 2; rm -rf -- \"$1\"", directory.toAbsolutePath().toString());
-    }
-
-    private static OrphanGuard start(final String action, final String argument) {
+    private static Process shell(final String script, final String argument) {
         try {
-            return new OrphanGuard(new ProcessBuilder("sh", "-c", "read -r _; " + action,
-                    "quorate-orphan-guard", argument)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD).start());
+            return new ProcessBuilder("sh", "-c", script, "quorate-orphan-guard", argument)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD).start();
         } catch (final IOException noShell) {
-            return NONE;
+            return null;
+        }
+    }
+
+    /** Starts a guard that kills {@code child}. Close it once the child has ended. */
+    public static OrphanGuard killing(final Process child) {
+        return new OrphanGuard(Long.toString(child.pid()),
+                () -> ChildProcess.awaitExit(child.destroyForcibly()), "kill -9 \"$1\"");
+    }
+
+    /** Starts a guard that removes {@code directory}, after the children that wrote to it. */
+    static OrphanGuard removing(final Path directory) {
+        return new OrphanGuard(directory.toAbsolutePath().toString(),
+                () -> DirectoryTree.remove(directory), "sleep 2; rm -rf -- \"$1\"");
+    }
+
+    /** Runs what starts a process and its guard; the shutdown hook waits for that, or bars it. */
+    static synchronized void unlessJvmEnds(final String name, final Runnable start) {
+        if (isJvmEnding) {
+            throw new IllegalStateException(name + " is not started, as this JVM ends");
+        }
+        start.run();
+    }
+
+    private static synchronized void cleanUpAll() {
+        isJvmEnding = true;
+        for (final OrphanGuard guard : OPEN) {
+            guard.cleanUp.run();
+            guard.close();
+        }
+    }
+
+    /**
+     * Sends a signal such as {@code STOP} to the guarded process, and returns whether it was sent.
+     * Any thread.
+     */
+    synchronized boolean signal(final String signal) {
+        if (shell == null) {
+            throw new IllegalStateException("this host has no program sh, which is needed to pause"
+                    + " or slow down process " + subject);
+        }
+        try {
+            shell.outputWriter(StandardCharsets.US_ASCII).append(signal).append('\n').flush();
+            return "sent".equals(shell.inputReader(StandardCharsets.US_ASCII).readLine());
+        } catch (final IOException shellHasEnded) {
+            return false;
         }
     }
 
     /** Stops the guard without running its clean-up. Idempotent. */
     @Override
     public void close() {
+        OPEN.remove(this);
         if (shell != null) {
             shell.toHandle().destroyForcibly();          // Process.destroy would close the pipe too
             shell.onExit().join();
         }
+    }
+
+    /** The guarded process id or directory. */
+    @Override
+    public String toString() {
+        return subject;
     }
 }

@@ -54,10 +54,10 @@ public final class ProcessCluster implements ClusterUnderTest {
     public ProcessCluster(final ProcessClusterPlan plan) {
         this.plan = plan;
         ports = FreePorts.find(plan.members());
-        temporary = plan.directory() != null ? null
+        temporary = plan.directory != null ? null
                 : TempDataDirectory.in(TempDataDirectory.parent(""), "processes");
         try {
-            start(temporary == null ? plan.directory() : temporary.path());
+            start(temporary == null ? plan.directory : temporary.path());
         } catch (final RuntimeException e) {
             close();
             throw e;
@@ -68,7 +68,7 @@ public final class ProcessCluster implements ClusterUnderTest {
         plan.writeKeys(parent);
         remote = RemoteCluster.of(DirectoryTree.write(parent.resolve("client.properties"),
                 plan.clientFile(this::address)));
-        relay = plan.isRelayed() ? relay() : null;
+        relay = plan.isRelayed ? relay() : null;
         for (int id = 1; id <= plan.members(); id++) {
             final List<String> flags = plan.flags();
             if (relay != null) {
@@ -124,11 +124,6 @@ public final class ProcessCluster implements ClusterUnderTest {
     }
 
     @Override
-    public long nowNs() {
-        return System.nanoTime();
-    }
-
-    @Override
     public void turn(final boolean isIdle) {
         if (operator != null) {
             operator.turn();
@@ -157,11 +152,6 @@ public final class ProcessCluster implements ClusterUnderTest {
 
     /** What the members publish about one shard. */
     private record Shard(List<MemberProcess> members, int shard) implements ObservedGroup {
-        @Override
-        public long nowNs() {
-            return System.nanoTime();
-        }
-
         @Override
         public boolean runs(final int id) {
             return members.get(id - 1).runs();
@@ -195,11 +185,11 @@ public final class ProcessCluster implements ClusterUnderTest {
      * @throws IllegalStateException if the plan's timeout is over, or a member has ended by itself
      */
     public void await(final String what, final BooleanSupplier condition) {
-        final long deadlineNs = System.nanoTime() + plan.timeout().toNanos();
+        final long deadlineNs = System.nanoTime() + plan.timeout.toNanos();
         while (!condition.getAsBoolean()) {
             turn(true);
             if (System.nanoTime() - deadlineNs > 0) {
-                throw new IllegalStateException("not within " + plan.timeout().toSeconds() + " s: "
+                throw new IllegalStateException("not within " + plan.timeout.toSeconds() + " s: "
                         + what + "; " + members);
             }
             LockSupport.parkNanos(LOOK_NS);
@@ -227,7 +217,7 @@ public final class ProcessCluster implements ClusterUnderTest {
             }
             case SLOW_NODE -> member.slow(by.byNs());
             case CLOCK_STEP -> {
-                require(plan.hasFakedClocks(), fault, "processes without faked clocks");
+                require(plan.hasFakedClocks, fault, "processes without faked clocks");
                 member.stepClock(by.byNs());
             }
             case TRANSFER -> {

@@ -1,18 +1,20 @@
 package io.quorate.benchmarks.process;
 
+import io.quorate.security.KeyList;
+import io.quorate.security.OwnKey;
+import io.quorate.security.Right;
+import io.quorate.security.TrustedKey;
 import io.quorate.server.Main;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -22,21 +24,21 @@ import java.util.stream.Stream;
 public final class ProcessClusterPlan {
     private static final long SMALL_HEAP = 128 << 20;    // what a node is given at least
     private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
-    private static final int CLIENTS = 0;                // in place of a member's id
+
+    boolean isRelayed;
+    boolean hasFakedClocks;
+    Path directory;                                      // null for a temporary one
+    Duration timeout = Duration.ofMinutes(3);            // a busy host needs more than one
 
     private final int voters;
     private final Map<String, String> common = new TreeMap<>(Map.of("cluster.id", "1"));
-    private final Map<Integer, Map<String, String>> own = new HashMap<>();
     private final List<String> flags = new ArrayList<>();
     private int observers;
     private long touchedBytes;
     private boolean hasSmallHeap = true;
+    private Path keys;                                   // their directory; null without keys
     private boolean hasKeys;
-    private boolean isRelayed;
-    private boolean hasFakedClocks;
     private List<String> launcher = List.of();
-    private Path directory;
-    private Duration timeout = Duration.ofMinutes(3);    // a busy host needs more than one
 
     /** A cluster of so many voters, with ids from 1 and a node's default settings. */
     public ProcessClusterPlan(final int voters) {
@@ -60,23 +62,6 @@ public final class ProcessClusterPlan {
     public ProcessClusterPlan set(final String key, final String value) {
         common.put(key, value);
         return this;
-    }
-
-    /** Sets a key in the file of one member, overriding {@link #set}. */
-    public ProcessClusterPlan setForMember(final int id, final String key, final String value) {
-        own.computeIfAbsent(id, none -> new TreeMap<>()).put(key, value);
-        return this;
-    }
-
-    /** Sets a key in the files of all members, and not in that of the clients. */
-    public ProcessClusterPlan setForMembers(final String key, final String value) {
-        IntStream.rangeClosed(1, members()).forEach(id -> setForMember(id, key, value));
-        return this;
-    }
-
-    /** Sets a key in the clients' file, overriding {@link #set}. */
-    public ProcessClusterPlan setForClients(final String key, final String value) {
-        return setForMember(CLIENTS, key, value);
     }
 
     /** Sets {@code security}. Unless that is off, members and clients get new keys. */
@@ -139,13 +124,24 @@ public final class ProcessClusterPlan {
         return this;
     }
 
-    /** Writes the keys that {@link #security} asks for, and names them in the settings. */
+    /** Stores new keys for the members and an administrator (0), if {@link #security} asks. */
     void writeKeys(final Path parent) {
         if (hasKeys) {
-            final KeyFiles files = KeyFiles.write(parent, members());
-            IntStream.rangeClosed(CLIENTS, members()).forEach(id ->
-                    files.settingsOf(id).forEach((key, value) -> setForMember(id, key, value)));
+            keys = parent.toAbsolutePath();
+            KeyList list = KeyList.EMPTY;
+            for (int id = 0; id <= members(); id++) {
+                final OwnKey key = OwnKey.generate();
+                key.store(keyFile(id));
+                list = list.with(id == 0 ? TrustedKey.client(key.publicKey(), "client", Right.ADMIN)
+                        : TrustedKey.member(key.publicKey(), "member" + id, id));
+            }
+            set("security.keys",
+                    DirectoryTree.write(keys.resolve("keys"), list.toString()).toString());
         }
+    }
+
+    private Path keyFile(final int id) {
+        return keys.resolve(id == 0 ? "client.key" : "member" + id + ".key");
     }
 
     int members() {
@@ -154,23 +150,6 @@ public final class ProcessClusterPlan {
 
     int shards() {
         return Integer.parseInt(common.getOrDefault("shards", "1"));
-    }
-
-    boolean isRelayed() {
-        return isRelayed;
-    }
-
-    boolean hasFakedClocks() {
-        return hasFakedClocks;
-    }
-
-    /** The directory of the members' files; null for a temporary one. */
-    Path directory() {
-        return directory;
-    }
-
-    Duration timeout() {
-        return timeout;
     }
 
     /**
@@ -184,19 +163,21 @@ public final class ProcessClusterPlan {
 
     /** The text of the clients' file. */
     String clientFile(final IntFunction<String> addresses) {
-        return text(CLIENTS, Map.of(), addresses);
+        return text(0, Map.of(), addresses);
     }
 
     private String text(final int id, final Map<String, String> more,
             final IntFunction<String> addresses) {
-        final Map<String, String> keys = new TreeMap<>(more);
+        final Map<String, String> all = new TreeMap<>(more);
         for (int member = 1; member <= members(); member++) {
-            keys.put("member." + member,
+            all.put("member." + member,
                     addresses.apply(member) + (member > voters ? " observer" : ""));
         }
-        keys.putAll(common);
-        keys.putAll(own.getOrDefault(id, Map.of()));
-        return keys.entrySet().stream().map(key -> key.getKey() + " = " + key.getValue() + "\n")
+        all.putAll(common);
+        if (hasKeys) {
+            all.put("security.key", keyFile(id).toString());
+        }
+        return all.entrySet().stream().map(key -> key.getKey() + " = " + key.getValue() + "\n")
                 .collect(Collectors.joining());
     }
 

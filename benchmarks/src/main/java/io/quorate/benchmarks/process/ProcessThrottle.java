@@ -6,13 +6,13 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Pauses a process, or slows it down: a thread then stops and resumes it in turns. The process is
- * resumed when this is closed, or at the latest when this JVM ends. One thread calls the methods.
+ * resumed when this is closed. One thread calls the methods.
  */
 final class ProcessThrottle implements AutoCloseable {
     private static final int STILL_PER_GOING = 9;
     private static final long GOING_NS_MIN = TimeUnit.MILLISECONDS.toNanos(2);
 
-    private final ProcessSignals signals;
+    private final OrphanGuard guard;
     private boolean isPaused;
     private boolean isResting;                           // in its turn, for it is slow
     private boolean isStopped;                           // what it was told last
@@ -20,9 +20,9 @@ final class ProcessThrottle implements AutoCloseable {
     private volatile long slownessNs;
     private volatile IllegalStateException failure;
 
-    /** Takes the id of a running process. */
-    ProcessThrottle(final long pid) {
-        signals = new ProcessSignals(pid);
+    /** Takes the guard of a running process, which sends the signals. */
+    ProcessThrottle(final OrphanGuard guard) {
+        this.guard = guard;
     }
 
     /** How long a slowed process runs between two pauses of that length. */
@@ -43,10 +43,11 @@ final class ProcessThrottle implements AutoCloseable {
 
     private void signal() {
         final boolean isWanted = isPaused || isResting;
-        if (isWanted != isStopped) {
-            signals.send(isWanted ? "STOP" : "CONT");
-            isStopped = isWanted;
+        final String signal = isWanted ? "STOP" : "CONT";
+        if (isWanted != isStopped && !guard.signal(signal)) {
+            throw new IllegalStateException("process " + guard + " cannot be sent SIG" + signal);
         }
+        isStopped = isWanted;
     }
 
     /** Pauses the process repeatedly for {@code byNs} each time; 0 ends the throttling. */
@@ -57,9 +58,7 @@ final class ProcessThrottle implements AutoCloseable {
             turns.setDaemon(true);
             turns.start();
         } else if (byNs == 0 && turns != null) {
-            LockSupport.unpark(turns);
-            ThreadJoiner.awaitEnd(turns);
-            turns = null;
+            endTurns();
             requireWorks();
             rest(false);
         }
@@ -100,12 +99,19 @@ final class ProcessThrottle implements AutoCloseable {
     /** Resumes the process, if it still runs. Idempotent. */
     @Override
     public void close() {
+        endTurns();
+        if (isStopped) {
+            guard.signal("CONT");
+            isStopped = false;
+        }
+    }
+
+    private void endTurns() {
         slownessNs = 0;
         if (turns != null) {
             LockSupport.unpark(turns);
             ThreadJoiner.awaitEnd(turns);
             turns = null;
         }
-        signals.close();
     }
 }

@@ -10,18 +10,11 @@ import java.nio.file.Path;
  */
 public final class TempDataDirectory implements AutoCloseable {
     private final Path path;
-    private final Thread remover;
     private final OrphanGuard guard;
 
     private TempDataDirectory(final Path path) {
         this.path = path;
         guard = OrphanGuard.removing(path);
-        this.remover = new Thread(() -> {
-            ChildProcess.endAll();                       // they may write here
-            DirectoryTree.remove(path);
-            guard.close();
-        }, "remove " + path);
-        Runtime.getRuntime().addShutdownHook(remover);
     }
 
     /** The named directory, or the system's directory for temporary files if the name is empty. */
@@ -53,10 +46,5 @@ public final class TempDataDirectory implements AutoCloseable {
     public void close() {
         DirectoryTree.remove(path);
         guard.close();
-        try {
-            Runtime.getRuntime().removeShutdownHook(remover);
-        } catch (final IllegalStateException e) {
-            return;     // the JVM is ending, and the hook has run or will
-        }
     }
 }

@@ -14,6 +14,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
 class OrphanGuardTest {
@@ -35,8 +37,10 @@ class OrphanGuardTest {
         }
     }
 
-    @Test
-    void theMembersAndFilesOfAMeasurementThatIsKilledGoWithIt() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theMembersAndFilesOfAMeasurementThatIsEndedGoWithIt(final boolean isKilled)
+            throws Exception {
         final Process measurement = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
                 System.getProperty("java.class.path"), Measurement.class.getName(),
@@ -46,7 +50,13 @@ class OrphanGuardTest {
         final ProcessHandle member = ProcessHandle.of(Long.parseLong(said[0])).orElseThrow();
         assertTrue(Files.exists(Path.of(said[1])));
 
-        measurement.toHandle().destroyForcibly();
+        if (isKilled) {
+            measurement.toHandle().destroyForcibly();
+        } else {
+            measurement.toHandle().destroy();
+            measurement.waitFor();
+            assertFalse(member.isAlive() || Files.exists(Path.of(said[1])), "it waits for both");
+        }
 
         while (member.info().command().isPresent() || Files.exists(Path.of(said[1]))) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));

@@ -31,14 +31,13 @@ class ProcessClusterPlanTest {
     }
 
     @Test
-    void eachMemberAndTheClientsCanHaveKeysOfTheirOwn() {
-        final ProcessClusterPlan plan = new ProcessClusterPlan(1).observers(1).set("a", "all")
-                .setForMembers("b", "members").setForMember(2, "a", "2").setForClients("c", "c");
+    void membersAndClientsHaveTheSameSettingsAndAddresses() {
+        final ProcessClusterPlan plan = new ProcessClusterPlan(1).observers(1).set("a", "all");
 
-        assertEquals(Set.of("cluster.id=1", "member.1=h1", "member.2=h2observer", "a=all", "c=c"),
+        assertEquals(Set.of("cluster.id=1", "member.1=h1", "member.2=h2observer", "a=all"),
                 settings(plan.clientFile(id -> "h" + id)));
         assertEquals(Set.of("cluster.id=1", "member.1=h1", "member.2=h2observer", "member.id=2",
-                "join=true", "a=2", "b=members"),
+                "join=true", "a=all"),
                 settings(plan.memberFile(2, "join", id -> "h" + id)));
     }
 

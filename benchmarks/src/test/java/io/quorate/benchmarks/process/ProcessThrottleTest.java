@@ -26,18 +26,21 @@ class ProcessThrottleTest {
     private static final int TURNS = 3;
 
     private Process process;
+    private OrphanGuard guard;
     private ProcessThrottle pace;
 
     @BeforeEach
     void start() throws IOException {
         process = new ProcessBuilder("sleep", "600").start();
-        pace = new ProcessThrottle(process.pid());
+        guard = OrphanGuard.killing(process);
+        pace = new ProcessThrottle(guard);
     }
 
     @AfterEach
     void end() throws InterruptedException {
         pace.close();
         process.destroyForcibly().waitFor();
+        guard.close();
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.quorate.benchmarks.deployed;
 
 import io.quorate.benchmarks.remote.ProgramFinder;
-import io.quorate.server.BadInputException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,11 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 
-/** Reads Linux's counts of another process of this host. */
-final class ProcessSyscallCounter {
-    private static final String WAITS = "voluntary_ctxt_switches:";
+/** Counts the system calls of another process of this host, by strace. */
+final class SyscallTracer {
     private static final String NOT_TRACED = "TracerPid:\t0";
     /**
      * The system calls with which a member sends, receives and waits; {@code ?} marks those that
@@ -25,32 +22,7 @@ final class ProcessSyscallCounter {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    private ProcessSyscallCounter() {
-    }
-
-    /** Returns how often a process's threads have waited in the kernel, and so were woken up. */
-    static long waits(final long pid) {
-        return threads(pid).stream().flatMap(thread -> status(thread).stream())
-                .filter(line -> line.startsWith(WAITS))
-                .mapToLong(line -> Long.parseLong(line.substring(WAITS.length()).strip())).sum();
-    }
-
-    /** The directories of a process's threads. */
-    static List<Path> threads(final long pid) {
-        try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
-            return threads.toList();
-        } catch (final IOException e) {
-            throw new BadInputException("threads of a process can be counted on Linux alone: " + e,
-                    e);
-        }
-    }
-
-    private static List<String> status(final Path thread) {
-        try {
-            return Files.readAllLines(thread.resolve("status"));
-        } catch (final IOException threadHasEnded) {
-            return List.of();
-        }
+    private SyscallTracer() {
     }
 
     /**
@@ -96,7 +68,8 @@ final class ProcessSyscallCounter {
     /** Waits until strace traces all threads; false if strace exited for lack of permission. */
     private static boolean isTraced(final long pid, final Process strace) {
         final long deadlineNs = System.nanoTime() + PATIENCE_NS;
-        while (threads(pid).stream().anyMatch(thread -> status(thread).contains(NOT_TRACED))) {
+        while (ProcFiles.threads(pid).stream().anyMatch(
+                thread -> ProcFiles.lines(thread.resolve("status")).contains(NOT_TRACED))) {
             if (!strace.isAlive() || System.nanoTime() - deadlineNs > 0) {
                 strace.destroy();
                 return false;

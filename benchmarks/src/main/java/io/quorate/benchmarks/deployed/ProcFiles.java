@@ -1,0 +1,58 @@
+package io.quorate.benchmarks.deployed;
+
+import io.quorate.server.BadInputException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Reads what Linux tells of another process in {@code /proc}; a file that is gone counts 0. */
+public final class ProcFiles {
+    private ProcFiles() {
+    }
+
+    /** Returns how often a process's threads have waited in the kernel, and so were woken up. */
+    static long waits(final long pid) {
+        return threads(pid).stream()
+                .mapToLong(thread -> number(thread.resolve("status"), "voluntary_ctxt_switches:"))
+                .sum();
+    }
+
+    /** Returns the bytes written: a page counts whenever it becomes dirty, also after a sync. */
+    static long writtenBytes(final long pid) {
+        return number(file(pid, "io"), "write_bytes:");
+    }
+
+    /** Returns the anonymous resident memory of a process, in bytes. */
+    public static long memoryBytes(final long pid) {
+        return number(file(pid, "status"), "RssAnon:") << 10;
+    }
+
+    /** The directories of a process's threads. */
+    static List<Path> threads(final long pid) {
+        try (Stream<Path> threads = Files.list(file(pid, "task"))) {
+            return threads.toList();
+        } catch (final IOException e) {
+            throw new BadInputException("threads of a process can be counted on Linux alone: " + e,
+                    e);
+        }
+    }
+
+    static List<String> lines(final Path file) {
+        try {
+            return Files.readAllLines(file);
+        } catch (final IOException isGone) {
+            return List.of();
+        }
+    }
+
+    private static Path file(final long pid, final String name) {
+        return Path.of("/proc", Long.toString(pid), name);
+    }
+
+    private static long number(final Path file, final String key) {
+        return lines(file).stream().filter(line -> line.startsWith(key))
+                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", ""))).sum();
+    }
+}
