@@ -1,7 +1,7 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.load.IterationLatencyRecorder;
 import io.quorate.benchmarks.load.LatencyLoop;
+import io.quorate.benchmarks.load.RecordedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.MemberTarget;
 import java.util.concurrent.TimeUnit;
@@ -51,19 +51,19 @@ public class CommitLatencyBenchmark extends LoadParams {
     private ClusterRig rig;
     private MemberTarget target;
     private LatencyLoop client;
-    private IterationLatencyRecorder recorder;
+    private RecordedLoop recorder;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
         rig = launch(params);
         target = MemberTarget.commands(rig, OUTSTANDING);
         client = new LatencyLoop(target, rate, OUTSTANDING, payload);
-        recorder = new IterationLatencyRecorder("open", params);
+        recorder = new RecordedLoop("open", params, client);
     }
 
     @Setup(Level.Iteration)
     public void begin() {
-        client.beginInterval();
+        recorder.begin();
     }
 
     @Setup(Level.Invocation)
@@ -78,9 +78,7 @@ public class CommitLatencyBenchmark extends LoadParams {
 
     @TearDown(Level.Iteration)
     public void end(final IterationParams iteration) {
-        client.drain();
-        client.endInterval();
-        recorder.record(client, iteration);
+        recorder.end(iteration);
         rig.verify();
         rig.requireApplied(client.offered(), target.repeated());
     }

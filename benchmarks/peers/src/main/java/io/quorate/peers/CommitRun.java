@@ -101,7 +101,6 @@ final class CommitRun {
         while (System.nanoTime() - startNs < forNs) {
             loop.complete(1);
         }
-        loop.drain();
         loop.endInterval();
     }
 

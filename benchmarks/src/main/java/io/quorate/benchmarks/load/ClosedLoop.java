@@ -1,10 +1,6 @@
 package io.quorate.benchmarks.load;
 
-import java.nio.ByteBuffer;
-import java.util.concurrent.TimeUnit;
-import org.HdrHistogram.Histogram;
 import org.agrona.BitUtil;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Keeps a window of commands outstanding: when one completes, the next is offered.
@@ -12,22 +8,12 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>The clock is read once per cycle, and stamps every command that was offered or completed in
  * it; so each command's latency is recorded, at the price of one reading for a whole batch. A
  * command is stamped before it is offered and after it was seen to complete: what is recorded is
- * never shorter than what happened. Not thread-safe; allocates nothing once made.
+ * never shorter than what happened.
  */
-public final class ClosedLoop {
-    /** The shortest command, in bytes: each begins with its number. */
-    public static final int PAYLOAD_MIN = Long.BYTES;
-
-    private static final int STALLED_SECONDS = 60;
-    private static final long STALLED_NS = TimeUnit.SECONDS.toNanos(STALLED_SECONDS);
-
-    private final LoadTarget target;
+public final class ClosedLoop extends TimedLoop {
     private final int window;
-    private final UnsafeBuffer command;
     private final long[] offeredAtNs;
-    private final Histogram latencyNs = new Histogram(TimeUnit.MINUTES.toNanos(1), 3);
     private long offered;
-    private long completed;
     private long goal;
     private long nowNs;
     private long progressNs;
@@ -39,19 +25,16 @@ public final class ClosedLoop {
      * @param payload bytes of each command, {@value #PAYLOAD_MIN} or more
      */
     public ClosedLoop(final LoadTarget target, final int window, final int payload) {
-        this.target = target;
+        super(target, payload);
         this.window = window;
-        this.command = new UnsafeBuffer(ByteBuffer.allocateDirect(payload));
         this.offeredAtNs = new long[BitUtil.findNextPositivePowerOfTwo(window)];
-        command.setMemory(0, payload, (byte) 'q');
     }
 
     /**
      * Runs until that many more commands are completed, and leaves the window full. Commands that
      * the last cycle completes beyond the goal count for the next call.
-     *
-     * @throws IllegalStateException if nothing completes for a minute
      */
+    @Override
     public void complete(final long commands) {
         goal += commands;
         begin();
@@ -62,7 +45,7 @@ public final class ClosedLoop {
         }
     }
 
-    /** Completes the outstanding commands and offers no more. */
+    @Override
     public void drain() {
         begin();
         while (completed < offered) {
@@ -78,11 +61,7 @@ public final class ClosedLoop {
     }
 
     private void fill() {
-        while (offered - completed < window) {
-            command.putLong(0, offered);
-            if (!target.offer(command, 0, command.capacity())) {
-                return;
-            }
+        while (offered - completed < window && offer(offered)) {
             offeredAtNs[slot(offered)] = nowNs;
             offered++;
         }
@@ -95,9 +74,7 @@ public final class ClosedLoop {
             record(total);
             progressNs = nowNs;
         } else if (nowNs - progressNs > STALLED_NS) {
-            throw new IllegalStateException("no command has completed for "
-                    + STALLED_SECONDS + " s, "
-                    + (offered - completed) + " are outstanding: " + target);
+            throw stalled(offered - completed);
         }
     }
 
@@ -122,24 +99,8 @@ public final class ClosedLoop {
         return (int) number & offeredAtNs.length - 1;
     }
 
-    /** How many commands the target has accepted. */
+    @Override
     public long offered() {
         return offered;
-    }
-
-    /** The latencies since the last {@link #beginInterval}, in nanoseconds. */
-    public Histogram latencyNs() {
-        return latencyNs;
-    }
-
-    /** Discards the latencies recorded so far. */
-    public void beginInterval() {
-        latencyNs.reset();
-        latencyNs.setStartTimeStamp(System.currentTimeMillis());
-    }
-
-    /** Sets the time at which the recorded interval ended. */
-    public void endInterval() {
-        latencyNs.setEndTimeStamp(System.currentTimeMillis());
     }
 }

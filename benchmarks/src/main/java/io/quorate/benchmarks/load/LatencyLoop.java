@@ -1,27 +1,17 @@
 package io.quorate.benchmarks.load;
 
-import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
-import org.HdrHistogram.Histogram;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Runs an {@link OpenLoop} against a target, and records each command's latency from the moment at
- * which it was due. Not thread-safe; allocates nothing within an interval.
+ * which it was due.
  */
-public final class LatencyLoop {
-    private static final int STALLED_SECONDS = 60;
-    private static final long STALLED_NS = TimeUnit.SECONDS.toNanos(STALLED_SECONDS);
-
-    private final LoadTarget target;
+public final class LatencyLoop extends TimedLoop {
     private final OpenLoop loop = new OpenLoop(this::offer);
     private final int ratePerSecond;
-    private final UnsafeBuffer command;
     private final int outstanding;
-    private final Histogram latencyNs = new Histogram(TimeUnit.MINUTES.toNanos(1), 3);
     private long startNs;
     private long completedAtStart;
-    private long completed;
     private long next;                           // commands until the one that is waited for
     private long elapsedNs;
 
@@ -31,41 +21,37 @@ public final class LatencyLoop {
      * @param ratePerSecond commands due in a second, 1 to 10 million
      * @param outstanding   how many commands may be due and not completed; any beyond that are
      *                      offered late, and their lateness counts
-     * @param payload       bytes of each command, {@value ClosedLoop#PAYLOAD_MIN} or more
+     * @param payload       bytes of each command, {@value #PAYLOAD_MIN} or more
      * @throws IllegalArgumentException if the rate is out of range
      */
     public LatencyLoop(final LoadTarget target, final int ratePerSecond, final int outstanding,
             final int payload) {
+        super(target, payload);
         if (ratePerSecond < 1 || ratePerSecond > 10_000_000) {
             throw new IllegalArgumentException(
                     "rate must be 1 to 10000000 commands per second, not " + ratePerSecond);
         }
-        this.target = target;
         this.ratePerSecond = ratePerSecond;
-        this.command = new UnsafeBuffer(ByteBuffer.allocateDirect(payload));
         this.outstanding = outstanding;
-        command.setMemory(0, payload, (byte) 'q');
     }
 
     /** Restarts the schedule now and discards the latencies; nothing may be outstanding. */
+    @Override
     public void beginInterval() {
-        latencyNs.reset();
-        latencyNs.setStartTimeStamp(System.currentTimeMillis());
+        super.beginInterval();
         startNs = System.nanoTime();
         completedAtStart = completed;
         loop.start(startNs, ratePerSecond);
     }
 
-    /** Sets the time at which the recorded interval ended. */
+    /** {@link #drain Drains} the loop, as the interval has all commands that were due in it. */
+    @Override
     public void endInterval() {
-        latencyNs.setEndTimeStamp(System.currentTimeMillis());
+        drain();
+        super.endInterval();
     }
 
-    /**
-     * Runs until that many more commands are completed.
-     *
-     * @throws IllegalStateException if nothing completes for a minute
-     */
+    @Override
     public void complete(final long commands) {
         final long end = completed + commands;
         long progressNs = System.nanoTime();
@@ -79,6 +65,7 @@ public final class LatencyLoop {
      * Ends the schedule now, and completes and records every command that was due until now. If the
      * cluster was too slow for the rate, that takes a while.
      */
+    @Override
     public void drain() {
         final long endNs = System.nanoTime();
         long progressNs = endNs;
@@ -88,16 +75,12 @@ public final class LatencyLoop {
             schedule(endNs);
         }
         elapsedNs = System.nanoTime() - startNs;
+        loop.stop();
     }
 
     /** Issues the commands that are due by {@code untilNs}, as far as there is room. */
     private void schedule(final long untilNs) {
         loop.issue(untilNs, completed + outstanding);
-    }
-
-    private boolean offer(final long number) {
-        command.putLong(0, number);
-        return target.offer(command, 0, command.capacity());
     }
 
     /**
@@ -136,9 +119,7 @@ public final class LatencyLoop {
         final long total = target.completed();
         final long nowNs = System.nanoTime();
         if (total == completed && completed < loop.issued() && nowNs - progressNs > STALLED_NS) {
-            throw new IllegalStateException("no command has completed for "
-                    + STALLED_SECONDS + " s, "
-                    + (loop.issued() - completed) + " are due: " + target);
+            throw stalled(loop.issued() - completed);
         }
         final boolean isIdle = completed == loop.issued();
         final long progress = total > completed || isIdle ? nowNs : progressNs;
@@ -150,13 +131,8 @@ public final class LatencyLoop {
         return progress;
     }
 
-    /** How many commands the target has accepted. */
+    @Override
     public long offered() {
         return loop.offered();
-    }
-
-    /** The latencies since the last {@link #beginInterval}, in nanoseconds. */
-    public Histogram latencyNs() {
-        return latencyNs;
     }
 }

@@ -28,14 +28,9 @@ public final class LatencyProfiler implements InternalProfiler {
     public LatencyProfiler() {
     }
 
-    /** Passes an iteration's latencies to the profiler, if there is one. */
-    static void show(final Histogram latencyNs) {
+    /** Passes an iteration's latencies, and the rate that an open loop achieved. */
+    static void show(final Histogram latencyNs, final double perSecond) {
         latest = latencyNs;
-        achievedPerSecond = 0;
-    }
-
-    /** Passes on the rate that an open loop achieved in an iteration. */
-    static void achieved(final double perSecond) {
         achievedPerSecond = perSecond;
     }
 

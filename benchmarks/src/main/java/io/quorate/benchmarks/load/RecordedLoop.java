@@ -1,25 +1,31 @@
 package io.quorate.benchmarks.load;
 
+import io.quorate.benchmarks.noise.NoiseProfiler;
+import io.quorate.results.RunPart;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
+import org.openjdk.jmh.runner.IterationType;
 
-/** A closed loop whose latencies are recorded, those of each iteration by themselves. */
+/**
+ * Runs a loop for JMH. Writes the latencies of each measured iteration into the run's folder, and
+ * passes those of every iteration to {@link LatencyProfiler}.
+ */
 public final class RecordedLoop implements AutoCloseable {
-    private final ClosedLoop loop;
-    private final IterationLatencyRecorder recorder;
+    private final RunPart part = RunPart.ofThisJvm();
+    private final String name;
+    private final TimedLoop loop;
 
-    /**
-     * A loop with nothing outstanding.
-     *
-     * @param histogram the name under which latencies are recorded
-     * @param window    how many commands are outstanding at most
-     * @param payload   bytes of each command
-     */
+    /** Records latencies under the name {@code histogram}, followed by the parameters. */
     public RecordedLoop(final String histogram, final BenchmarkParams params,
-            final LoadTarget target,
-            final int window, final int payload) {
-        loop = new ClosedLoop(target, window, payload);
-        recorder = new IterationLatencyRecorder(histogram, params);
+            final TimedLoop loop) {
+        name = JmhParamsConverter.name(histogram, JmhParamsConverter.of(params));
+        this.loop = loop;
+    }
+
+    /** Records the latencies of a new {@link ClosedLoop}. */
+    public RecordedLoop(final String histogram, final BenchmarkParams params,
+            final LoadTarget target, final int window, final int payload) {
+        this(histogram, params, new ClosedLoop(target, window, payload));
     }
 
     /** Begins an iteration. */
@@ -35,7 +41,12 @@ public final class RecordedLoop implements AutoCloseable {
     /** Records the iteration, then completes what is outstanding. */
     public void end(final IterationParams iteration) {
         loop.endInterval();
-        recorder.record(loop.latencyNs(), iteration);
+        LatencyProfiler.show(loop.latencyNs(),
+                loop instanceof LatencyLoop open ? open.achievedPerSecond() : 0);
+        NoiseProfiler.show(name);
+        if (iteration.getType() == IterationType.MEASUREMENT) {
+            part.record(name, "", loop.latencyNs());
+        }
         loop.drain();
     }
 
@@ -46,6 +57,6 @@ public final class RecordedLoop implements AutoCloseable {
 
     @Override
     public void close() {
-        recorder.close();
+        part.close();
     }
 }

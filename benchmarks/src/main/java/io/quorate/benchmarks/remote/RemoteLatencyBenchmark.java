@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.remote;
 
 import io.quorate.benchmarks.AnswersQuestion;
-import io.quorate.benchmarks.load.IterationLatencyRecorder;
 import io.quorate.benchmarks.load.LatencyLoop;
+import io.quorate.benchmarks.load.RecordedLoop;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -50,19 +50,19 @@ public class RemoteLatencyBenchmark {
 
     private PutTarget target;
     private LatencyLoop client;
-    private IterationLatencyRecorder recorder;
+    private RecordedLoop recorder;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
         target = new PutTarget(ClusterFileParam.read(cluster), WINDOW, payload);
         target.watchClock();
         client = new LatencyLoop(target, rate, WINDOW, payload);
-        recorder = new IterationLatencyRecorder("remote-open", params);
+        recorder = new RecordedLoop("remote-open", params, client);
     }
 
     @Setup(Level.Iteration)
     public void begin() {
-        client.beginInterval();
+        recorder.begin();
     }
 
     @Setup(Level.Invocation)
@@ -77,9 +77,7 @@ public class RemoteLatencyBenchmark {
 
     @TearDown(Level.Iteration)
     public void end(final IterationParams iteration) {
-        client.drain();
-        client.endInterval();
-        recorder.record(client, iteration);
+        recorder.end(iteration);
         target.verify();
     }
 

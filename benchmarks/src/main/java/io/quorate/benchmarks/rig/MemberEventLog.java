@@ -8,22 +8,20 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Records each change of one member's role, term and leader as an {@link ElectionEvent}, in a ring
- * of numbers. The member's thread writes without allocating; other threads read while nothing
- * changes.
+ * Records each change of one member's role, term and leader as an {@link ElectionEvent}, in a ring.
+ * The member's thread writes; other threads read while nothing changes.
  *
  * <p>A change is noticed at the end of the duty cycle in which it happened. The loss of a leader
- * carries the time of that leader's last message. A cycle without a change costs a few comparisons.
+ * carries the time of that leader's last message. A cycle without a change costs a few comparisons
+ * and allocates nothing.
  */
 final class MemberEventLog {
     private static final int CAPACITY = 1024;        // events; an election makes about four
-    private static final Kind[] KINDS = Kind.values();
-    private static final int FIELDS = 4;
 
     private final int member;
     private final LeadersByTerm leaders;
     private final LongSupplier aheadNs;
-    private final long[] events = new long[CAPACITY * FIELDS];
+    private final ElectionEvent[] events = new ElectionEvent[CAPACITY];
     private volatile long written;
     private Role role = Role.FOLLOWER;
     private long term;
@@ -89,24 +87,14 @@ final class MemberEventLog {
         note(kind, System.nanoTime());
     }
 
-    @SuppressWarnings("EnumOrdinal")
     private void note(final Kind kind, final long atNs) {
         final long number = written;
-        final int at = at(number);
-        events[at] = atNs;
-        events[at + 1] = kind.ordinal();
-        events[at + 2] = term;
-        events[at + 3] = leader;
+        events[at(number)] = new ElectionEvent(atNs, kind, member, term, leader);
         written = number + 1;     // this thread alone writes
     }
 
     private static int at(final long number) {
-        return (int) (number % CAPACITY) * FIELDS;
-    }
-
-    @SuppressWarnings("EnumOrdinal")
-    private boolean isLastHeard(final int at) {
-        return events[at + 1] == Kind.LAST_HEARD.ordinal();
+        return (int) (number % CAPACITY);
     }
 
     /**
@@ -130,11 +118,11 @@ final class MemberEventLog {
         final List<ElectionEvent> found = new ArrayList<>();
         final long end = written;
         for (long i = Math.max(0, end - CAPACITY); i < end; i++) {
-            final int at = at(i);
-            final int dated = isLastHeard(at) && i + 1 < end ? at(i + 1) : at;
-            if (events[dated] - fromNs >= 0) {
-                found.add(new ElectionEvent(events[at], KINDS[(int) events[at + 1]], member,
-                        events[at + 2], (int) events[at + 3]));
+            final ElectionEvent event = events[at(i)];
+            final ElectionEvent dated =
+                    event.kind() == Kind.LAST_HEARD && i + 1 < end ? events[at(i + 1)] : event;
+            if (dated.atNs() - fromNs >= 0) {
+                found.add(event);
             }
         }
         return found;
