@@ -1,6 +1,5 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.benchmarks.history.HistoryException;
 import io.quorate.benchmarks.history.HistoryFile;
 import io.quorate.benchmarks.history.HistoryLine;
 import io.quorate.benchmarks.history.HistoryRun;
@@ -96,12 +95,7 @@ final class ClientHistoryCommand extends Verb {
 
     private boolean check(final Path of) throws IOException {
         require(of.toFile().isFile(), of + " does not exist; name a file of JSON lines");
-        final List<HistoryLine> lines;
-        try {
-            lines = HistoryFile.read(of);
-        } catch (final HistoryException e) {
-            throw new BadInputException(e.getMessage(), e);
-        }
+        final List<HistoryLine> lines = HistoryFile.read(of);
         say(count(lines, HistoryLine.Outcome.OK) + " ok, "
                 + count(lines, HistoryLine.Outcome.FAIL) + " fail, "
                 + count(lines, HistoryLine.Outcome.UNKNOWN) + " unknown");

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.endure;
 
+import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.benchmarks.endure.WriteLedger.Problem;
 import io.quorate.benchmarks.endure.WriteLedger.Write;
 import io.quorate.client.QuorateClient;
@@ -7,208 +8,128 @@ import io.quorate.kv.KeyValue;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 
 /**
- * Runs clients that write without pause on a thread of their own, and checks each answer. The
- * owner's thread reads the figures and ends the load.
+ * Runs clients that write in bursts, each on a thread of its own, and checks each answer. Any
+ * thread may read the figures; the ledgers are guarded by this object.
  */
 final class CheckedLoad implements AutoCloseable {
     private static final int CLIENTS = 3;
     private static final int BURST = 8;                  // commands of one client at once
+    /** So many more answers prove that a command that was submitted from now on was answered. */
+    static final int ALL_UNDER_WAY = CLIENTS * BURST + 1;
     private static final long BETWEEN_BURSTS_NS = TimeUnit.MILLISECONDS.toNanos(25);
-    private static final long IDLE_NS = TimeUnit.MICROSECONDS.toNanos(200);
-    private static final long PROGRESS_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final long LAST_ANSWERS_NS = TimeUnit.MINUTES.toNanos(2);
+    private static final long LAST_ANSWERS_SECONDS = 120;
 
-    /**
-     * The results so far.
-     *
-     * @param acknowledged  commands that were executed, as their answers say
-     * @param inDoubt       commands whose outcome is unknown
-     * @param longestGapNs  the longest time in which no command was acknowledged
-     * @param problems      wrong answers
-     */
-    record Figures(long acknowledged, long inDoubt, long longestGapNs, List<Problem> problems) {
+    private record Writer(QuorateClient client, WriteLedger ledger, CompletableFuture<?> ended) {
     }
 
-    private static final class Writer {
-        private final QuorateClient client;
-        private final WriteLedger ledger;
-        private long nextNs = System.nanoTime();
-
-        Writer(final QuorateClient client, final WriteLedger ledger) {
-            this.client = client;
-            this.ledger = ledger;
-        }
-    }
-
+    private final ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
     private final List<Writer> writers = new ArrayList<>();
-    private final Runnable onProgress;
-    private final Thread thread = new Thread(this::run, "quorate-endure-clients");
     private long acknowledgedNs;                         // when the newest answer came
     private long longestGapNs;
-    private volatile Figures figures = new Figures(0, 0, 0, List.of());
-    private volatile boolean isOver;                     // no new commands
-    private volatile boolean isClosed;                   // nor waits for the last answers
-    private volatile RuntimeException failure;
+    private volatile boolean isOver;
 
-    /**
-     * Starts the clients.
-     *
-     * @param clients    connects one, inline
-     * @param onProgress called every five seconds by the clients' thread
-     */
-    CheckedLoad(final Supplier<QuorateClient> clients, final long seed,
-            final Runnable onProgress) {
-        this.onProgress = onProgress;
+    /** Connects the clients, and starts to write. */
+    synchronized void start(final ClusterUnderTest cluster, final long seed) {
         for (int i = 1; i <= CLIENTS; i++) {
-            writers.add(new Writer(clients.get(), new WriteLedger("client-" + i, seed + i)));
+            final QuorateClient client = cluster.connect(cluster.client());
+            final WriteLedger ledger = new WriteLedger("client-" + i, seed + i);
+            writers.add(new Writer(client, ledger,
+                    CompletableFuture.runAsync(() -> write(client, ledger), threads)));
         }
-        thread.setDaemon(true);
-        thread.start();
+        acknowledgedNs = System.nanoTime();
     }
 
-    private void run() {
-        try {
-            acknowledgedNs = System.nanoTime();
-            long progressNs = acknowledgedNs + PROGRESS_NS;
-            long lastNs = 0;                             // of waiting, once it is over
-            while (!isClosed && (!isOver
-                    || unanswered() > 0 && System.nanoTime() - lastNs < 0)) {
-                if (!isOver) {
-                    lastNs = System.nanoTime() + LAST_ANSWERS_NS;
-                }
-                if (turn() == 0) {
-                    LockSupport.parkNanos(IDLE_NS);
-                }
-                if (System.nanoTime() - progressNs >= 0) {
-                    progressNs += PROGRESS_NS;
-                    publish();
-                    onProgress.run();
-                }
-            }
-            publish();
-        } catch (final RuntimeException e) {
-            failure = e;
+    private void write(final QuorateClient client, final WriteLedger ledger) {
+        while (!isOver) {
+            final long nextNs = System.nanoTime() + BETWEEN_BURSTS_NS;
+            final Map<Write, CompletableFuture<Reply>> burst = new LinkedHashMap<>();
+            nextBurst(ledger).forEach(write -> burst.put(write, client.submit(write.command())));
+            burst.forEach((write, reply) -> onReply(ledger, write, reply.join()));
+            LockSupport.parkNanos(nextNs - System.nanoTime());
         }
     }
 
-    private int turn() {
-        int work = 0;
-        for (final Writer writer : writers) {
+    private synchronized List<Write> nextBurst(final WriteLedger ledger) {
+        return IntStream.range(0, BURST).mapToObj(i -> ledger.next()).toList();
+    }
+
+    private synchronized void onReply(final WriteLedger ledger, final Write write,
+            final Reply reply) {
+        ledger.answered(write, reply);
+        if (reply.outcome().isDone()) {
             final long nowNs = System.nanoTime();
-            if (!isOver && writer.ledger.unanswered() == 0 && nowNs - writer.nextNs >= 0) {
-                writer.nextNs = nowNs + BETWEEN_BURSTS_NS;
-                for (int i = 0; i < BURST; i++) {
-                    submit(writer);
-                }
-            }
-            work += writer.client.doWork();
+            longestGapNs = Math.max(longestGapNs, nowNs - acknowledgedNs);
+            acknowledgedNs = nowNs;
         }
-        return work;
     }
 
-    private void submit(final Writer writer) {
-        final Write write = writer.ledger.next();
-        writer.client.submit(write.command(), reply -> {
-            writer.ledger.answered(write, reply);
-            if (reply.outcome().isDone()) {
-                final long nowNs = System.nanoTime();
-                longestGapNs = Math.max(longestGapNs, nowNs - acknowledgedNs);
-                acknowledgedNs = nowNs;
-            }
-            publishCounts();
-        });
+    /** The sum of a count of the ledgers. */
+    synchronized long total(final ToLongFunction<WriteLedger> count) {
+        return writers.stream().map(Writer::ledger).mapToLong(count).sum();
     }
 
-    private long unanswered() {
-        return writers.stream().mapToLong(writer -> writer.ledger.unanswered()).sum();
+    /** The longest time in which no command was acknowledged. */
+    synchronized long longestGapNs() {
+        return longestGapNs;
     }
 
-    private void publishCounts() {
-        figures = new Figures(
-                writers.stream().mapToLong(writer -> writer.ledger.acknowledged()).sum(),
-                writers.stream().mapToLong(writer -> writer.ledger.inDoubt()).sum(),
-                longestGapNs, figures.problems);
+    /** The wrong answers so far, and after {@link #finish} the wrong values. */
+    synchronized List<Problem> problems() {
+        return writers.stream().flatMap(writer -> writer.ledger.problems().stream()).toList();
     }
 
-    private void publish() {
-        figures = new Figures(figures.acknowledged, figures.inDoubt, longestGapNs,
-                writers.stream().flatMap(writer -> writer.ledger.problems().stream()).toList());
+    /** Throws if a client's thread has failed. */
+    void checkFailure() {
+        writers.stream().filter(writer -> writer.ended.isDone()).forEach(CheckedLoad::awaitEnd);
     }
 
-    /** Returns the results so far; a problem may appear up to five seconds late. */
-    Figures figures() {
-        if (failure != null) {
-            throw new IllegalStateException("the clients' thread failed", failure);
-        }
-        return figures;
-    }
-
-    /**
-     * Returns how many more answers prove that at least one command submitted after now was
-     * answered.
-     */
-    static int allUnderWay() {
-        return CLIENTS * BURST + 1;
-    }
-
-    /**
-     * Ends the load, waits for the last answers, and reads every key.
-     *
-     * @return all problems, those of the answers included
-     */
-    List<Problem> finish() {
-        isOver = true;
-        join();
-        final List<Problem> problems = new ArrayList<>(figures().problems);
-        if (unanswered() > 0) {
-            throw new IllegalStateException(unanswered() + " commands were not answered within "
-                    + TimeUnit.NANOSECONDS.toSeconds(LAST_ANSWERS_NS) + " s");
-        }
-        for (final Writer writer : writers) {
-            for (final WriteLedger.Key key : writer.ledger.keys()) {
-                final Problem problem = writer.ledger.check(key, read(writer.client, key.name()));
-                if (problem != null) {
-                    problems.add(problem);
-                }
-            }
-        }
-        return problems;
-    }
-
-    private void join() {
+    private static void awaitEnd(final Writer writer) {
         try {
-            thread.join();
-        } catch (final InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while the clients end", e);
+            writer.ended.orTimeout(LAST_ANSWERS_SECONDS, TimeUnit.SECONDS).join();
+        } catch (final CompletionException e) {
+            throw new IllegalStateException(e.getCause() instanceof TimeoutException
+                    ? "commands were not answered within " + LAST_ANSWERS_SECONDS + " s"
+                    : "a client's thread failed", e.getCause());
         }
     }
 
-    private static String read(final QuorateClient client, final String key) {
-        final Reply[] answer = new Reply[1];
-        client.read(ReadLevel.LINEARIZABLE, KeyValue.get(key), reply -> answer[0] = reply);
-        while (answer[0] == null) {                      // the client gives up by itself
-            if (client.doWork() == 0) {
-                LockSupport.parkNanos(IDLE_NS);
-            }
+    /** Ends the load, waits for the last answers, and checks the value of every key. */
+    void finish() {
+        isOver = true;
+        writers.forEach(CheckedLoad::awaitEnd);
+        writers.forEach(writer -> writer.ledger.keys().forEach(key -> check(writer, key)));
+    }
+
+    private void check(final Writer writer, final WriteLedger.Key key) {
+        final Reply reply =
+                writer.client.read(ReadLevel.LINEARIZABLE, KeyValue.get(key.name())).join();
+        if (!reply.outcome().isDone()) {
+            throw new IllegalStateException("key " + key.name() + " could not be read in the end: "
+                    + reply.outcome());
         }
-        if (!answer[0].outcome().isDone()) {
-            throw new IllegalStateException("key " + key + " could not be read in the end: "
-                    + answer[0].outcome());
+        synchronized (this) {
+            writer.ledger.check(key, KeyValue.text(reply.bytes()));
         }
-        return KeyValue.text(answer[0].bytes());
     }
 
     @Override
     public void close() {
-        isClosed = true;
-        join();
+        isOver = true;
         writers.forEach(writer -> writer.client.close());
+        threads.shutdown();
     }
 }

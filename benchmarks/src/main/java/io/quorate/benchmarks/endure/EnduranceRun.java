@@ -1,7 +1,6 @@
 package io.quorate.benchmarks.endure;
 
 import io.quorate.benchmarks.cluster.Fault;
-import io.quorate.benchmarks.endure.CheckedLoad.Figures;
 import io.quorate.benchmarks.endure.WriteLedger.Kind;
 import io.quorate.benchmarks.endure.WriteLedger.Problem;
 import io.quorate.benchmarks.process.MemberProcess;
@@ -17,8 +16,11 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -29,6 +31,7 @@ import java.util.stream.IntStream;
  */
 public final class EnduranceRun {
     private static final long CALM_NS = TimeUnit.SECONDS.toNanos(2);     // between strikes at most
+    private static final long PROGRESS_SECONDS = 5;
     private static final int TOLD_PROBLEMS = 5;
     private static final int SIZE = 3;
     /** The faults of a round. */
@@ -64,24 +67,18 @@ public final class EnduranceRun {
     private final Consumer<String> out;
     private final Random random;
     private final ArrayDeque<Fault> next = new ArrayDeque<>();
-    private final Map<Fault, Integer> struck = new EnumMap<>(Fault.class);
-    private final Map<Fault, Long> longestNs = new EnumMap<>(Fault.class);
-    private final List<Problem> problems = new ArrayList<>();
+    private final Map<Fault, LongSummaryStatistics> catchUpsNs = new EnumMap<>(Fault.class);
+    private final CheckedLoad load = new CheckedLoad();
     private final long beganNs = System.nanoTime();
-    private volatile String doing = "the cluster starts";    // for the clients' thread to tell
+    private volatile String doing = "the cluster starts";
     private ProcessCluster cluster;
-    private CheckedLoad load;
-    private Figures figures = new Figures(0, 0, 0, List.of());
 
     /** A run that prints its lines there, from two threads. */
     public EnduranceRun(final Plan plan, final Consumer<String> out) {
         this.plan = plan;
         this.out = out;
         random = new Random(plan.seed);
-        for (final Fault strike : FAULTS) {
-            struck.put(strike, 0);
-            longestNs.put(strike, 0L);
-        }
+        FAULTS.forEach(fault -> catchUpsNs.put(fault, new LongSummaryStatistics()));
     }
 
     /**
@@ -92,28 +89,23 @@ public final class EnduranceRun {
     public boolean run() {
         String cause = null;
         out.accept(doing);
-        try (ProcessCluster members = new ProcessCluster(plan.processes())) {
+        final ScheduledExecutorService progress = Executors.newSingleThreadScheduledExecutor();
+        final var unused = progress.scheduleAtFixedRate(this::tellProgress, PROGRESS_SECONDS,
+                PROGRESS_SECONDS, TimeUnit.SECONDS);
+        try (ProcessCluster members = new ProcessCluster(plan.processes()); load) {
             cluster = members;
-            for (int id = 1; id <= SIZE; id++) {
-                awaitCaughtUp(id);
-            }
-            try (CheckedLoad clients = new CheckedLoad(
-                    () -> cluster.connect(cluster.client().inline()), plan.seed,
-                    this::tellProgress)) {
-                load = clients;
-                strikeAll();
-                doing = "the last answers come, and every key is read";
-                problems.clear();
-                problems.addAll(load.finish());
-            } finally {
-                figures = load == null ? figures : load.figures();
-            }
+            IntStream.rangeClosed(1, SIZE).forEach(this::awaitCaughtUp);
+            load.start(cluster, plan.seed);
+            strikeAll();
+            doing = "the last answers come, and every key is read";
+            load.finish();
         } catch (final IllegalStateException e) {
             cause = doing + ": " + e.getMessage() + (e.getCause() == null ? ""
                     : ", because of " + e.getCause());
-            problems.clear();
-            problems.addAll(figures.problems());
+        } finally {
+            progress.shutdown();
         }
+        final List<Problem> problems = load.problems();
         printTable(cause == null ? "" : " by the answers alone; not all keys were read");
         problems.stream().limit(TOLD_PROBLEMS).forEach(problem ->
                 out.accept(problem.kind() + ": " + problem.text()));
@@ -127,13 +119,12 @@ public final class EnduranceRun {
         doing = "clients begin";
         awaitWrites();
         final long endNs = System.nanoTime() + plan.length.toNanos();
-        for (int i = 0; i < plan.strikes && System.nanoTime() - endNs < 0 && problems.isEmpty();
-                i++) {
+        for (int i = 0; i < plan.strikes && System.nanoTime() - endNs < 0
+                && load.problems().isEmpty(); i++) {
             strike();
             doing = "all members run";
             final long calmNs = System.nanoTime() + (long) (random.nextDouble() * CALM_NS);
             cluster.await("the calm between strikes ends", () -> System.nanoTime() - calmNs >= 0);
-            problems.addAll(load.figures().problems());
         }
     }
 
@@ -154,8 +145,7 @@ public final class EnduranceRun {
         cluster.mend(id, strike);
         awaitCaughtUp(id);
         awaitWrites();
-        struck.merge(strike, 1, Integer::sum);
-        longestNs.merge(strike, System.nanoTime() - backNs, Math::max);
+        catchUpsNs.get(strike).accept(System.nanoTime() - backNs);
     }
 
     /**
@@ -169,7 +159,7 @@ public final class EnduranceRun {
             next.addAll(round);
         }
         if (next.peek() == Fault.RESTORED_COPY && withCopy().isEmpty()
-                || struck.values().stream().allMatch(count -> count == 0)) {
+                || catchUpsNs.get(Fault.KILL9).getCount() == 0) {
             next.remove(Fault.KILL9);
             return Fault.KILL9;
         }
@@ -213,31 +203,31 @@ public final class EnduranceRun {
 
     /** Waits until a command that is submitted after this call is acknowledged. */
     private void awaitWrites() {
-        final long enough = load.figures().acknowledged() + CheckedLoad.allUnderWay();
-        cluster.await("clients are answered", () -> load.figures().acknowledged() >= enough);
+        final long enough = load.total(WriteLedger::acknowledged) + CheckedLoad.ALL_UNDER_WAY;
+        cluster.await("clients are answered", () -> {
+            load.checkFailure();
+            return load.total(WriteLedger::acknowledged) >= enough;
+        });
     }
 
     // ---- what is told --------------------------------------------------------------------------
 
     private void tellProgress() {
-        final Figures now = load == null ? figures : load.figures();
         out.accept(String.format(Locale.ROOT, "%4d s  %d acknowledged, %d in doubt; %s",
-                TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNs), now.acknowledged(),
-                now.inDoubt(), doing));
+                TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNs),
+                load.total(WriteLedger::acknowledged), load.total(WriteLedger::inDoubt), doing));
     }
 
     private void printTable(final String limit) {
         out.accept("");
         out.accept(String.format(Locale.ROOT, "%-14s  %7s  %s", "strike", "strikes",
                 "longest catch-up"));
-        for (final Fault strike : FAULTS) {
-            out.accept(String.format(Locale.ROOT, "%-14s  %7d  %s", strike.label(),
-                    struck.get(strike), seconds(longestNs.get(strike))));
-        }
+        catchUpsNs.forEach((fault, ns) -> out.accept(String.format(Locale.ROOT, "%-14s  %7d  %s",
+                fault.label(), ns.getCount(), seconds(Math.max(0, ns.getMax())))));
         out.accept("");
-        row("longest time without a leader that answers", seconds(figures.longestGapNs()));
-        row("acknowledged", figures.acknowledged());
-        row("in doubt", figures.inDoubt());
+        row("longest time without a leader that answers", seconds(load.longestGapNs()));
+        row("acknowledged", load.total(WriteLedger::acknowledged));
+        row("in doubt", load.total(WriteLedger::inDoubt));
         row("lost", count(Kind.LOST) + limit);
         row("executed twice", count(Kind.DOUBLED) + limit);
     }
@@ -247,7 +237,7 @@ public final class EnduranceRun {
     }
 
     private long count(final Kind kind) {
-        return problems.stream().filter(problem -> problem.kind() == kind).count();
+        return load.problems().stream().filter(problem -> problem.kind() == kind).count();
     }
 
     private static String seconds(final long ns) {

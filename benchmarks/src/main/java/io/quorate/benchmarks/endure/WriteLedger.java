@@ -7,7 +7,6 @@ import io.quorate.node.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.TreeSet;
 
 /**
  * Records what one client wrote to its own keys, and derives the right answer to each command.
@@ -61,15 +60,11 @@ final class WriteLedger {
         }
     }
 
-    private record Suspicion(Write write, Problem problem) {
-    }
-
     private final String name;
     private final SplittableRandom random;
     private final Key[] keys = new Key[KEYS + 1];            // the last is the marker
     private final List<Key> all = new ArrayList<>();
-    private final TreeSet<Long> unanswered = new TreeSet<>();
-    private final List<Suspicion> suspicions = new ArrayList<>();
+    private final List<Problem> problems = new ArrayList<>();
     private long number;
     private long done;
     private long inDoubt;
@@ -92,19 +87,18 @@ final class WriteLedger {
         final Write write = new Write(number, key, key.written,
                 key.isMarker && key.written != NONE ? NONE : number);
         key.written = write.to;
-        unanswered.add(number);
         return write;
     }
 
-    /** Checks the answer to a command. */
+    /**
+     * Checks the answer to a command. Call it in the order of the commands, as an earlier one with
+     * an unknown outcome explains a refusal.
+     */
     void answered(final Write write, final Reply reply) {
-        unanswered.remove(write.number);
         final Key key = write.key;
         if (!reply.outcome().isDone()) {
             inDoubt += reply.outcome() == Outcome.INDETERMINATE ? 1 : 0;
             key.isRetired = true;
-            suspicions.removeIf(suspicion -> suspicion.write.key == key
-                    && suspicion.write.number > write.number);
             return;
         }
         done++;
@@ -113,7 +107,7 @@ final class WriteLedger {
             key.acknowledged = write.to;
         } else if (!key.isRetired) {
             key.isRetired = true;                // later commands to it fail for the same reason
-            suspicions.add(new Suspicion(write, problem(write, status, reply.bytes())));
+            problems.add(problem(write, status, reply.bytes()));
         }
     }
 
@@ -131,15 +125,9 @@ final class WriteLedger {
         return value == NONE ? "no value" : Long.toString(value);
     }
 
-    /**
-     * Returns the wrong answers so far. An answer counts as wrong only once all earlier commands
-     * are answered, as an earlier command with an unknown outcome could explain it.
-     */
+    /** Returns the wrong answers and values so far. */
     List<Problem> problems() {
-        return suspicions.stream()
-                .filter(suspicion -> unanswered.isEmpty()
-                        || unanswered.first() > suspicion.write.number)
-                .map(Suspicion::problem).toList();
+        return problems;
     }
 
     /** Every key that was written. */
@@ -151,23 +139,16 @@ final class WriteLedger {
      * Compares a key's value with what was written. Call it when all commands are answered.
      *
      * @param found null if there is no such key
-     * @return null if that is right
      */
-    Problem check(final Key key, final String found) {
+    void check(final Key key, final String found) {
         final long value = found == null ? NONE : Long.parseLong(found);
         final boolean isRight = key.isRetired ? key.isMarker || value >= key.acknowledged
                 : value == key.written;
-        if (isRight) {
-            return null;
+        if (!isRight) {
+            problems.add(new Problem(value < key.acknowledged ? Kind.LOST : Kind.DOUBLED,
+                    "key " + key.name + " holds " + words(value) + " in the end, but "
+                            + words(key.acknowledged) + " was acknowledged"));
         }
-        return new Problem(value < key.acknowledged ? Kind.LOST : Kind.DOUBLED, "key " + key.name
-                + " holds " + words(value) + " in the end, but " + words(key.acknowledged)
-                + " was acknowledged");
-    }
-
-    /** Returns how many commands have no answer yet. */
-    int unanswered() {
-        return unanswered.size();
     }
 
     /** Returns how many commands were acknowledged as executed. */

@@ -1,9 +1,9 @@
 package io.quorate.benchmarks.history;
 
+import static io.quorate.node.Outcome.ACCEPTED;
+
 import io.quorate.benchmarks.history.HistoryLine.Outcome;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.Member;
-import io.quorate.check.KeyValueCall.Kind;
 import io.quorate.check.KeyValueCall;
 import io.quorate.check.Operation;
 import io.quorate.kv.KeyValue;
@@ -12,6 +12,7 @@ import io.quorate.node.AnswerHandler;
 import io.quorate.node.Submitter;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -28,7 +29,7 @@ final class HistoryClient {
     private final SplittableRandom random;
     private final AnswerHandler onAnswer = this::onAnswer;
     private int number;
-    private int target;                         // a member's place
+    private int target;                         // a member's id
     private Submitter submitter;
     private KeyValueCall call;                  // null while it has nothing to do
     private String key;
@@ -43,7 +44,7 @@ final class HistoryClient {
         this.rig = rig;
         this.workload = workload;
         random = new SplittableRandom(seed);
-        target = number % rig.members().size();
+        target = number % rig.members().size() + 1;
     }
 
     /** Polls for an answer, and starts, retries or gives up the current operation. */
@@ -52,27 +53,24 @@ final class HistoryClient {
         if (call != null && nowNs - callNs > PATIENCE_NS) {
             giveUp(nowNs);
         }
-        if (!isOpen && nowNs - nextNs >= 0) {
-            if (call == null && workload.isFull()) {
-                return polled;
-            }
-            ask(nowNs);
-            return polled + 1;
+        if (isOpen || nowNs - nextNs < 0 || call == null && workload.isFull()) {
+            return polled;
         }
-        return polled;
+        ask(nowNs);
+        return polled + 1;
     }
 
     private void ask(final long nowNs) {
         if (call == null) {
             begin(nowNs);
         }
-        if (submitter == null && !connect()) {
-            moveOn(nowNs);
-            return;
+        if (submitter == null && rig.member(target).isAlive()) {
+            submitter = rig.member(target).submitter(1);
         }
-        switch (submitter.submit(0, new UnsafeBuffer(command), 0, command.length)) {
-            case ACCEPTED -> isOpen = true;
-            default -> moveOn(nowNs);
+        isOpen = submitter != null && submitter.submit(0, new UnsafeBuffer(command), 0,
+                command.length) == ACCEPTED;
+        if (!isOpen) {
+            moveTo(0, nowNs);
         }
     }
 
@@ -88,27 +86,12 @@ final class HistoryClient {
         callNs = nowNs;
     }
 
-    private boolean connect() {
-        final Member member = rig.members().get(target);
-        if (!member.isAlive()) {
-            return false;
-        }
-        submitter = member.submitter(1);
-        return true;
-    }
-
-    /** Switches to the next member, and delays the next attempt. */
-    private void moveOn(final long nowNs) {
-        leave((target + 1) % rig.members().size());
+    /** Switches to the leader, or to the next member if that is 0, and delays the next attempt. */
+    private void moveTo(final int leader, final long nowNs) {
+        CloseHelper.close(submitter);
+        submitter = null;
+        target = leader > 0 ? leader : target % rig.members().size() + 1;
         nextNs = nowNs + RETRY_NS;
-    }
-
-    private void leave(final int next) {
-        if (submitter != null) {
-            submitter.close();
-            submitter = null;
-        }
-        target = next;
     }
 
     private void onAnswer(final Answer answer) {
@@ -121,11 +104,7 @@ final class HistoryClient {
                 finish(call.answered(result(reply)), nowNs, Outcome.OK);
             }
             case INDETERMINATE -> finish(call, nowNs, Outcome.UNKNOWN);
-            case NOT_LEADER -> {
-                leave(answer.leaderId() > 0 ? answer.leaderId() - 1
-                        : (target + 1) % rig.members().size());
-                nextNs = nowNs + RETRY_NS;
-            }
+            case NOT_LEADER -> moveTo(answer.leaderId(), nowNs);
             default -> nextNs = nowNs + RETRY_NS;
         }
     }
@@ -143,7 +122,7 @@ final class HistoryClient {
      * Gives up the operation: if a member accepted it, the outcome is unknown; otherwise it failed.
      */
     private void giveUp(final long nowNs) {
-        leave((target + 1) % rig.members().size());
+        moveTo(0, nowNs);
         finish(call, nowNs, isOpen ? Outcome.UNKNOWN : Outcome.FAIL);
         isOpen = false;
     }
@@ -152,9 +131,6 @@ final class HistoryClient {
         workload.add(new HistoryLine(new Operation<>(number, key, answered, callNs,
                 outcome == Outcome.UNKNOWN ? Operation.NEVER : nowNs), outcome));
         number += outcome == Outcome.UNKNOWN ? HistoryRun.CLIENTS : 0;
-        if (outcome == Outcome.OK && (answered.kind() != Kind.CAS || answered.result() == 1)) {
-            workload.seen(key, answered.kind() == Kind.GET ? answered.result() : answered.value());
-        }
         call = null;
         nextNs = nowNs + random.nextLong(THINK_NS);
     }

@@ -1,17 +1,17 @@
 package io.quorate.benchmarks.history;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.quorate.benchmarks.history.HistoryLine.Outcome;
+import io.quorate.benchmarks.rig.Labels;
 import io.quorate.check.KeyValueCall.Kind;
 import io.quorate.check.KeyValueCall;
 import io.quorate.check.Operation;
-import java.io.BufferedReader;
-import java.io.BufferedWriter;
+import io.quorate.server.BadInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.stream.IntStream;
 
 /**
  * Reads and writes a history: a JSON object on each line, in the order of the calls.
@@ -29,61 +29,42 @@ public final class HistoryFile {
 
     /** Writes a history to a file. */
     public static void write(final Path file, final List<HistoryLine> lines) throws IOException {
-        try (BufferedWriter out = Files.newBufferedWriter(file)) {
-            for (final HistoryLine line : lines) {
-                out.write(json(line));
-                out.newLine();
-            }
-        }
+        Files.write(file, lines.stream().map(HistoryFile::json).toList());
     }
 
     static String json(final HistoryLine line) {
         final Operation<KeyValueCall> operation = line.operation();
         final KeyValueCall call = operation.call();
-        final boolean isOk = line.outcome() == Outcome.OK;
-        return "{\"client\":" + operation.client()
-                + ",\"op\":\"" + lowercase(call.kind()) + '"'
-                + ",\"key\":\"" + operation.key() + '"'
-                + ",\"value\":" + (call.kind() == Kind.GET ? "null" : number(call.value()))
-                + ",\"expect\":" + (call.kind() == Kind.CAS ? number(call.expect()) : "null")
-                + ",\"result\":" + (isOk ? result(call) : "null")
-                + ",\"call\":" + operation.callNs()
-                + ",\"return\":" + (operation.isAnswered() ? operation.returnNs() : "null")
-                + ",\"outcome\":\"" + lowercase(line.outcome()) + "\"}";
+        return JsonNodeFactory.instance.objectNode()
+                .put("client", operation.client())
+                .put("op", Labels.of(call.kind()))
+                .put("key", operation.key())
+                .put("value", call.kind() == Kind.GET ? null : value(call.value()))
+                .put("expect", call.kind() == Kind.CAS ? value(call.expect()) : null)
+                .putPOJO("result", line.outcome() != Outcome.OK ? null : switch (call.kind()) {
+                    case GET -> value(call.result());
+                    case PUT -> null;
+                    case CAS -> call.result() == 1;
+                })
+                .put("call", operation.callNs())
+                .put("return", operation.isAnswered() ? operation.returnNs() : null)
+                .put("outcome", Labels.of(line.outcome()))
+                .toString();
     }
 
-    private static String lowercase(final Enum<?> word) {
-        return word.name().toLowerCase(Locale.ROOT);
-    }
-
-    private static String number(final long value) {
-        return value == KeyValueCall.ABSENT ? "null" : Long.toString(value);
-    }
-
-    private static String result(final KeyValueCall call) {
-        return switch (call.kind()) {
-            case GET -> number(call.result());
-            case PUT -> "null";
-            case CAS -> Boolean.toString(call.result() == 1);
-        };
+    private static Long value(final long value) {
+        return value == KeyValueCall.ABSENT ? null : value;
     }
 
     /**
      * Reads a history from a file.
      *
-     * @throws HistoryException if a line is not what it should be, naming it
+     * @throws BadInputException if a line is not what it should be, naming it
      */
     public static List<HistoryLine> read(final Path file) throws IOException {
-        final List<HistoryLine> lines = new ArrayList<>();
-        try (BufferedReader in = Files.newBufferedReader(file)) {
-            int number = 1;
-            for (String text = in.readLine(); text != null; text = in.readLine()) {
-                if (!text.isBlank()) {
-                    lines.add(new HistoryLineParser(file + ", line " + number, text).read());
-                }
-                number++;
-            }
-        }
-        return lines;
+        final List<String> lines = Files.readAllLines(file);
+        return IntStream.range(0, lines.size()).filter(i -> !lines.get(i).isBlank())
+                .mapToObj(i -> new HistoryLineParser(file + ", line " + (i + 1), lines.get(i)))
+                .map(HistoryLineParser::read).toList();
     }
 }

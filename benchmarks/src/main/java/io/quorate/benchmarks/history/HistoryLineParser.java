@@ -4,10 +4,12 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorate.benchmarks.history.HistoryLine.Outcome;
+import io.quorate.benchmarks.rig.Labels;
 import io.quorate.check.KeyValueCall.Kind;
 import io.quorate.check.KeyValueCall;
 import io.quorate.check.Operation;
-import java.util.Locale;
+import io.quorate.server.BadInputException;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -55,10 +57,11 @@ final class HistoryLineParser {
 
     private <E extends Enum<E>> E word(final String field, final E[] words) {
         final String text = object.path(field).asText();
-        return Stream.of(words).filter(each -> each.name().toLowerCase(Locale.ROOT).equals(text))
-                .findFirst().orElseThrow(() -> wrong("has " + field + " '" + text
-                        + "', which is none of " + Stream.of(words)
-                                .map(each -> each.name().toLowerCase(Locale.ROOT)).toList(), null));
+        final List<String> known = Stream.of(words).map(Labels::of).toList();
+        if (!known.contains(text)) {
+            throw wrong("has " + field + " '" + text + "', which is none of " + known, null);
+        }
+        return words[known.indexOf(text)];
     }
 
     private long value(final String field) {
@@ -79,7 +82,7 @@ final class HistoryLineParser {
         return object.path(field).asBoolean();
     }
 
-    private HistoryException wrong(final String sentence, final Throwable cause) {
-        return new HistoryException(where + " " + sentence, cause);
+    private BadInputException wrong(final String sentence, final Throwable cause) {
+        return new BadInputException(where + " " + sentence, cause);
     }
 }

@@ -1,5 +1,7 @@
 package io.quorate.benchmarks.history;
 
+import io.quorate.benchmarks.history.HistoryLine.Outcome;
+import io.quorate.check.KeyValueCall.Kind;
 import io.quorate.check.KeyValueCall;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -50,19 +52,19 @@ final class HistoryWorkload {
         };
     }
 
-    /** Remembers the value of a key, for later compare-and-sets. */
-    void seen(final String key, final long value) {
-        seen.put(key, value);
-    }
-
+    /** Adds a finished operation, and remembers its key's value for later compare-and-sets. */
     void add(final HistoryLine line) {
         lines.add(line);
+        final KeyValueCall call = line.operation().call();
+        if (line.outcome() == Outcome.OK && (call.kind() != Kind.CAS || call.result() == 1)) {
+            seen.put(line.operation().key(),
+                    call.kind() == Kind.GET ? call.result() : call.value());
+        }
     }
 
-    /** The history in the order of the calls; times count from the first call. */
+    /** The history in the order of the calls. */
     List<HistoryLine> lines() {
-        final List<HistoryLine> byCall = new ArrayList<>(lines);
-        byCall.sort(Comparator.comparingLong(line -> line.operation().callNs()));
-        return byCall;
+        return lines.stream().sorted(Comparator.comparingLong(line -> line.operation().callNs()))
+                .toList();
     }
 }

@@ -3,17 +3,17 @@ package io.quorate.benchmarks.remote;
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.cluster.FaultStrength;
 import io.quorate.server.BadInputException;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
 
 /**
  * Runs a program that injects faults into members elsewhere. It reads one order from each line of
@@ -28,15 +28,18 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ExternalFaultInjector implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 60;
-    private static final String ENDED = "\0";            // no line has it
+    private static final String ENDED = "it has ended";
 
-    private record Order(String words, long untilNs) {
+    private record Order(String words, CompletableFuture<String> answer) {
     }
 
     private final String command;
     private final Process process;
-    private final Writer orders;
-    private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
+    private final ExecutorService reader = Executors.newSingleThreadExecutor(task -> {
+        final Thread thread = new Thread(task, "quorate-injector");
+        thread.setDaemon(true);                          // a child of the program may hold its pipe
+        return thread;
+    });
     private final Deque<Order> open = new ArrayDeque<>();
     private final List<String> faults;
 
@@ -55,27 +58,15 @@ public final class ExternalFaultInjector implements AutoCloseable {
             throw new BadInputException("the injector cannot be started: " + e.getMessage()
                     + "; name a program that may be executed", e);
         }
-        orders = process.outputWriter(StandardCharsets.UTF_8);
-        final Thread reader = new Thread(this::read, "quorate-injector");
-        reader.setDaemon(true);
-        reader.start();
         try {
-            faults = List.of(ask("faults").split(" "));
+            give("faults");
+            faults = List.of(awaitAnswer().split(" "));
             faults.forEach(Fault::ofLabel);
         } catch (final IllegalStateException | IllegalArgumentException e) {
             close();
             throw new BadInputException(e.getMessage() + "; \"quorate scenario --help\" tells what"
                     + " an injector is to answer", e);
         }
-    }
-
-    private void read() {
-        try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
-            lines.lines().forEach(answers::add);
-        } catch (final IOException | UncheckedIOException e) {
-            // it has ended, which is what is told next
-        }
-        answers.add(ENDED);
     }
 
     /** Whether the program can inject that fault. */
@@ -98,13 +89,22 @@ public final class ExternalFaultInjector implements AutoCloseable {
     }
 
     private void give(final String words) {
-        open.add(new Order(words, System.nanoTime()
-                + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS)));
         try {
-            orders.write(words + "\n");
-            orders.flush();
+            process.outputWriter(StandardCharsets.UTF_8).append(words).append('\n').flush();
         } catch (final IOException e) {
-            throw failed(words, "it has ended", e);
+            throw failed(words, ENDED);
+        }
+        open.add(new Order(words, CompletableFuture.supplyAsync(this::readLine, reader)
+                .completeOnTimeout("no answer within " + PATIENCE_SECONDS + " s", PATIENCE_SECONDS,
+                        TimeUnit.SECONDS)));
+    }
+
+    private String readLine() {
+        try {
+            return Objects.requireNonNullElse(
+                    process.inputReader(StandardCharsets.UTF_8).readLine(), ENDED);
+        } catch (final IOException e) {
+            return ENDED;
         }
     }
 
@@ -114,60 +114,33 @@ public final class ExternalFaultInjector implements AutoCloseable {
      * @throws IllegalStateException if one could not be carried out, or was not within a minute
      */
     public void turn() {
-        while (!open.isEmpty()) {
-            final String answer = answers.poll();
-            if (answer != null) {
-                require(open.remove(), answer);
-            } else if (System.nanoTime() - open.peek().untilNs() >= 0) {
-                throw failed(open.remove().words(), "no answer within " + PATIENCE_SECONDS + " s",
-                        null);
-            } else {
-                return;
-            }
+        while (!open.isEmpty() && open.peek().answer.isDone()) {
+            awaitAnswer();
         }
     }
 
-    /** Sends a command to the program, and returns what follows {@code done} in its answer. */
-    private String ask(final String words) {
-        give(words);
-        try {
-            final String answer = answers.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
-            return require(open.remove(), answer == null ? "nothing within a minute" : answer);
-        } catch (final InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw failed(words, "interrupted", e);
-        }
-    }
-
-    private String require(final Order order, final String answer) {
+    /** Returns what follows {@code done} in the answer to the oldest order. */
+    private String awaitAnswer() {
+        final Order order = open.remove();
+        final String answer = order.answer.join();
         if (answer.equals("done") || answer.startsWith("done ")) {
             return answer.substring("done".length()).strip();
         }
-        throw failed(order.words(), answer.equals(ENDED) ? "it has ended" : answer, null);
+        throw failed(order.words, answer);
     }
 
-    private IllegalStateException failed(final String words, final String why,
-            final Exception cause) {
-        return new IllegalStateException("the injector " + command + " was ordered \"" + words
-                + "\": " + why, cause);
+    private IllegalStateException failed(final String words, final String why) {
+        return new IllegalStateException(
+                "the injector " + command + " was ordered \"" + words + "\": " + why);
     }
 
     /** Waits up to a minute for the program to end all faults and exit. Idempotent. */
     @Override
     public void close() {
-        try {
-            orders.close();
-        } catch (final IOException e) {
-            process.destroy();                           // it hears nothing any more
-        }
-        try {
-            if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-                process.destroyForcibly().waitFor();
-            }
-        } catch (final InterruptedException e) {
-            process.destroy();
-            Thread.currentThread().interrupt();
-        }
+        CloseHelper.quietClose(process.getOutputStream());
+        process.onExit().completeOnTimeout(process, PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+        process.toHandle().destroyForcibly();
+        reader.shutdownNow();
     }
 
     @Override

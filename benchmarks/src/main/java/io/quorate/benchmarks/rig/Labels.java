@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.rig;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -29,5 +30,10 @@ public final class Labels {
     /** Returns {@code label} if it is one of {@code labels}, and throws as {@link #find} does. */
     public static String require(final String param, final String label, final String... labels) {
         return find(param, label, labels, Function.identity());
+    }
+
+    /** The label of a constant: {@code cold-start} for {@code COLD_START}. */
+    public static String of(final Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -17,6 +17,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.agrona.CloseHelper;
 
 /**
  * Runs a scenario on members that run elsewhere, with their own settings. Their status is requested
@@ -49,7 +50,7 @@ final class RemoteScenarioCluster implements ClusterUnderTest {
                     cluster.client().callTimeout(AdminClient.TIMEOUT).inline(),
                     cluster.members()));
         } catch (final RuntimeException e) {
-            closeMembers();
+            CloseHelper.closeAll(members);
             throw e;
         }
     }
@@ -96,11 +97,6 @@ final class RemoteScenarioCluster implements ClusterUnderTest {
     @Override
     public String label() {
         return "a cluster elsewhere (" + cluster.file() + ") with settings of its own";
-    }
-
-    @Override
-    public long nowNs() {
-        return System.nanoTime();
     }
 
     @Override
@@ -171,16 +167,10 @@ final class RemoteScenarioCluster implements ClusterUnderTest {
         turn(false);
     }
 
-    private void closeMembers() {
-        members.forEach(RemoteStatusPoller::close);
-    }
-
     @Override
     public void close() {
-        if (injector != null) {
-            injector.close();
-        }
-        closeMembers();
+        CloseHelper.close(injector);
+        CloseHelper.closeAll(members);
         operator.close();
     }
 }

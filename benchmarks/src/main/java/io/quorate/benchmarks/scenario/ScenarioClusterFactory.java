@@ -12,6 +12,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.server.BadInputException;
 import io.quorate.server.RemoteCluster;
 import java.util.Map;
+import org.agrona.CloseHelper;
 
 /** Creates the clusters on which scenarios run. */
 public final class ScenarioClusterFactory {
@@ -61,9 +62,7 @@ public final class ScenarioClusterFactory {
             RemoteScenarioCluster.requirePossible(scenario, cluster, injector);
             return new RemoteScenarioCluster(cluster, injector);
         } catch (final RuntimeException e) {
-            if (injector != null) {
-                injector.close();
-            }
+            CloseHelper.close(injector);
             throw e;
         }
     }
@@ -74,7 +73,7 @@ public final class ScenarioClusterFactory {
      * @throws BadInputException if the scenario does what cannot be done to a process from outside
      */
     public static ClusterUnderTest processes(final Scenario scenario) {
-        InjectableFaultCheck.requirePossible(scenario, FakedWallClock.library() != null);
+        requireInjectable(scenario, FakedWallClock.library() != null);
         if (!scenario.config().wire().transport().equals("aeron-udp")) {
             throw new BadInputException("--processes needs transport = \"aeron-udp\", not "
                     + scenario.config().wire().transport() + ", which stays within one process");
@@ -98,5 +97,29 @@ public final class ScenarioClusterFactory {
                 .set("detector.link", "none");           // as in virtual time and in one JVM
         scenario.settings().forEach(plan::set);
         return plan;
+    }
+
+    /**
+     * Refuses a scenario with a fault that cannot be injected into a process.
+     *
+     * @param hasFakeTime whether this host has libfaketime
+     * @throws BadInputException with the reason, and what can be run instead
+     */
+    static void requireInjectable(final Scenario scenario, final boolean hasFakeTime) {
+        if (scenario.strikes(Fault.DISK_STALL)) {
+            throw impossible(Fault.DISK_STALL, "who does not administer a host can hold up none of"
+                    + " its disks, and SIGSTOP holds up more than the disk; choose another fault");
+        }
+        if (scenario.strikes(Fault.CLOCK_STEP) && !hasFakeTime) {
+            throw impossible(Fault.CLOCK_STEP, "the host's clock is everybody's, and libfaketime,"
+                    + " which fakes that of one process, is not there: install it (Debian: apt"
+                    + " install libfaketime), name its directory in LD_LIBRARY_PATH");
+        }
+    }
+
+    private static BadInputException impossible(final Fault fault, final String reason) {
+        return new BadInputException("fault " + fault.label() + " cannot be done to a process: "
+                + reason + ", or leave out --processes: to members of one JVM, and in virtual time"
+                + " with --sim, it can be done");
     }
 }

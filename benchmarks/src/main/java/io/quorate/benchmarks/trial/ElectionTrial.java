@@ -2,6 +2,7 @@ package io.quorate.benchmarks.trial;
 
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.ElectionEvent;
+import io.quorate.benchmarks.rig.Labels;
 import io.quorate.benchmarks.rig.Member;
 import io.quorate.raft.Role;
 import io.quorate.results.Timeline;
@@ -17,15 +18,9 @@ public final class ElectionTrial implements RepeatableTrial {
     /** What causes the election. */
     public enum Cause {
         /** The leader crashes in an idle cluster. */
-        CRASH("crash"),
+        CRASH,
         /** All members start at once. Opening their logs is part of the time. */
-        COLD_START("cold-start");
-
-        private final String label;
-
-        Cause(final String label) {
-            this.label = label;
-        }
+        COLD_START;
 
         /**
          * The cause of that label.
@@ -33,13 +28,7 @@ public final class ElectionTrial implements RepeatableTrial {
          * @throws IllegalArgumentException naming the labels that there are
          */
         public static Cause ofLabel(final String label) {
-            for (final Cause cause : values()) {
-                if (cause.label.equals(label)) {
-                    return cause;
-                }
-            }
-            throw new IllegalArgumentException(
-                    "cause must be crash or cold-start, not '" + label + "'");
+            return Labels.find("cause", label, values(), Labels::of);
         }
     }
 

@@ -28,16 +28,11 @@ public final class FailoverTrial implements RepeatableTrial {
     private TrialEvents moments;
 
     /**
-     * Trials on a launched rig of three members or more, whose leader crashes.
+     * Trials on a rig of three members or more, which was launched for that fault.
      *
      * @param ratePerSecond requests that the client issues in a second
-     * @param seed          decides at which point of the heartbeat interval each crash happens
+     * @param seed          decides at which point of the heartbeat interval each fault happens
      */
-    public FailoverTrial(final ClusterRig rig, final int ratePerSecond, final long seed) {
-        this(rig, Fault.CRASH, ratePerSecond, seed);
-    }
-
-    /** Trials with a fault that the rig was launched for. */
     public FailoverTrial(final ClusterRig rig, final Fault fault, final int ratePerSecond,
             final long seed) {
         this.rig = rig;

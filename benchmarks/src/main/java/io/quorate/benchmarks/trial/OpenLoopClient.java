@@ -71,13 +71,9 @@ public final class OpenLoopClient {
         brownout.start();
     }
 
-    /** Marks a fault. The outage ends when a request issued after {@code atNs} is committed. */
-    public void onFault(final long atNs) {
-        onFault(atNs, 0);
-    }
-
     /**
-     * Marks a fault. The outage ends when a request issued after it is committed in a later term.
+     * Marks a fault. The outage ends when a request issued after it is committed in a later term
+     * than {@code term}; with 0, in any term.
      */
     public void onFault(final long atNs, final long term) {
         faultNs = atNs;

@@ -1,11 +1,11 @@
 package io.quorate.benchmarks.trial;
 
 import io.quorate.benchmarks.rig.ElectionEvent;
+import io.quorate.benchmarks.rig.Labels;
 import io.quorate.benchmarks.rig.Member;
 import io.quorate.results.Timeline;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** Collects the events of members and requests in one trial, for its time line. */
 final class TrialEvents {
@@ -41,8 +41,7 @@ final class TrialEvents {
     /** Adds the changes of role, term and leader that the members recorded. */
     TrialEvents elections(final List<ElectionEvent> events) {
         events.forEach(event -> moments.add(new Timeline.Moment(event.atNs() - faultNs,
-                event.member(), event.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'),
-                event.term(), event.leader(), 0)));
+                event.member(), Labels.of(event.kind()), event.term(), event.leader(), 0)));
         return this;
     }
 

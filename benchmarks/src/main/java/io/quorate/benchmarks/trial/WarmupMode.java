@@ -2,27 +2,26 @@ package io.quorate.benchmarks.trial;
 
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
+import io.quorate.benchmarks.rig.Labels;
 import io.quorate.benchmarks.rig.MemberTarget;
 
 /** What a JVM has executed before its first trial; cold and warm code give different results. */
 public enum WarmupMode {
     /** Nothing: not even the code of a commit is compiled. */
-    NONE("none", 0),
+    NONE(0),
     /** Commits, as in a process that has served clients and never had an election. */
-    COMMITS("commits", 0),
+    COMMITS(0),
     /** Commits, and 20 trials of the same kind. */
-    ELECTIONS("elections", 20),
+    ELECTIONS(20),
     /** Commits, and 1,000 trials, after which the code of an election is compiled too. */
-    HOT("hot", 1_000);
+    HOT(1_000);
 
     private static final int COMMITTED = 20_000;
     private static final int WINDOW = 64;
 
-    private final String label;
     private final int trials;
 
-    WarmupMode(final String label, final int trials) {
-        this.label = label;
+    WarmupMode(final int trials) {
         this.trials = trials;
     }
 
@@ -32,13 +31,7 @@ public enum WarmupMode {
      * @throws IllegalArgumentException naming the valid labels
      */
     public static WarmupMode ofLabel(final String label) {
-        for (final WarmupMode warm : values()) {
-            if (warm.label.equals(label)) {
-                return warm;
-            }
-        }
-        throw new IllegalArgumentException(
-                "warm must be none, commits, elections or hot, not '" + label + "'");
+        return Labels.find("warm", label, values(), Labels::of);
     }
 
     /** Warms up a cluster with this mode's commits and trials. */

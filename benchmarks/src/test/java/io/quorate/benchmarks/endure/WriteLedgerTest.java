@@ -1,7 +1,6 @@
 package io.quorate.benchmarks.endure;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.quorate.benchmarks.endure.WriteLedger.Kind;
 import io.quorate.benchmarks.endure.WriteLedger.Problem;
@@ -10,8 +9,8 @@ import io.quorate.kv.KeyValue;
 import io.quorate.kv.KeyValueMachine;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -93,19 +92,18 @@ class WriteLedgerTest {
     }
 
     @Test
-    void aWrongAnswerWaitsForTheOutcomeOfEarlierCommands() {
-        final Write first = ledger.next();
-        Write second = ledger.next();
-        while (second.key() != first.key()) {
-            ledger.answered(second, execute(second));
-            second = ledger.next();
-        }
-        ledger.answered(second, execute(second));                // the first was never executed
+    void aRefusalIsNoProblemAfterAnUnknownOutcomeOnItsKey() {
+        final List<Write> burst = new ArrayList<>(List.of(ledger.next()));
+        final Write first = burst.get(0);
+        do {
+            burst.add(ledger.next());
+        } while (burst.get(burst.size() - 1).key() != first.key());
+
+        ledger.answered(first, Reply.of(Outcome.INDETERMINATE, 0, 0, new byte[0]));  // not executed
+        burst.stream().skip(1).forEach(write -> ledger.answered(write, execute(write)));
 
         assertEquals(List.of(), ledger.problems());
-        ledger.answered(first, Reply.of(Outcome.INDETERMINATE, 0, 0, new byte[0]));
-        assertEquals(List.of(), ledger.problems());
-        assertNull(ledger.check(first.key(), read(first.key().name())));
+        assertEquals(List.of(), lastCheck());
     }
 
     private Reply execute(final Write write) {
@@ -125,8 +123,8 @@ class WriteLedgerTest {
     }
 
     private List<Problem> lastCheck() {
-        return ledger.keys().stream().map(key -> ledger.check(key, read(key.name())))
-                .filter(Objects::nonNull).toList();
+        ledger.keys().forEach(key -> ledger.check(key, read(key.name())));
+        return ledger.problems();
     }
 
     private static List<Kind> kinds(final List<Problem> problems) {

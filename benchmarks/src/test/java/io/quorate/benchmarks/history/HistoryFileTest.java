@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.benchmarks.history.HistoryLine.Outcome;
 import io.quorate.check.KeyValueCall;
 import io.quorate.check.Operation;
+import io.quorate.server.BadInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +66,7 @@ class HistoryFileTest {
             throws IOException {
         final Path file = Files.writeString(directory.resolve("bad.jsonl"),
                 HistoryFile.json(LINES.get(0)) + "\n" + text + "\n");
-        final String said = assertThrows(HistoryException.class, () -> HistoryFile.read(file))
+        final String said = assertThrows(BadInputException.class, () -> HistoryFile.read(file))
                 .getMessage();
         assertTrue(said.startsWith(file + ", line 2 " + sentence), said);
     }

@@ -15,6 +15,7 @@ import io.quorate.results.Trial;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +30,7 @@ class FailoverTrialTest {
     @ValueSource(strings = {"inline", "thread-per-node"})
     void thePhasesOfEachTrialAddUpToItsTime(final String threading) {
         try (ClusterRig rig = Rigs.launch("threading", threading)) {
-            final FailoverTrial failover = new FailoverTrial(rig, 1000, 42);
+            final FailoverTrial failover = new FailoverTrial(rig, Fault.CRASH, 1000, 42);
             for (int i = 0; i < 3; i++) {
                 final Trial trial = run(failover);
 
@@ -73,7 +74,7 @@ class FailoverTrialTest {
     @Test
     void onceItIsKnownWhatIsUsualATrialTellsWhenItIsSoAgain() {
         try (ClusterRig rig = Rigs.launch("threading", "thread-per-node")) {
-            final FailoverTrial failover = new FailoverTrial(rig, 5000, 42);
+            final FailoverTrial failover = new FailoverTrial(rig, Fault.CRASH, 5000, 42);
             final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
             Trial trial = run(failover);
             while (trial.get(Measure.DRAIN_NS).isEmpty()) {
@@ -85,6 +86,24 @@ class FailoverTrialTest {
             final Trial told = trial;
             assertEquals(of(told, Measure.FAILOVER_NS),
                     PHASES.stream().mapToLong(phase -> of(told, phase)).sum());
+        }
+    }
+
+    /** Beyond 65,536 commands members purge their logs, and then need a snapshot to restart. */
+    @Test
+    @Tag("long")
+    void trialsGoOnHoweverManyCommandsWereCommitted() {
+        try (ClusterRig rig = Rigs.launch("payload", "512", "electionTimeoutMinMs", "500",
+                "electionTimeoutMaxMs", "1000")) {
+            final FailoverTrial failover = new FailoverTrial(rig, Fault.CRASH, 1000, 42);
+            while (rig.members().stream().anyMatch(member -> member.lowestIndex() <= 1)) {
+                WarmupMode.COMMITS.warm(rig, failover);
+            }
+
+            run(failover);
+            run(failover);
+
+            assertTrue(rig.members().stream().allMatch(member -> member.snapshotIndex() > 0));
         }
     }
 
@@ -100,7 +119,7 @@ class FailoverTrialTest {
     void nobodySuspectsALeaderBeforeItsTimeoutHasRun() {
         try (ClusterRig rig = Rigs.launch("electionTimeoutMinMs", "1000",
                 "electionTimeoutMaxMs", "1200")) {
-            final Trial trial = run(new FailoverTrial(rig, 1000, 42));
+            final Trial trial = run(new FailoverTrial(rig, Fault.CRASH, 1000, 42));
 
             assertTrue(patienceNs(trial) >= 1_000_000_000, trial.toString());
         }
@@ -109,7 +128,7 @@ class FailoverTrialTest {
     @Test
     void aLostWriteIsAnErrorAndNotATime() {
         try (ClusterRig rig = Rigs.launch()) {
-            final FailoverTrial failover = new FailoverTrial(rig, 1000, 42);
+            final FailoverTrial failover = new FailoverTrial(rig, Fault.CRASH, 1000, 42);
             failover.prepare();
             failover.perform();
             failover.client().acknowledge(4711, 1);      // which nobody ever took
@@ -124,7 +143,8 @@ class FailoverTrialTest {
     @Test
     void aClusterThatOneCrashHaltsIsRefused() {
         try (ClusterRig rig = Rigs.launch("nodes", "1")) {
-            assertThrows(IllegalArgumentException.class, () -> new FailoverTrial(rig, 1000, 42));
+            assertThrows(IllegalArgumentException.class,
+                    () -> new FailoverTrial(rig, Fault.CRASH, 1000, 42));
         }
     }
 

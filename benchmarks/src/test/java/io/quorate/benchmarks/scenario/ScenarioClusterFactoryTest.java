@@ -9,13 +9,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class InjectableFaultCheckTest {
+class ScenarioClusterFactoryTest {
     @ParameterizedTest
     @CsvSource({"disk-stall, none of its disks", "clock-step, libfaketime"})
     void whatTheHostDoesNotAllowIsRefusedWithTheReasonAndAWayOut(final String fault,
             final String reason) {
         final String message = assertThrows(BadInputException.class,
-                () -> InjectableFaultCheck.requirePossible(scenario(fault), false)).getMessage();
+                () -> ScenarioClusterFactory.requireInjectable(scenario(fault), false))
+                .getMessage();
 
         assertTrue(message.startsWith("fault " + fault + " cannot be done to a process: "),
                 message);
@@ -27,7 +28,7 @@ class InjectableFaultCheckTest {
     @ValueSource(strings = {"crash", "kill9", "pause", "partition", "one-way", "slow-node",
         "clock-step", "transfer", "lossy-link"})
     void allElseIsDone(final String fault) {
-        assertDoesNotThrow(() -> InjectableFaultCheck.requirePossible(scenario(fault), true));
+        assertDoesNotThrow(() -> ScenarioClusterFactory.requireInjectable(scenario(fault), true));
     }
 
     private static Scenario scenario(final String fault) {
