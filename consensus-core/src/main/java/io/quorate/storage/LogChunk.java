@@ -138,7 +138,7 @@ public class LogChunk {
         int last = lastOfFrame((int) Math.min(toIndex - base, endOfRun(first)));
         int end = endOf(last);
         if (end - start > maxBytes) {
-            last = lastWithin(first, last, start, maxBytes);
+            last = lastWithin(first, start + maxBytes);
             end = endOf(last);
         }
         view.wrap(memory, start, end - start);
@@ -168,20 +168,11 @@ public class LogChunk {
     }
 
     /**
-     * Returns the last entry that fits into {@code maxBytes} from {@code start}, given that
-     * {@code last} does not. It is the entry before the frame that crosses the limit.
+     * Returns the last entry from {@code first} on that ends by position {@code limit}. It is the
+     * entry before the frame that crosses the limit; there must be such a frame.
      */
-    private int lastWithin(final int first, final int last, final int start, final int maxBytes) {
-        int low = first;
-        int high = last;
-        while (low < high) {
-            final int middle = (low + high + 1) >>> 1;
-            if (positions.get(middle) - start <= maxBytes) {
-                low = middle;
-            } else {
-                high = middle - 1;
-            }
-        }
+    private int lastWithin(final int first, final int limit) {
+        final int low = positions.floor(first, limit);
         final int before = low - EntryFrame.count(memory, positions.get(low));
         return before < first ? low : before;            // at least one frame, whatever its length
     }

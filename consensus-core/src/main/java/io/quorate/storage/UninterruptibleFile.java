@@ -19,6 +19,20 @@ import org.agrona.CloseHelper;
  * thread at a time.
  */
 public final class UninterruptibleFile implements AutoCloseable {
+    /** A call of a channel; the buffer's first byte belongs at {@code start} in the file. */
+    private interface Call {
+        int on(FileChannel channel, ByteBuffer bytes, long start) throws IOException;
+    }
+
+    private static final Call WRITE_SOME =
+            (channel, bytes, start) -> channel.write(bytes, start + bytes.position());
+    private static final Call READ_SOME =
+            (channel, bytes, start) -> channel.read(bytes, start + bytes.position());
+    private static final Call FORCE = (channel, bytes, start) -> {
+        channel.force(false);
+        return 0;
+    };
+
     private final Path file;
     private final OpenOption[] options;
     private FileChannel channel;
@@ -41,7 +55,7 @@ public final class UninterruptibleFile implements AutoCloseable {
 
     /** Writes the remaining bytes of the buffer to the file, from {@code position} on. */
     public void write(final ByteBuffer bytes, final long position) throws IOException {
-        transfer(bytes, position, true);
+        transfer(WRITE_SOME, bytes, position);
     }
 
     /**
@@ -50,71 +64,42 @@ public final class UninterruptibleFile implements AutoCloseable {
      * @throws EOFException if the file ends before the buffer is full
      */
     public void read(final ByteBuffer bytes, final long position) throws IOException {
-        transfer(bytes, position, false);
+        transfer(READ_SOME, bytes, position);
     }
 
-    private void transfer(final ByteBuffer bytes, final long position, final boolean isWrite)
+    private void transfer(final Call call, final ByteBuffer bytes, final long position)
             throws IOException {
-        final long shift = position - bytes.position();
-        boolean isInterrupted = false;
-        try {
-            while (bytes.hasRemaining()) {
-                try {
-                    final long at = shift + bytes.position();
-                    final int count = isWrite ? channel.write(bytes, at) : channel.read(bytes, at);
-                    if (count < 0) {
-                        throw new EOFException(file + " ends at byte " + at);
-                    }
-                } catch (final ClosedByInterruptException e) {
-                    isInterrupted |= reopen();
-                }
+        final long start = position - bytes.position();
+        while (bytes.hasRemaining()) {
+            if (repeatIfInterrupted(call, bytes, start) < 0) {
+                throw new EOFException(file + " ends at byte " + (start + bytes.position()));
             }
-        } catch (final IOException e) {
-            throw FileErrorMessages.naming(file, e);
-        } finally {
-            interruptIf(isInterrupted);
         }
     }
 
     /** Makes all written bytes durable (fdatasync). */
     public void force() throws IOException {
+        repeatIfInterrupted(FORCE, null, 0);
+    }
+
+    private int repeatIfInterrupted(final Call call, final ByteBuffer bytes, final long start)
+            throws IOException {
         boolean isInterrupted = false;
-        boolean isForced = false;
         try {
-            while (!isForced) {
+            while (true) {
                 try {
-                    channel.force(false);
-                    isForced = true;
+                    return call.on(channel, bytes, start);
                 } catch (final ClosedByInterruptException e) {
-                    isInterrupted |= reopen();
+                    isInterrupted |= Thread.interrupted();
+                    channel = FileChannel.open(file, options);
                 }
             }
         } catch (final IOException e) {
             throw FileErrorMessages.naming(file, e);
         } finally {
-            interruptIf(isInterrupted);
-        }
-    }
-
-    /**
-     * Opens the channel again and clears the thread's interrupt.
-     *
-     * @return whether the thread was interrupted
-     */
-    private boolean reopen() throws IOException {
-        final boolean isInterrupted = Thread.interrupted();
-        try {
-            channel = FileChannel.open(file, options);
-        } catch (final IOException e) {
-            interruptIf(isInterrupted);
-            throw e;
-        }
-        return isInterrupted;
-    }
-
-    private static void interruptIf(final boolean isInterrupted) {
-        if (isInterrupted) {
-            Thread.currentThread().interrupt();
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 

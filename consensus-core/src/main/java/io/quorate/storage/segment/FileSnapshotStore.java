@@ -184,31 +184,23 @@ final class FileSnapshotStore implements SnapshotStore {
         }
     }
 
-    /**
-     * Syncs the newest snapshot if it was left to the page cache, and returns whether it is on
-     * disk. The sync runs on a thread of its own, as the caller may be interrupted.
-     *
-     * @return whether the newest snapshot is on the disk
-     */
+    /** Syncs the newest snapshot if it was left to the page cache; false if that fails. */
     private boolean isSynced() {
         if (durability == Durability.FSYNC) {
             return true;
         }
         final FailureLatch unsynced =
                 new FailureLatch("a sync of the snapshots in " + directory.path());
-        StorageThread.start("quorate-snapshots " + directory.path(), unsynced, this::sync).close();
+        StorageThread.runOnce("quorate-snapshots " + directory.path(), unsynced, () -> {
+            if (newest != null) {
+                Disk.force(newest.file());
+            }
+            Disk.forceDirectory(directory.path());
+        });
         if (unsynced.isSet()) {
             StorageLogger.warn("the snapshots in " + directory.path() + " may not be on the"
                     + " disk (" + unsynced + "), so this stop does not count as a clean one");
         }
         return !unsynced.isSet();
-    }
-
-    private boolean sync() throws IOException {
-        if (newest != null) {
-            Disk.force(newest.file());
-        }
-        Disk.forceDirectory(directory.path());
-        return false;
     }
 }

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.quorate.port.Durability;
 import io.quorate.storage.TermAndVote;
 import io.quorate.wire.Crc32c;
+import java.nio.ByteBuffer;
 import java.util.UUID;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -43,8 +44,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>Version 3 ends before {@code newest}, versions 4 and 5 before {@code highest}; the fields
  * after the end count as 0. Versions 5 and 6 mark a directory that may hold the formats of an
- * upgraded cluster, so that old builds refuse it. A flyweight with a buffer of its own; not thread
- * safe.
+ * upgraded cluster, so that old builds refuse it.
+ *
+ * <p>Other classes read the fields, and change them only through the methods, which keep {@code
+ * sequence} rising. Not thread safe.
  */
 final class HardState {
     /** Length of the whole record, in bytes. */
@@ -58,82 +61,115 @@ final class HardState {
     /** The newest version of the segment format; see {@link Batch}. */
     static final int LOG_VERSION = 2;
 
-    /** How a run ended. */
+    /** How a run ended. The ordinal is stored. */
     enum Stop {
         /** Still running, or killed. */
-        NONE(0),
+        NONE,
         /** Stopped during a sync, or a sync failed: the page cache may mark lost bytes as clean. */
-        SYNCING(1),
+        SYNCING,
         /** Closed cleanly; everything is on the disk. */
-        CLEAN(2);
-
-        private final int code;
-
-        Stop(final int code) {
-            this.code = code;
-        }
-
-        private static Stop ofCode(final int code) {
-            return code == CLEAN.code ? CLEAN : code == SYNCING.code ? SYNCING : NONE;
-        }
+        CLEAN
     }
 
     private static final int OLDEST_VERSION = 3;
+    private static final int OLDEST_LENGTH = 104;
     private static final long MAGIC = 0x45_54_41_52_4F_55_51L;      // "QUORATE"
     private static final int VERSION_SHIFT = 56;
     private static final int CRC = 8;
-    private static final int MEMBER = 12;
-    private static final int SEQUENCE = 16;
-    private static final int CLUSTER_ID = 24;
-    private static final int IDENTITY = 32;
-    private static final int INCARNATION = 40;
-    private static final int VOTED_FOR = 44;
-    private static final int TERM = 48;
-    private static final int PROMISE_NS = 56;
-    private static final int IS_PAGE_CACHE = 64;
-    private static final int LOG_FORMAT = 68;
-    private static final int BOOT_ID = 72;
-    private static final int NAME = 88;
-    private static final int NEWEST_SEGMENT = 104;
-    private static final int SYNCED_SEGMENT = 108;
-    private static final int KEPT_INDEX = 112;
-    private static final int END_INDEX = 120;
-    private static final int STOP = 128;
-    private static final int LOG_HOLDER = 132;
-    private static final int HIGHEST_SEGMENT = 136;
+    private static final int FIELDS = 12;
+    private static final Stop[] STOPS = Stop.values();
 
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[LENGTH]);
+    final TermAndVote termAndVote = new TermAndVote();
+    boolean isUpgraded;
+    int memberId;
+    long sequence;
+    long clusterId;
+    long identity;
+    int incarnation;
+    boolean usedPageCache;
+    UUID bootId = HostBootId.UNKNOWN;
+    int newestSegment;
+    int syncedSegment;
+    long keptIndex;
+    long endIndex;
+    Stop stop = Stop.NONE;
+    int logHolder;
+    private int logVersion;
+    private int highestSegment;
+    private final byte[] name = new byte[MAX_NAME_LENGTH];
+    private final ByteBuffer bytes = ByteBuffer.allocate(LENGTH).order(LITTLE_ENDIAN);
+    private final UnsafeBuffer record = new UnsafeBuffer(bytes);
 
     /**
-     * Reads the slot at {@code at} of the file into this hard state; false if the slot is not
-     * valid.
+     * Reads the slot at {@code at} of a file.
      *
-     * @return false if the slot is not whole, or of a version that this build cannot read
+     * @return null if the slot is not whole, or of a version that this build cannot read
      */
-    boolean read(final DirectBuffer file, final int at) {
+    static HardState read(final DirectBuffer file, final int at) {
         final int version = version(file, at);
         if (version < OLDEST_VERSION || version > UPGRADED_VERSION) {
-            return false;
+            return null;
         }
-        final int length = lengthOf(version);
-        buffer.setMemory(0, LENGTH, (byte) 0);
-        buffer.putBytes(0, file, at, length);
-        return buffer.getInt(CRC, LITTLE_ENDIAN) == checksum(length);
+        final HardState state = new HardState();
+        state.record.putBytes(0, file, at, lengthOf(version));
+        if (state.bytes.getInt(CRC) != state.checksum(version)) {
+            return null;
+        }
+        state.isUpgraded = version > VERSION;
+        state.decodeFields();
+        return state;
+    }
+
+    private void decodeFields() {
+        memberId = bytes.position(FIELDS).getInt();
+        sequence = bytes.getLong();
+        clusterId = bytes.getLong();
+        identity = bytes.getLong();
+        incarnation = bytes.getInt();
+        final int votedFor = bytes.getInt();
+        termAndVote.replace(bytes.getLong(), votedFor, bytes.getLong());
+        usedPageCache = bytes.getInt() != 0;
+        logVersion = bytes.getInt();
+        bootId = new UUID(bytes.getLong(), bytes.getLong());
+        bytes.get(name);
+        newestSegment = bytes.getInt();
+        syncedSegment = bytes.getInt();
+        keptIndex = bytes.getLong();
+        endIndex = bytes.getLong();
+        final int stopCode = bytes.getInt();
+        stop = stopCode >= 0 && stopCode < STOPS.length ? STOPS[stopCode] : Stop.NONE;
+        logHolder = bytes.getInt();
+        highestSegment = bytes.getInt();
+    }
+
+    /** Returns the record, which is valid until the next call. Allocates nothing. */
+    @SuppressWarnings("EnumOrdinal")
+    DirectBuffer encode() {
+        final int version = isUpgraded ? UPGRADED_VERSION : VERSION;
+        bytes.position(FIELDS).putInt(memberId).putLong(sequence).putLong(clusterId)
+                .putLong(identity).putInt(incarnation).putInt(termAndVote.votedFor())
+                .putLong(termAndVote.term()).putLong(termAndVote.promiseNs())
+                .putInt(usedPageCache ? 1 : 0).putInt(logVersion)
+                .putLong(bootId.getMostSignificantBits()).putLong(bootId.getLeastSignificantBits())
+                .put(name).putInt(newestSegment).putInt(syncedSegment).putLong(keptIndex)
+                .putLong(endIndex).putInt(stop.ordinal()).putInt(logHolder).putInt(highestSegment);
+        bytes.putLong(0, (long) version << VERSION_SHIFT | MAGIC).putInt(CRC, checksum(version));
+        return record;
     }
 
     /** The length of a record of that version, in bytes. */
     static int lengthOf(final int version) {
-        return version == OLDEST_VERSION ? NEWEST_SEGMENT
-                : version < UPGRADED_VERSION ? HIGHEST_SEGMENT : LENGTH;
+        return version == OLDEST_VERSION ? OLDEST_LENGTH
+                : version < UPGRADED_VERSION ? LENGTH - Integer.BYTES : LENGTH;
     }
 
     /**
-     * Computes the checksum of a record. It is inverted for upgraded versions, because the version
-     * itself lies outside the checksum's range.
+     * Computes the checksum of the record. It is inverted for upgraded versions, because the
+     * version itself lies outside the checksum's range.
      */
-    private int checksum(final int length) {
-        final int crc = Crc32c.of(buffer, MEMBER, length - MEMBER);
-        return isUpgraded() ? ~crc : crc;
+    private int checksum(final int version) {
+        final int crc = Crc32c.of(record, FIELDS, lengthOf(version) - FIELDS);
+        return version > VERSION ? ~crc : crc;
     }
 
     /** The version of a slot; -1 if no hard state was ever written there. */
@@ -148,175 +184,84 @@ final class HardState {
         return version >= 0 && version < OLDEST_VERSION;
     }
 
-    /** Copies another hard state. */
-    void set(final HardState other) {
-        buffer.putBytes(0, other.buffer, 0, LENGTH);
-    }
-
-    /**
-     * Writes version and checksum into the record, and returns its bytes.
-     *
-     * @return the first {@link #LENGTH} bytes are ready to be written
-     */
-    DirectBuffer seal() {
-        final int version = isUpgraded() ? UPGRADED_VERSION : VERSION;
-        putVersion(version);
-        buffer.putInt(CRC, checksum(lengthOf(version)), LITTLE_ENDIAN);
-        return buffer;
-    }
-
-    private void putVersion(final int version) {
-        buffer.putLong(0, (long) version << VERSION_SHIFT | MAGIC, LITTLE_ENDIAN);
+    /** Returns a copy, which later changes leave as it is. */
+    HardState copy() {
+        return read(encode(), 0);
     }
 
     /**
      * Permanently raises the version of the hard state, so that old builds refuse the file. Also
-     * raises the log's format version to {@code logVersion}.
+     * raises the log's format version to {@code newLogVersion}.
      */
-    void setUpgraded(final int logVersion) {
-        putVersion(UPGRADED_VERSION);
-        buffer.putInt(LOG_FORMAT, Math.max(logVersion, logVersion()), LITTLE_ENDIAN);
-        buffer.putLong(SEQUENCE, sequence() + 1, LITTLE_ENDIAN);
-    }
-
-    boolean isUpgraded() {
-        return version(buffer, 0) > VERSION;
+    void setUpgraded(final int newLogVersion) {
+        isUpgraded = true;
+        logVersion = Math.max(newLogVersion, logVersion());
+        sequence++;
     }
 
     /** Sets the owner of new storage. */
-    void setOwner(final long clusterId, final int memberId, final long identity,
+    void setOwner(final long cluster, final int member, final long storageIdentity,
             final String storageName) {
-        buffer.putLong(CLUSTER_ID, clusterId, LITTLE_ENDIAN);
-        buffer.putInt(MEMBER, memberId, LITTLE_ENDIAN);
-        buffer.putLong(IDENTITY, identity, LITTLE_ENDIAN);
-        buffer.putBytes(NAME, storageName.getBytes(US_ASCII));
+        clusterId = cluster;
+        memberId = member;
+        identity = storageIdentity;
+        ByteBuffer.wrap(name).put(storageName.getBytes(US_ASCII));
     }
 
     /**
      * Starts a new run: raises the incarnation by 1 and clears the mark of how the last run ended.
      */
-    void countOpening(final Durability durability, final UUID bootId) {
-        buffer.putInt(INCARNATION, incarnation() + 1, LITTLE_ENDIAN);
-        buffer.putInt(IS_PAGE_CACHE, durability == Durability.PAGE_CACHE ? 1 : 0, LITTLE_ENDIAN);
-        buffer.putLong(BOOT_ID, bootId.getMostSignificantBits(), LITTLE_ENDIAN);
-        buffer.putLong(BOOT_ID + 8, bootId.getLeastSignificantBits(), LITTLE_ENDIAN);
-        buffer.putInt(LOG_FORMAT, logVersion(), LITTLE_ENDIAN);
-        buffer.putInt(STOP, Stop.NONE.code, LITTLE_ENDIAN);
-        buffer.putLong(SEQUENCE, sequence() + 1, LITTLE_ENDIAN);
+    void countOpening(final Durability durability, final UUID currentBoot) {
+        incarnation++;
+        usedPageCache = durability == Durability.PAGE_CACHE;
+        bootId = currentBoot;
+        logVersion = logVersion();
+        setStop(Stop.NONE, endIndex);
     }
 
     /** Records how far the log goes. */
-    void setLogEnd(final int newestSegment, final int syncedSegment, final long keptIndex) {
-        noteSegment(newestSegment);
-        buffer.putInt(NEWEST_SEGMENT, newestSegment, LITTLE_ENDIAN);
-        buffer.putInt(SYNCED_SEGMENT, syncedSegment, LITTLE_ENDIAN);
-        buffer.putLong(KEPT_INDEX, keptIndex, LITTLE_ENDIAN);
-        buffer.putLong(SEQUENCE, sequence() + 1, LITTLE_ENDIAN);
+    void setLogEnd(final int newest, final int synced, final long kept) {
+        noteSegment(newest);
+        newestSegment = newest;
+        syncedSegment = synced;
+        keptIndex = kept;
+        sequence++;
     }
 
     /** Records that a segment {@code number} has existed. This is written with the next change. */
     void noteSegment(final int number) {
-        buffer.putInt(HIGHEST_SEGMENT, Math.max(number, highestSegment()), LITTLE_ENDIAN);
+        highestSegment = Math.max(number, highestSegment());
     }
 
-    /** Records how the run ended; {@code endIndex} matters only after a clean stop. */
-    void setStop(final Stop stop, final long endIndex) {
-        buffer.putInt(STOP, stop.code, LITTLE_ENDIAN);
-        buffer.putLong(END_INDEX, endIndex, LITTLE_ENDIAN);
-        buffer.putLong(SEQUENCE, sequence() + 1, LITTLE_ENDIAN);
+    /** Records how the run ended; {@code lastIndex} matters only after a clean stop. */
+    void setStop(final Stop how, final long lastIndex) {
+        stop = how;
+        endIndex = lastIndex;
+        sequence++;
     }
 
-    /** Records term, vote and lease promise. */
-    void setTermAndVote(final TermAndVote termAndVote) {
-        buffer.putLong(TERM, termAndVote.term(), LITTLE_ENDIAN);
-        buffer.putInt(VOTED_FOR, termAndVote.votedFor(), LITTLE_ENDIAN);
-        buffer.putLong(PROMISE_NS, termAndVote.promiseNs(), LITTLE_ENDIAN);
-        buffer.putLong(SEQUENCE, sequence() + 1, LITTLE_ENDIAN);
+    /** Records term, vote and lease promise, if {@link TermAndVote#replace} accepts them. */
+    void setTermAndVote(final long term, final int votedFor, final long promiseNs) {
+        termAndVote.replace(term, votedFor, promiseNs);
+        sequence++;
     }
 
     /** Records which member is known to have a log; 0 for none. */
-    void setLogHolder(final int memberId) {
-        buffer.putInt(LOG_HOLDER, memberId, LITTLE_ENDIAN);
-        buffer.putLong(SEQUENCE, sequence() + 1, LITTLE_ENDIAN);
-    }
-
-    int logHolder() {
-        return buffer.getInt(LOG_HOLDER, LITTLE_ENDIAN);
-    }
-
-    long sequence() {
-        return buffer.getLong(SEQUENCE, LITTLE_ENDIAN);
-    }
-
-    long clusterId() {
-        return buffer.getLong(CLUSTER_ID, LITTLE_ENDIAN);
-    }
-
-    int memberId() {
-        return buffer.getInt(MEMBER, LITTLE_ENDIAN);
-    }
-
-    long identity() {
-        return buffer.getLong(IDENTITY, LITTLE_ENDIAN);
-    }
-
-    int incarnation() {
-        return buffer.getInt(INCARNATION, LITTLE_ENDIAN);
-    }
-
-    long term() {
-        return buffer.getLong(TERM, LITTLE_ENDIAN);
-    }
-
-    int votedFor() {
-        return buffer.getInt(VOTED_FOR, LITTLE_ENDIAN);
-    }
-
-    long promiseNs() {
-        return buffer.getLong(PROMISE_NS, LITTLE_ENDIAN);
-    }
-
-    boolean usedPageCache() {
-        return buffer.getInt(IS_PAGE_CACHE, LITTLE_ENDIAN) != 0;
-    }
-
-    UUID bootId() {
-        return new UUID(buffer.getLong(BOOT_ID, LITTLE_ENDIAN),
-                buffer.getLong(BOOT_ID + 8, LITTLE_ENDIAN));
+    void setLogHolder(final int member) {
+        logHolder = member;
+        sequence++;
     }
 
     String storageName() {
-        final byte[] name = new byte[MAX_NAME_LENGTH];
-        buffer.getBytes(NAME, name);
         return new String(name, US_ASCII).trim();      // trim() removes the NULs, too
     }
 
     /** The version of the segment format; 1 if it was not recorded yet. */
     int logVersion() {
-        return Math.max(1, buffer.getInt(LOG_FORMAT, LITTLE_ENDIAN));
-    }
-
-    int newestSegment() {
-        return buffer.getInt(NEWEST_SEGMENT, LITTLE_ENDIAN);
+        return Math.max(1, logVersion);
     }
 
     int highestSegment() {
-        return Math.max(newestSegment(), buffer.getInt(HIGHEST_SEGMENT, LITTLE_ENDIAN));
-    }
-
-    int syncedSegment() {
-        return buffer.getInt(SYNCED_SEGMENT, LITTLE_ENDIAN);
-    }
-
-    long keptIndex() {
-        return buffer.getLong(KEPT_INDEX, LITTLE_ENDIAN);
-    }
-
-    long endIndex() {
-        return buffer.getLong(END_INDEX, LITTLE_ENDIAN);
-    }
-
-    Stop stop() {
-        return Stop.ofCode(buffer.getInt(STOP, LITTLE_ENDIAN));
+        return Math.max(newestSegment, highestSegment);
     }
 }

@@ -3,7 +3,6 @@ package io.quorate.storage.segment;
 import io.quorate.port.Durability;
 import io.quorate.port.StorageException;
 import io.quorate.port.VoteStore;
-import io.quorate.storage.TermAndVote;
 import io.quorate.storage.segment.HardState.Stop;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,11 +25,6 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     private final HardStateSlots slots;
     /** The newest state; guarded by itself. */
     private final HardState state;
-    /** A copy for the thread that writes. */
-    private final HardState written = new HardState();
-    private final TermAndVote termAndVote = new TermAndVote();
-    private final long identity;
-    private int incarnation;
     private long storedSequence;             // sequence of the newest term and vote
     private long upgradedSequence;           // sequence of the mark of the upgrade, if of this run
     private volatile long durableSequence;   // sequence of the newest state in both slots
@@ -58,8 +52,6 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
         failure = new FailureLatch("the hard state in " + file);
         state = HardStateSlots.read(file, advice);
         slots = new HardStateSlots(file);
-        identity = state.identity();
-        termAndVote.replace(state.term(), state.votedFor(), state.promiseNs());
     }
 
     /** The state as it was read from the file. */
@@ -74,11 +66,11 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
      * @param newestFound no later segment may have this number or a lower one
      */
     void beforeRepair(final int newestKept, final int newestFound) throws IOException {
-        if (newestKept < state.newestSegment() || newestFound > state.highestSegment()) {
+        if (newestKept < state.newestSegment || newestFound > state.highestSegment()) {
             state.noteSegment(newestFound);
-            state.setLogEnd(Math.min(newestKept, state.newestSegment()), state.syncedSegment(),
-                    state.keptIndex());
-            sync();
+            state.setLogEnd(Math.min(newestKept, state.newestSegment), state.syncedSegment,
+                    state.keptIndex);
+            write(true);
         }
     }
 
@@ -87,9 +79,9 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
      * later entries.
      */
     void acceptLoss(final int newestSegment, final long lastIndex) throws IOException {
-        state.setLogEnd(newestSegment, 0, Math.min(lastIndex, state.keptIndex()));
+        state.setLogEnd(newestSegment, 0, Math.min(lastIndex, state.keptIndex));
         state.setStop(Stop.NONE, 0);
-        sync();
+        write(true);
     }
 
     /**
@@ -100,76 +92,74 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     void startRun(final Durability durability, final UUID bootId, final int syncedSegment)
             throws IOException {
         state.countOpening(durability, bootId);
-        if (state.isUpgraded()) {
+        if (state.isUpgraded) {
             state.setUpgraded(upgradedLogVersion);       // an earlier build may have marked it
         }
-        state.setLogEnd(state.newestSegment(), syncedSegment, state.keptIndex());
-        incarnation = state.incarnation();
-        storedSequence = state.sequence();
-        sync();
+        state.setLogEnd(state.newestSegment, syncedSegment, state.keptIndex);
+        storedSequence = state.sequence;
+        write(true);
         isStarted = true;
         if (durability == Durability.FSYNC) {
-            sync = StorageThread.start("quorate-vote " + file, failure, this::sync);
+            sync = StorageThread.start("quorate-vote " + file, failure, () -> write(true));
         }
     }
 
-    /** Writes the newest state to both slots and syncs the first before it touches the second. */
-    private boolean sync() throws IOException {
+    /** Writes the newest state to both slots unless they hold it; returns whether it did. */
+    private boolean write(final boolean isForced) throws IOException {
+        final long sequence;
+        final int logVersion;
         synchronized (state) {
-            if (state.sequence() == durableSequence) {
+            sequence = state.sequence;
+            logVersion = state.logVersion();
+            if (sequence == durableSequence) {
                 return false;
             }
-            written.set(state);
+            slots.prepare(state);
         }
-        write(true);
+        slots.write(isForced);
+        isFormat2 = logVersion == 2;
+        durableSequence = sequence;
         return true;
-    }
-
-    private void write(final boolean isForced) throws IOException {
-        slots.write(written, isForced);
-        isFormat2 = written.logVersion() == 2;
-        durableSequence = written.sequence();
     }
 
     @Override
     public long identity() {
-        return identity;
+        return state.identity;
     }
 
     @Override
     public int incarnation() {
-        return incarnation;
+        return state.incarnation;
     }
 
     @Override
     public long term() {
-        return termAndVote.term();
+        return state.termAndVote.term();
     }
 
     @Override
     public int votedFor() {
-        return termAndVote.votedFor();
+        return state.termAndVote.votedFor();
     }
 
     @Override
     public long promiseNs() {
-        return termAndVote.promiseNs();
+        return state.termAndVote.promiseNs();
     }
 
     @Override
     public void store(final long term, final int votedFor, final long promiseNs) {
         failure.check();
-        termAndVote.replace(term, votedFor, promiseNs);
         synchronized (state) {
-            state.setTermAndVote(termAndVote);
-            storedSequence = state.sequence();
+            state.setTermAndVote(term, votedFor, promiseNs);
+            storedSequence = state.sequence;
         }
         save();
     }
 
     @Override
     public int logHolder() {
-        return state.logHolder();
+        return state.logHolder;
     }
 
     @Override
@@ -177,7 +167,7 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
         failure.check();
         synchronized (state) {
             state.setLogHolder(memberId);
-            storedSequence = state.sequence();
+            storedSequence = state.sequence;
         }
         save();
     }
@@ -185,10 +175,10 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     @Override
     public boolean markUpgraded() {
         failure.check();
-        if (!state.isUpgraded()) {
+        if (!state.isUpgraded) {
             synchronized (state) {
                 state.setUpgraded(upgradedLogVersion);
-                storedSequence = state.sequence();
+                storedSequence = state.sequence;
             }
             upgradedSequence = storedSequence;
             save();
@@ -210,7 +200,6 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
      */
     private void writeToPageCache() {
         try {
-            written.set(state);
             write(false);
         } catch (final IOException e) {
             throw failure.set(e);
@@ -229,7 +218,7 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
 
     @Override
     public int syncedSegment() {
-        return state.syncedSegment();
+        return state.syncedSegment;
     }
 
     /**
@@ -240,7 +229,7 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     @Override
     public void onSegment(final int number, final long keptIndex) {
         synchronized (state) {
-            state.setLogEnd(number, state.syncedSegment(), Math.max(keptIndex, state.keptIndex()));
+            state.setLogEnd(number, state.syncedSegment, Math.max(keptIndex, state.keptIndex));
         }
         if (isStarted) {                       // else startRun() writes it
             save();
@@ -267,7 +256,7 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     @Override
     public void onLogSynced(final int newestSegment, final long lastIndex) {
         synchronized (state) {
-            state.setLogEnd(newestSegment, newestSegment, state.keptIndex());
+            state.setLogEnd(newestSegment, newestSegment, state.keptIndex);
         }
         endIndex = lastIndex;
         isLogSynced = true;
@@ -297,7 +286,7 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
         if (isStarted && wasSound && isLogSynced && areSnapshotsSynced) {
             markCleanStop();
         }
-        release();
+        CloseHelper.quietCloseAll(slots, directoryLock);
         if (wasSound) {
             failure.check();                 // the caller has not seen it yet
         }
@@ -306,13 +295,9 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     private void markCleanStop() {
         try {
             state.setStop(Stop.CLEAN, endIndex);
-            sync();
+            write(true);
         } catch (final IOException e) {
             failure.set(e);
         }
-    }
-
-    private void release() {
-        CloseHelper.quietCloseAll(slots, directoryLock);
     }
 }

@@ -49,7 +49,7 @@ final class HardStateSlots implements AutoCloseable {
         try (FileChannel channel =
                 FileChannel.open(unfinished, CREATE, TRUNCATE_EXISTING, WRITE)) {
             final byte[] slot = new byte[HardState.LENGTH];
-            state.seal().getBytes(0, slot);
+            state.encode().getBytes(0, slot);
             Disk.fill(channel, FILE_BYTES, Durability.FSYNC);
             for (int at = 0; at < FILE_BYTES; at += SLOT_BYTES) {
                 Disk.write(channel.position(at), ByteBuffer.wrap(slot));
@@ -75,8 +75,8 @@ final class HardStateSlots implements AutoCloseable {
         }
         HardState newest = null;
         for (int at = 0; at < FILE_BYTES; at += SLOT_BYTES) {
-            final HardState slot = new HardState();
-            if (slot.read(slots, at) && (newest == null || slot.sequence() > newest.sequence())) {
+            final HardState slot = HardState.read(slots, at);
+            if (slot != null && (newest == null || slot.sequence > newest.sequence)) {
                 newest = slot;
             }
         }
@@ -114,9 +114,13 @@ final class HardStateSlots implements AutoCloseable {
                 + " version");
     }
 
+    /** Takes the state that the next {@link #write} writes. */
+    void prepare(final HardState state) {
+        state.encode().getBytes(0, bytes, 0, HardState.LENGTH);
+    }
+
     /** Writes both slots; if forced, it syncs the first before it touches the second. */
-    void write(final HardState state, final boolean isForced) throws IOException {
-        state.seal().getBytes(0, bytes, 0, HardState.LENGTH);
+    void write(final boolean isForced) throws IOException {
         for (int at = 0; at < FILE_BYTES; at += SLOT_BYTES) {
             disk.write(bytes.clear(), at);
             if (isForced) {

@@ -41,7 +41,7 @@ final class HostBootId {
      * {@code id} is the current boot id.
      */
     static boolean isBootOfLastRun(final UUID id, final Path hardState, final HardState state) {
-        return id.equals(state.bootId()) && !id.equals(UNKNOWN)
+        return id.equals(state.bootId) && !id.equals(UNKNOWN)
                 || !isOfKernel(id) && RebootCheckByClocks.now().isBootOfLastRun(hardState, state);
     }
 
@@ -49,7 +49,7 @@ final class HostBootId {
      * Stores what {@link #isBootOfLastRun} needs beside the hard state file, at the start of a run.
      */
     static void onRunStarted(final Path hardState, final HardState state) {
-        if (state.usedPageCache() && !isOfKernel(state.bootId())) {
+        if (state.usedPageCache && !isOfKernel(state.bootId)) {
             RebootCheckByClocks.now().record(hardState, state);
         }
     }

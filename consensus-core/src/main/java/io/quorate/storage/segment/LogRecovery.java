@@ -5,7 +5,7 @@ import io.quorate.storage.LogChunks;
 import io.quorate.wire.EntryFrame;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import org.agrona.CloseHelper;
@@ -32,9 +32,7 @@ final class LogRecovery {
     private final List<SealedSegment> sealed;
     private final LogChunks<IndexedSegment> kept = new LogChunks<>();
     private final Deque<IndexedSegment> superseded = new ArrayDeque<>();  // newest first
-    /** The end of the last good batch in each segment. */
-    private final int[] ends;
-    private final SegmentTail[] tails;
+    private final List<SegmentTail> tails = new ArrayList<>();            // from begin on
     /** The place in {@link #sealed} of the segment that the log begins in. */
     private int begin;
     private long termBeforeFirst;
@@ -68,8 +66,6 @@ final class LogRecovery {
         this.identity = identity;
         this.advice = advice;
         this.sealed = segments.sealed();
-        this.ends = new int[sealed.size()];
-        this.tails = new SegmentTail[sealed.size()];
     }
 
     /** Closes all segments. Call it if no log is opened from them. */
@@ -127,11 +123,9 @@ final class LogRecovery {
         begin = newestBeginning();
         boolean isEnded = false;
         for (int ordinal = begin; ordinal < sealed.size(); ordinal++) {
-            if (isEnded) {
-                tails[ordinal] = tailAfterEnd(sealed.get(ordinal));
-            } else {
-                isEnded = !scan(ordinal);
-            }
+            final SegmentTail tail = isEnded ? tailAfterEnd(sealed.get(ordinal)) : scan(ordinal);
+            isEnded |= tail.endsLog();
+            tails.add(tail);
         }
     }
 
@@ -141,7 +135,7 @@ final class LogRecovery {
      */
     private SegmentTail tailAfterEnd(final SealedSegment segment) {
         final SegmentTail tail = tailOf(segment, 0);
-        return advice.isLossAccepted() && tail.endsLog() ? SegmentTail.whole(segment) : tail;
+        return advice.isLossAccepted() && tail.endsLog() ? tail.whole() : tail;
     }
 
     private SegmentTail tailOf(final SealedSegment segment, final int from) {
@@ -186,9 +180,10 @@ final class LogRecovery {
      * Reads the batches of the segment at position {@code ordinal}, and adds them to the recovered
      * log.
      *
-     * @return false if the log ends there in a torn tail
+     * @return what follows the last good batch
+     * @throws StorageException if that is damage, unless the operator accepts the loss
      */
-    private boolean scan(final int ordinal) {
+    private SegmentTail scan(final int ordinal) {
         final SealedSegment segment = sealed.get(ordinal);
         final DirectBuffer memory = segment.memory();
         requireReadable(segment, memory.capacity());
@@ -203,12 +198,18 @@ final class LogRecovery {
             at = segment.published(end);
         }
         final SegmentTail tail = tailOf(segment, end);
-        ends[ordinal] = end;
-        tails[ordinal] = tail;
-        if (tail.endsLog()) {
-            requireTornTail(ordinal, at == SealedSegment.NONE ? end : at, at != SealedSegment.NONE);
+        if (!tail.endsLog()) {
+            return tail;
         }
-        return !tail.endsLog();
+        final LogDamageClassifier damage = new LogDamageClassifier(this, segment,
+                at == SealedSegment.NONE ? end : at, at != SealedSegment.NONE);
+        if (damage.isTornTail(lastRun, end, sealed.subList(ordinal + 1, sealed.size()))) {
+            return tail;
+        }
+        if (!advice.isLossAccepted()) {
+            throw damage.exception(ordinal == 0 ? 0 : sealed.get(ordinal - 1).number());
+        }
+        return tail.whole();
     }
 
     private boolean continuesLog(final int ordinal, final IndexedSegment chunk, final int at) {
@@ -239,25 +240,6 @@ final class LogRecovery {
 
     private long termAt(final long index) {
         return index < kept.first().base() ? termBeforeFirst : kept.holding(index).termAt(index);
-    }
-
-    /**
-     * Checks that the bytes from {@code at} on, and all later segments, are a torn tail that may be
-     * set aside. Throws if not, unless the operator accepts the loss.
-     *
-     * @throws StorageException if they are damage
-     */
-    private void requireTornTail(final int ordinal, final int at, final boolean isPublished) {
-        final LogDamageClassifier damage = new LogDamageClassifier(this, sealed.get(ordinal), at,
-                isPublished);
-        final List<SealedSegment> later = sealed.subList(ordinal + 1, sealed.size());
-        if (damage.isTornTail(lastRun, ends[ordinal], later)) {
-            return;
-        }
-        if (!advice.isLossAccepted()) {
-            throw damage.exception(ordinal == 0 ? 0 : sealed.get(ordinal - 1).number());
-        }
-        tails[ordinal] = SegmentTail.whole(sealed.get(ordinal));
     }
 
     /**
@@ -316,9 +298,7 @@ final class LogRecovery {
 
     /** What must be done to the files before the log can go on. */
     SegmentRepair repairs() {
-        return new SegmentRepair(sealed.subList(begin, sealed.size()), sealed.subList(0, begin),
-                superseded, kept, Arrays.copyOfRange(ends, begin, ends.length),
-                Arrays.copyOfRange(tails, begin, tails.length));
+        return new SegmentRepair(tails, sealed.subList(0, begin), superseded, kept);
     }
 
     /** Names the gap between two segments whose entries do not follow each other, for a message. */

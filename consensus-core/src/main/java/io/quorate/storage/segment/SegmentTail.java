@@ -1,22 +1,18 @@
 package io.quorate.storage.segment;
 
 import io.quorate.wire.EntryFrame;
+import java.io.IOException;
 import org.agrona.DirectBuffer;
 
 /**
  * What follows the last good batch of a segment.
  *
+ * @param start the end of that batch; 0 if there is none
  * @param endsLog whether a batch was published there, so that no later one can continue the log
  * @param end the end of the bytes that are worth keeping for people; their start if there are none
  */
-record SegmentTail(boolean endsLog, int end) {
-
-    /**
-     * Returns a tail that ends the log and reaches to the segment's end, as any byte may be needed.
-     */
-    static SegmentTail whole(final SealedSegment segment) {
-        return new SegmentTail(true, segment.memory().capacity());
-    }
+record SegmentTail(SealedSegment segment, int start, boolean endsLog, int end) {
+    private static final int TRIM_BYTES = 4 << 10;      // smaller remainders stay
 
     /**
      * Returns the tail from {@code from} on, for a file that was filled with zeros when it was
@@ -25,16 +21,16 @@ record SegmentTail(boolean endsLog, int end) {
     static SegmentTail inZeros(final SealedSegment segment, final int from) {
         final DirectBuffer memory = segment.memory();
         if (segment.published(from) != SealedSegment.NONE) {
-            return whole(segment);
+            return new SegmentTail(segment, from, true, memory.capacity());
         }
         if (!segment.hasTraces(from)) {
-            return new SegmentTail(false, from);
+            return new SegmentTail(segment, from, false, from);
         }
         int at = from;
         while (at < memory.capacity() && !Batch.claims(memory, at)) {
             at += EntryFrame.ALIGNMENT;
         }
-        return new SegmentTail(at < memory.capacity(), memory.capacity());
+        return new SegmentTail(segment, from, at < memory.capacity(), memory.capacity());
     }
 
     /**
@@ -50,6 +46,23 @@ record SegmentTail(boolean endsLog, int end) {
                 end = Math.max(end, Batch.end(memory, at));
             }
         }
-        return new SegmentTail(end > from || segment.published(from) != SealedSegment.NONE, end);
+        return new SegmentTail(segment, from,
+                end > from || segment.published(from) != SealedSegment.NONE, end);
+    }
+
+    /** Returns this tail up to the segment's end, as after damage any byte may be needed. */
+    SegmentTail whole() {
+        return new SegmentTail(segment, start, endsLog, segment.memory().capacity());
+    }
+
+    /** Sets the tail aside or drops it. Deletes a segment that holds nothing. */
+    void remove() throws IOException {
+        if (end > start) {
+            segment.setAside(start, end);
+        } else if (start == 0) {
+            segment.delete();
+        } else if (endsLog || segment.memory().capacity() - start > TRIM_BYTES) {
+            segment.trim(start);
+        }
     }
 }

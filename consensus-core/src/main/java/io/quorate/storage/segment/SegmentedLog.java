@@ -28,7 +28,7 @@ public final class SegmentedLog implements GatheringLog {
     private final LogChunks<IndexedSegment> segments;
     private final BatchWriter writer;
     private final SegmentPool pool;
-    private final LogDurabilityTracker sync;
+    private final LogSyncer sync;
     private final LogEndRecorder recorder;
     private long committedIndex;             // as noteCommitted() reported
     private long termBeforeFirst;
@@ -46,7 +46,7 @@ public final class SegmentedLog implements GatheringLog {
         writer = new BatchWriter(settings.identity(), recovered.lastIndex(), recovered.lastTerm());
         pool = new SegmentPool("quorate-segments " + name, failure, made, recorder,
                 Math.max(recovered.newestFound(), recorder.highestSegment()) + 1);
-        sync = new LogDurabilityTracker(settings, failure, pool, recovered.lastIndex());
+        sync = new LogSyncer(settings, failure, pool, recovered.lastIndex());
     }
 
     /**

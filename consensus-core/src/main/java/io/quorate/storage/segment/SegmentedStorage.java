@@ -180,7 +180,7 @@ public final class SegmentedStorage {
     /** Reads the log and checks that it is complete. Changes nothing. */
     private LogRecovery recover(final HardState state, final SnapshotDirectory snapshots)
             throws IOException {
-        final LogRecovery recovery = LogRecovery.of(segments, state.identity(), advice,
+        final LogRecovery recovery = LogRecovery.of(segments, state.identity, advice,
                 lastRun(state, snapshots.lastIndex()));
         try {
             snapshots.requireNoGap(recovery.firstIndex());
@@ -195,24 +195,24 @@ public final class SegmentedStorage {
     }
 
     private PreviousRunInfo lastRun(final HardState state, final long snapshotIndex) {
-        final boolean mayHaveLostPower = state.stop() != Stop.CLEAN
+        final boolean mayHaveLostPower = state.stop != Stop.CLEAN
                 && !HostBootId.isBootOfLastRun(bootId, directory.hardState(), state);
         return new PreviousRunInfo(state.logVersion() == 2, mayHaveLostPower,
-                state.keptIndex() > snapshotIndex ? state.keptIndex() : 0);
+                state.keptIndex > snapshotIndex ? state.keptIndex : 0);
     }
 
     /** Checks that the log goes as far as the hard state says. */
     private void requireExpectedEnd(final HardState state, final LogRecovery recovery,
             final long snapshotIndex) {
-        final long end = state.stop() == Stop.CLEAN ? Math.max(state.keptIndex(), state.endIndex())
-                : state.keptIndex();
+        final long end = state.stop == Stop.CLEAN ? Math.max(state.keptIndex, state.endIndex)
+                : state.keptIndex;
         final long found = Math.max(recovery.lastIndex(), snapshotIndex);
-        final boolean isNewestThere = recovery.newestFound() >= state.newestSegment();
+        final boolean isNewestThere = recovery.newestFound() >= state.newestSegment;
         if (isNewestThere && found >= end) {
             return;
         }
         throw new StorageException((isNewestThere ? directory.log() + " has lost its end"
-                : segments.fileOf(state.newestSegment()) + " is not there")
+                : segments.fileOf(state.newestSegment) + " is not there")
                 + ": the log ends with entry " + found + (found >= end ? ", and there may be more"
                         : ", and went to " + end + " at least")
                 + "; nothing was changed: put the file back as it was, or " + advice.restore());
@@ -225,8 +225,7 @@ public final class SegmentedStorage {
      */
     private int repair(final LogRecovery recovery, final HardStateFile votes,
             final SnapshotDirectory snapshots) throws IOException {
-        final HardState before = new HardState();
-        before.set(votes.state());
+        final HardState before = votes.state().copy();
         try {
             final SegmentRepair repair = recovery.repairs();
             final int unsynced = rewrite(repair, recovery, before);
@@ -235,7 +234,7 @@ public final class SegmentedStorage {
             }
             votes.beforeRepair(recovery.newestKept(), recovery.newestFound());
             repair.clean();
-            if (isSynced() && before.usedPageCache() && before.stop() != Stop.CLEAN) {
+            if (isSynced() && before.usedPageCache && before.stop != Stop.CLEAN) {
                 votes.markSyncing();
             }
             snapshots.sync(before, settings.durability());
@@ -260,14 +259,14 @@ public final class SegmentedStorage {
      */
     private static int rewrite(final SegmentRepair repair, final LogRecovery recovery,
             final HardState before) throws IOException {
-        if (before.stop() == Stop.CLEAN) {
+        if (before.stop == Stop.CLEAN) {
             return recovery.newestKept() + 1;
         }
-        if (!before.usedPageCache()) {
+        if (!before.usedPageCache) {
             return repair.rewriteAfter(recovery.confirmedDurable());
         }
-        final int unsynced = before.syncedSegment() + 1;
-        if (before.stop() == Stop.SYNCING) {
+        final int unsynced = before.syncedSegment + 1;
+        if (before.stop == Stop.SYNCING) {
             repair.rewrite(unsynced, 0);
         }
         return unsynced;
@@ -280,19 +279,19 @@ public final class SegmentedStorage {
     }
 
     private void checkOwner(final HardState state) {
-        if (state.clusterId() != settings.clusterId()) {
-            throw refusal("belongs to cluster " + state.clusterId() + ", not to "
+        if (state.clusterId != settings.clusterId()) {
+            throw refusal("belongs to cluster " + state.clusterId + ", not to "
                     + settings.clusterId() + "; correct cluster.id or directory");
         }
-        if (state.memberId() != settings.memberId()) {
-            throw refusal("belongs to member " + state.memberId() + ", not to "
+        if (state.memberId != settings.memberId()) {
+            throw refusal("belongs to member " + state.memberId + ", not to "
                     + settings.memberId() + "; correct member.id or directory");
         }
         if (!state.storageName().equals(name)) {
             throw refusal("was made by storage = " + state.storageName() + ", not by " + name
                     + "; correct storage or directory");
         }
-        if (state.usedPageCache() && state.stop() != Stop.CLEAN && !advice.isLossAccepted()
+        if (state.usedPageCache && state.stop != Stop.CLEAN && !advice.isLossAccepted()
                 && !HostBootId.isBootOfLastRun(bootId, directory.hardState(), state)) {
             throw refusal("was last used with durability = page-cache and not closed"
                     + (HostBootId.isOfKernel(bootId) ? " before the host was restarted"

@@ -85,29 +85,23 @@ final class SnapshotDirectory {
         }
         final List<Path> files;
         try (Stream<Path> found = Files.list(path)) {
-            files = found.filter(file -> NAME.matcher(file.getFileName().toString()).matches())
-                    .sorted(Comparator.reverseOrder()).toList();
+            files = found.sorted(Comparator.reverseOrder()).toList();
         }
         for (final Path file : files) {
-            if (newest != null) {
+            final Matcher name = NAME.matcher(file.getFileName().toString());
+            if (name.matches() && newest != null) {
                 older.add(file);
-            } else {
-                scan(file);
+            } else if (name.matches()) {
+                scan(file, Long.parseLong(name.group(1)), Long.parseLong(name.group(2)));
             }
         }
     }
 
-    private void scan(final Path file) throws IOException {
-        final Matcher name = NAME.matcher(file.getFileName().toString());
-        if (!name.matches()) {
-            return;
-        }
-        final long lastIndex = Long.parseLong(name.group(1));
-        final long lastTerm = Long.parseLong(name.group(2));
+    private void scan(final Path file, final long lastIndex, final long lastTerm) {
         final SnapshotCheck check = new SnapshotCheck(clusterId, lastIndex, lastTerm);
         try {
             if (isSound(file, check)) {
-                newest = SnapshotFile.open(file, lastIndex, lastTerm, check.digest());
+                newest = new SnapshotFile(file, lastIndex, lastTerm, check.digest());
             } else {
                 damaged.add(file);
             }
@@ -172,10 +166,10 @@ final class SnapshotDirectory {
      * @return whether that was necessary
      */
     boolean sync(final HardState before, final Durability now) throws IOException {
-        if (newest == null || !before.usedPageCache()) {
+        if (newest == null || !before.usedPageCache) {
             return false;
         }
-        if (before.stop() == Stop.SYNCING) {
+        if (before.stop == Stop.SYNCING) {
             Disk.rewrite(newest.file(), 0, newest.length());
         }
         if (now == Durability.FSYNC) {
@@ -213,7 +207,7 @@ final class SnapshotDirectory {
                 path.resolve(String.format(Locale.ROOT, "%020d-%d.snapshot", lastIndex, lastTerm));
         Files.move(unfinished(), file, ATOMIC_MOVE);
         forceIfSynced(durability);
-        return SnapshotFile.open(file, lastIndex, lastTerm, digest);
+        return new SnapshotFile(file, lastIndex, lastTerm, digest);
     }
 
     void delete(final Path file, final Durability durability) throws IOException {

@@ -28,22 +28,15 @@ final class SnapshotFile implements Snapshot {
     private int readers;
     private boolean isSuperseded;
 
-    private SnapshotFile(final Path file, final UninterruptibleFile content, final long length,
-            final long lastIndex, final long lastTerm, final long digest) {
+    /** Opens a file whose content was checked. */
+    SnapshotFile(final Path file, final long lastIndex, final long lastTerm, final long digest)
+            throws IOException {
         this.file = file;
-        this.content = content;
-        this.length = length;
         this.lastIndex = lastIndex;
         this.lastTerm = lastTerm;
         this.digest = digest;
-    }
-
-    /** Opens a file whose content was checked. */
-    static SnapshotFile open(final Path file, final long lastIndex, final long lastTerm,
-            final long digest) throws IOException {
-        final long length = Files.size(file);
-        return new SnapshotFile(file, UninterruptibleFile.toRead(file), length, lastIndex,
-                lastTerm, digest);
+        length = Files.size(file);
+        content = UninterruptibleFile.toRead(file);
     }
 
     Path file() {

@@ -1,6 +1,8 @@
 package io.quorate.storage.segment;
 
+import io.quorate.FileErrorMessages;
 import io.quorate.ThreadJoiner;
+import io.quorate.Uninterrupted;
 import java.io.IOException;
 import java.util.concurrent.locks.LockSupport;
 
@@ -34,6 +36,22 @@ final class StorageThread implements Runnable {
         final StorageThread created = new StorageThread(name, failure, task);
         created.thread.start();
         return created;
+    }
+
+    /**
+     * Runs an action on a new thread, as the caller may be interrupted. Returns when it is done or
+     * its failure is latched.
+     */
+    static void runOnce(final String name, final FailureLatch failure,
+            final FileErrorMessages.Action action) {
+        Uninterrupted.onNewThread(name, () -> {
+            try {
+                action.run();
+            } catch (final IOException | RuntimeException | Error e) {
+                failure.set(e);
+            }
+            return null;
+        });
     }
 
     private StorageThread(final String name, final FailureLatch failure, final Task task) {

@@ -60,10 +60,10 @@ class HardStateFileTest {
             assertEquals(3, votes.votedFor());
             assertEquals(term * 10, votes.promiseNs());
             assertEquals(4711, votes.identity());
-            assertEquals(77, votes.state().clusterId());
-            assertEquals(2, votes.state().memberId());
+            assertEquals(77, votes.state().clusterId);
+            assertEquals(2, votes.state().memberId);
             assertEquals("test", votes.state().storageName());
-            assertEquals(BOOT, votes.state().bootId());
+            assertEquals(BOOT, votes.state().bootId);
         }
     }
 
@@ -167,8 +167,8 @@ class HardStateFileTest {
             assertTrue(votes.isDurable());
         }
         try (HardStateFile votes = open()) {
-            assertEquals(7, votes.state().newestSegment());
-            assertEquals(4711, votes.state().keptIndex());
+            assertEquals(7, votes.state().newestSegment);
+            assertEquals(4711, votes.state().keptIndex);
         }
     }
 
@@ -193,9 +193,7 @@ class HardStateFileTest {
     }
 
     private static boolean isTorn(final byte[] torn, final byte[] before) {
-        final HardState state = new HardState();
-        final UnsafeBuffer first = new UnsafeBuffer(torn);
-        return Arrays.equals(torn, before) || !state.read(first, 0);
+        return Arrays.equals(torn, before) || HardState.read(new UnsafeBuffer(torn), 0) == null;
     }
 
     @Test

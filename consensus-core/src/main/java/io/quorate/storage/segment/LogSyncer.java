@@ -1,0 +1,168 @@
+package io.quorate.storage.segment;
+
+import io.quorate.port.Durability;
+import io.quorate.storage.LogChunks;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Makes a log's published entries durable, and knows how far they are. With {@code page-cache} they
+ * are durable at once. With {@code fsync} a background thread syncs them: one sync covers all
+ * batches that were published while the one before it ran. Called by the log's thread.
+ */
+final class LogSyncer {
+    private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(50);
+
+    private final String threadName;
+    private final FailureLatch failure;
+    private final SegmentPool pool;
+    private final DurabilityWatermark watermark;
+    private final Queue<IndexedSegment> added = new ConcurrentLinkedQueue<>();
+    private final List<IndexedSegment> dirty = new ArrayList<>();   // the thread's; oldest first
+    private final StorageThread thread;      // null without fsync
+    private long handledRequests;            // the thread's
+    private long resetIndex;                 // argument of the last onReset()
+    private volatile Runnable waker = () -> {};
+
+    /** For a log that is durable up to {@code lastIndex}. */
+    LogSyncer(final LogSettings settings, final FailureLatch failure, final SegmentPool pool,
+            final long lastIndex) {
+        threadName = "quorate-sync " + settings.name();
+        this.failure = failure;
+        this.pool = pool;
+        watermark = new DurabilityWatermark(lastIndex);
+        thread = settings.durability() == Durability.FSYNC
+                ? StorageThread.start(threadName, failure, this::syncIfRequested) : null;
+    }
+
+    long published() {
+        return watermark.published();
+    }
+
+    /** Returns the index of the last durable entry. Any thread may call it. */
+    long durable() {
+        return watermark.durable();
+    }
+
+    /**
+     * Returns the durable index to record in a batch, for recovery to check against. After
+     * {@link #onReset} it is 0 until a sync has covered a later entry. Earlier entries count as
+     * durable, since a snapshot holds them, but only that sync lets the files prove it.
+     */
+    long knownDurable() {
+        final long durable = watermark.durable();
+        return durable > resetIndex ? durable : 0;
+    }
+
+    /**
+     * Sets what runs after each sync; false if nothing is synced. See
+     * {@link io.quorate.port.LogStorage#wakeBy}.
+     */
+    boolean wakeBy(final Runnable next) {
+        waker = next;
+        return thread != null;
+    }
+
+    /** Records that batches are published in {@code segment} from now on. */
+    void onSegment(final IndexedSegment segment) {
+        if (thread != null) {
+            added.add(segment);
+        }
+    }
+
+    void onPublished(final long lastIndex) {
+        if (thread == null) {
+            watermark.publishDurable(lastIndex);
+        } else {
+            watermark.publish(lastIndex);
+            thread.wake();
+        }
+    }
+
+    /** Records that the entries from {@code index} on were removed. */
+    void onTruncated(final long index) {
+        watermark.truncate(index);
+        if (thread != null) {
+            thread.wake();
+        }
+    }
+
+    /** Records that the log restarts after {@code index}, which a snapshot covers. */
+    void onReset(final long index) {
+        resetIndex = index;
+        watermark.reset(index);
+    }
+
+    /** Waits until all published entries are durable. */
+    void awaitDurable() {
+        while (watermark.durable() < watermark.published()) {
+            failure.check();
+            LockSupport.parkNanos(this, PAUSE_NS);
+        }
+    }
+
+    /**
+     * Syncs the whole log, whatever the durability setting, so that a closed log survives power
+     * loss.
+     */
+    void syncAll(final LogChunks<IndexedSegment> segments, final LogEndRecorder recorder) {
+        if (thread == null) {
+            recorder.onSyncing();
+            StorageThread.runOnce(threadName, failure, () -> {
+                for (int place = 0; place < segments.size(); place++) {
+                    if (segments.get(place).number() > recorder.syncedSegment()) {
+                        segments.get(place).forceWhole();
+                    }
+                }
+            });
+        }
+        close();
+    }
+
+    /** Ends the sync thread after it has synced what was published. Idempotent. */
+    void close() {
+        if (thread != null) {
+            thread.close();
+        }
+    }
+
+    // ---- the background thread ------------------------------------------------------------------
+
+    private boolean syncIfRequested() throws IOException {
+        final long requests = watermark.requests();
+        if (requests == handledRequests) {
+            return false;
+        }
+        try {
+            sync();
+        } catch (final IOException | RuntimeException | Error e) {
+            failure.set(e);
+            throw e;
+        } finally {
+            waker.run();                             // once the result or the failure can be read
+        }
+        handledRequests = requests;
+        pool.wake();
+        return true;
+    }
+
+    private void sync() throws IOException {
+        final long generation = watermark.generation();
+        final long index = watermark.published();    // the sync covers this much at least
+        for (IndexedSegment segment = added.poll(); segment != null; segment = added.poll()) {
+            dirty.add(segment);
+        }
+        for (int i = 0; i < dirty.size(); i++) {
+            dirty.get(i).force();
+        }
+        while (dirty.size() > 1) {
+            dirty.remove(0);                         // only the newest gets more batches
+        }
+        watermark.markDurable(index, generation);
+    }
+}
