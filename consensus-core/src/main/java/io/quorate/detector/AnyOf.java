@@ -65,7 +65,7 @@ public final class AnyOf extends DetectorBase {
     }
 
     @Override
-    long nextDueNs() {
+    public long deadlineNs() {
         long earliestNs = detectors[0].deadlineNs();
         for (final FailureDetector detector : detectors) {
             if (detector.deadlineNs() - earliestNs < 0) {

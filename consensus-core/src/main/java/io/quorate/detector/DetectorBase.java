@@ -51,11 +51,6 @@ abstract class DetectorBase implements FailureDetector {
         return isOverdue(nowNs) || isConnectionLost || isUnhealthy;
     }
 
-    @Override
-    public final long deadlineNs() {
-        return nextDueNs();          // the rest takes effect in the cycle that reports it
-    }
-
     /** Forgets all that is known of the peer. */
     abstract void reset(long nowNs);
 
@@ -63,10 +58,9 @@ abstract class DetectorBase implements FailureDetector {
     abstract void messageReceived(long nowNs);
 
     /** Whether the peer has been silent for too long, or has failed too many checks. */
-    abstract boolean isOverdue(long nowNs);
-
-    /** When to call {@link #isOverdue} next. */
-    abstract long nextDueNs();
+    boolean isOverdue(final long nowNs) {
+        return nowNs - deadlineNs() >= 0;
+    }
 
     /** Records the peer's answer to a check; returns false if that check is not the pending one. */
     boolean checkAnswered(final long check, final long nowNs) {

@@ -38,12 +38,7 @@ public final class ElectionTimeout extends DetectorBase {
     }
 
     @Override
-    boolean isOverdue(final long nowNs) {
-        return nowNs - deadlineNs >= 0;
-    }
-
-    @Override
-    long nextDueNs() {
+    public long deadlineNs() {
         return deadlineNs;
     }
 }

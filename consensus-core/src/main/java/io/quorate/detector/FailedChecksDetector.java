@@ -60,7 +60,7 @@ abstract class FailedChecksDetector extends DetectorBase {
     }
 
     @Override
-    final long nextDueNs() {
+    public final long deadlineNs() {
         return timer.dueNs();
     }
 

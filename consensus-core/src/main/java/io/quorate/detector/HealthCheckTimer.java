@@ -22,12 +22,8 @@ final class HealthCheckTimer {
         this.timeoutNs = timeoutNs;
     }
 
-    /** Drops the open check; the next one is due after an interval. */
+    /** Ends the open check; the next one is due after an interval. */
     void restart(final long nowNs) {
-        end(nowNs);
-    }
-
-    private void end(final long nowNs) {
         isOpen = false;
         isUnsent = false;
         dueNs = nowNs + intervalNs;
@@ -39,7 +35,7 @@ final class HealthCheckTimer {
             return false;
         }
         if (isOpen) {
-            end(nowNs);
+            restart(nowNs);
             return true;
         }
         number++;
@@ -54,7 +50,7 @@ final class HealthCheckTimer {
     boolean answered(final long check, final long nowNs) {
         final boolean isThis = isOpen && !isUnsent && check == number;
         if (isThis) {
-            end(nowNs);
+            restart(nowNs);
         }
         return isThis;
     }

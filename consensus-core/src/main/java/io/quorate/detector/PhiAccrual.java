@@ -82,12 +82,7 @@ public final class PhiAccrual extends DetectorBase {
     }
 
     @Override
-    boolean isOverdue(final long nowNs) {
-        return nowNs - deadlineNs >= 0;
-    }
-
-    @Override
-    long nextDueNs() {
+    public long deadlineNs() {
         return deadlineNs;
     }
 }

@@ -89,7 +89,7 @@ public final class RttAdaptive extends DetectorBase {
     }
 
     @Override
-    long nextDueNs() {
+    public long deadlineNs() {
         final long suspicionNs = suspicionNs();
         return timer.dueNs() - suspicionNs < 0 ? timer.dueNs() : suspicionNs;
     }

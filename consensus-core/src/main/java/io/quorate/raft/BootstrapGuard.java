@@ -43,7 +43,7 @@ final class BootstrapGuard {
     private long orderedNs;
 
     BootstrapGuard(final RaftState state) {
-        final RaftConfig config = state.config();
+        final RaftConfig config = state.config;
         this.state = state;
         inquiry = state.fromSelf(RequestVote.allocated());
         listDigest = digest(config.configuration());
@@ -99,7 +99,7 @@ final class BootstrapGuard {
 
     private boolean isAsking() {
         return isBegun && state.lastIndex() == 0 && state.leaderId() == 0
-                && state.configuration().member(state.id()) != null;
+                && state.configuration().member(state.id) != null;
     }
 
     /**
@@ -174,7 +174,7 @@ final class BootstrapGuard {
         if (state.lastIndex() > 0) {
             return VoteRefusal.LOG_BEHIND;
         }
-        if (!state.membership().hasBeenMember()) {
+        if (!state.membership.hasBeenMember()) {
             return VoteRefusal.NOT_NAMED;
         }
         return knowsLog(request.isOrdered()) ? VoteRefusal.ANOTHER_HAS_LOG
@@ -202,7 +202,7 @@ final class BootstrapGuard {
      * has not, the cluster is being founded with this member, which may have to lead it.
      */
     void onLeaderMessage(final Message message) {
-        if (state.membership().index() > 0) {
+        if (state.membership.index() > 0) {
             return;
         }
         if (message.isIdentityCommitted() && message.clusterIdentity() != ClusterIdentity.UNKNOWN) {
@@ -225,7 +225,7 @@ final class BootstrapGuard {
     }
 
     private int slotOf(final int id) {
-        return state.membership().slots().slotOf(id);
+        return state.membership.slots.slotOf(id);
     }
 
     // ---- decisions ------------------------------------------------------------------------------
@@ -235,7 +235,7 @@ final class BootstrapGuard {
      * else 0.
      */
     int logHolder() {
-        return state.membership().index() == 0 ? state.logHolder() : VoteStore.NOBODY;
+        return state.membership.index() == 0 ? state.logHolder() : VoteStore.NOBODY;
     }
 
     /** Whether this member must leave elections to those that have the log. */
@@ -262,7 +262,7 @@ final class BootstrapGuard {
      */
     boolean mayFound() {
         for (final Configuration.Member member : state.configuration().members()) {
-            if (member.id() != state.id() && !isEmptyInElection[slotOf(member.id())]
+            if (member.id() != state.id && !isEmptyInElection[slotOf(member.id())]
                     && !(hasWaitedForSilent() && !answerOf(member.id()).isObjection())) {
                 return false;
             }

@@ -48,9 +48,9 @@ public final class ClusterFounding {
      */
     public SortedMap<Integer, Answer> answers() {
         final SortedMap<Integer, Answer> answers = new TreeMap<>();
-        if (state.lastIndex() == 0 && state.configuration().member(state.id()) != null) {
+        if (state.lastIndex() == 0 && state.configuration().member(state.id) != null) {
             state.configuration().members().stream().map(Configuration.Member::id)
-                    .filter(id -> id != state.id())
+                    .filter(id -> id != state.id)
                     .forEach(id -> answers.put(id, guard.answerOf(id)));
         }
         return answers;
@@ -94,9 +94,9 @@ public final class ClusterFounding {
         final long[] isEmpty = new long[MemberSlots.CAPACITY];
         isEmpty[MemberSlots.SELF] = 1;
         answers.forEach((id, answer) ->
-                isEmpty[state.membership().slots().slotOf(id)] = answer == Answer.EMPTY ? 1 : 0);
+                isEmpty[state.membership.slots.slotOf(id)] = answer == Answer.EMPTY ? 1 : 0);
         return answers.values().stream().noneMatch(Answer::isObjection)
-                && state.membership().quorum().reached(isEmpty) == 1;
+                && state.membership.quorum().reached(isEmpty) == 1;
     }
 
     /** Withdraws the order to found the cluster, so that all listed members are needed again. */

@@ -33,7 +33,7 @@ public final class ClusterIdentity {
 
     ClusterIdentity(final RaftState state) {
         this.state = state;
-        membership = state.membership();
+        membership = state.membership;
         update(state.commitIndex());                     // before the first message arrives
     }
 

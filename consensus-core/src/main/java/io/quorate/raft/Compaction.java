@@ -34,13 +34,13 @@ public final class Compaction {
 
     /** The term of an entry in the log, or of the one just before the first. */
     public long termAt(final long index) {
-        return state.log().termAt(index);
+        return state.log.termAt(index);
     }
 
     /** The configuration in effect at an applied entry, encoded for a snapshot. */
     public DirectBuffer configurationAsOf(final long index) {
-        final MutableDirectBuffer encoded = state.membership().asOf(index).encode();
-        if (state.upgrade().isInEffectAt(index)) {
+        final MutableDirectBuffer encoded = state.membership.asOf(index).encode();
+        if (state.upgrade.isInEffectAt(index)) {
             Configuration.markUpgraded(encoded);
         }
         return encoded;
@@ -51,7 +51,7 @@ public final class Compaction {
      * configuration.
      */
     public long configurationIndexAsOf(final long index) {
-        return state.membership().indexAsOf(index);
+        return state.membership.indexAsOf(index);
     }
 
     /** Whether this member is receiving a snapshot, and so needs the snapshot store for itself. */
@@ -88,7 +88,7 @@ public final class Compaction {
     public long lowestIndexInTransfer() {
         long lowest = Long.MAX_VALUE;
         for (final ReplicationProgress peer : tracker.peers()) {
-            final Snapshot snapshot = peer.snapshotTransfer().snapshot();
+            final Snapshot snapshot = peer.snapshotTransfer.snapshot();
             lowest = snapshot == null ? lowest : Math.min(lowest, snapshot.lastIndex());
         }
         return lowest;                           // a leader that steps down cancels its transfers

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 import org.agrona.BitUtil;
@@ -45,7 +46,7 @@ public final class Configuration {
     /** The maximum length of an encoded configuration in bytes. */
     public static final int LENGTH_MAX = 8 + MEMBERS_MAX * (24 + ADDRESS_MAX + 1) + 8;
     /** No members: the configuration of a member that is to join a cluster. */
-    public static final Configuration EMPTY = new Configuration(List.of(), false);
+    public static final Configuration EMPTY = of(List.of());
     /** The default priority. */
     public static final int DEFAULT_PRIORITY = 1;
 
@@ -105,10 +106,6 @@ public final class Configuration {
     private final long clusterIdentity;
     private final boolean isClusterIdentityCommitted;
 
-    private Configuration(final List<Member> members, final boolean isForced) {
-        this(members, isForced, ClusterIdentity.UNKNOWN, false);
-    }
-
     private Configuration(final List<Member> members, final boolean isForced,
             final long clusterIdentity, final boolean isIdentityAgreed) {
         this.members = members;
@@ -145,17 +142,20 @@ public final class Configuration {
                 "member ids must differ: " + members.stream().map(Member::id).toList());
         require(members.size() <= MEMBERS_MAX, "there may be " + MEMBERS_MAX
                 + " members at most, not " + members.size());
-        require(voters(members, false) <= VOTERS_MAX && voters(members, true) <= VOTERS_MAX,
+        require(voters(members, Member::before).size() <= VOTERS_MAX
+                && voters(members, Member::after).size() <= VOTERS_MAX,
                 "there may be " + VOTERS_MAX + " voters at most");
-        return new Configuration(members, isForced);
+        return new Configuration(members, isForced, ClusterIdentity.UNKNOWN, false);
     }
 
-    private static long voters(final List<Member> members, final boolean isAfter) {
-        return members.stream()
-                .filter(m -> (isAfter ? m.after : m.before) == MemberRole.VOTER).count();
+    /** The ids of the members that vote in that role, before or after a change; ascending. */
+    static List<Integer> voters(final List<Member> members,
+            final Function<Member, MemberRole> role) {
+        return members.stream().filter(member -> role.apply(member) == MemberRole.VOTER)
+                .map(Member::id).toList();
     }
 
-    private static void require(final boolean holds, final String otherwise) {
+    static void require(final boolean holds, final String otherwise) {
         if (!holds) {
             throw new IllegalArgumentException(otherwise);
         }

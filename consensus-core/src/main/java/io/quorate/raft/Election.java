@@ -1,6 +1,5 @@
 package io.quorate.raft;
 
-import io.quorate.port.Outbound;
 import io.quorate.port.VoteStore;
 import io.quorate.wire.Message;
 import io.quorate.wire.RequestVote;
@@ -27,7 +26,7 @@ final class Election {
     final LeaderStickiness stickiness;
     final BootstrapGuard bootstrap;
     final VoteTally tally;
-    private final VoteReplyQueue replies;
+    final VoteReplyQueue replies;
     private final RaftState state;
     private final Reads reads;
     private final Follower follower;
@@ -46,7 +45,7 @@ final class Election {
         bootstrap = new BootstrapGuard(state);
         tally = new VoteTally(state, bootstrap);
         replies = new VoteReplyQueue(state, stickiness, bootstrap);
-        final RaftConfig config = state.config();
+        final RaftConfig config = state.config;
         priorityDelayNs = config.electionTimeoutNsMax() - config.electionTimeoutNsMin()
                 + config.heartbeatNs();
         lastResortNs = LAST_RESORT_TIMEOUTS * config.electionTimeoutNsMax();
@@ -80,7 +79,7 @@ final class Election {
         }
         if (mayStart && stickiness.promiseLeftNs() <= -timer.rankDelayNs()) {
             startPreVote();
-        } else if (!state.membership().mayLead(state.commitIndex()) || !isWilling()) {
+        } else if (!state.membership.mayLead(state.commitIndex()) || !isWilling()) {
             timer.waitForLeader();
             stickiness.end();                         // the timer has just cleared its suspicion
             becomeFollower(state.term(), 0);
@@ -91,12 +90,12 @@ final class Election {
     /** When this member starts an election if no leader appears; preferred members come first. */
     long dueNs() {
         return timer.deadlineNs() + (timer.isLeaderGone() ? 0
-                : ElectionPriority.delayNs(state.configuration(), state.id(), priorityDelayNs));
+                : ElectionPriority.delayNs(state.configuration(), state.id, priorityDelayNs));
     }
 
     /** Whether this member is a voter, with the storage that the cluster knows. */
     boolean mayLead() {
-        return state.membership().mayLead(state.commitIndex()) && !state.isDisplaced();
+        return state.membership.mayLead(state.commitIndex()) && !state.isDisplaced();
     }
 
     /** Whether log, priority and health allow an election now. */
@@ -139,7 +138,7 @@ final class Election {
 
     /** Acts on the votes so far: goes on to the real vote, leads, gives up, or starts again. */
     void countVotes() {
-        if (!state.membership().mayLead(state.commitIndex()) || bootstrap.waitsForLog()
+        if (!state.membership.mayLead(state.commitIndex()) || bootstrap.waitsForLog()
                 || tally.isLost()) {
             becomeFollower(state.term(), 0);
         } else if (tally.isWon() && state.role() == Role.PRE_CANDIDATE) {
@@ -184,7 +183,7 @@ final class Election {
     }
 
     private VoteRefusal refusal(final RequestVote request) {
-        if (!state.membership().hasBeenMember()) {
+        if (!state.membership.hasBeenMember()) {
             return VoteRefusal.NOT_NAMED;
         }
         final boolean isFounding = request.lastIndex() == 0 && state.lastIndex() == 0;
@@ -197,7 +196,7 @@ final class Election {
         if (!isVoteFree(request)) {
             return VoteRefusal.VOTED;
         }
-        if (!state.log().isUpToDate(request.lastIndex(), request.lastTerm())) {
+        if (!state.log.isUpToDate(request.lastIndex(), request.lastTerm())) {
             return VoteRefusal.LOG_BEHIND;
         }
         // Older builds ask for votes without the answers of all.
@@ -227,16 +226,11 @@ final class Election {
      */
     private void yieldIfPreferred(final int otherId) {
         if (state.role() == Role.PRE_CANDIDATE && timer.isLeaderGone()
-                && ElectionPriority.isPreferred(state.configuration(), otherId, state.id())
+                && ElectionPriority.isPreferred(state.configuration(), otherId, state.id)
                 && timer.mayYield()) {
             timer.yieldElection();
             becomeFollower(state.term(), 0);
         }
-    }
-
-    /** Sends the answers that this member owes as a voter. */
-    int emitReplies(final Outbound outbound) {
-        return replies.emit(outbound);
     }
 
     // ---- roles ----------------------------------------------------------------------------------
@@ -266,8 +260,8 @@ final class Election {
         state.changeRole(next, 0);
         reads.onLeadershipChange();
         if (next == Role.CANDIDATE) {
-            state.startTerm(state.term() + 1, state.id());
-            state.upgrade().onElection();
+            state.startTerm(state.term() + 1, state.id);
+            state.upgrade.onElection();
         }
         tally.begin();
     }
@@ -276,7 +270,7 @@ final class Election {
     private void becomeLeader() {
         timer.onElected();
         state.checkInvariants();                      // of the messages received as a candidate
-        state.changeRole(Role.LEADER, state.id());
+        state.changeRole(Role.LEADER, state.id);
         follower.snapshots.abandon();
         reads.onLeadershipChange();
         leader.begin(state.nowNs(), !tally.isTransfer() && ElectionPriority.isLastResort(state));

@@ -17,19 +17,20 @@ final class ElectionPriority {
      * draw.
      */
     static long delayNs(final Configuration configuration, final int id, final long rangeNs) {
-        return rangeNs * votersAbove(configuration, id);
+        final Configuration.Member self = configuration.member(id);
+        return self == null ? 0 : rangeNs * votersAbove(configuration, self.priority(), id);
     }
 
     /** Whether this member's health and priority let it start an election now. */
     static boolean isWilling(final RaftState state, final boolean isLongWithoutLeader) {
         return (state.fitness() != Fitness.UNFIT || !hasOtherVoter(state))
-                && (mayStartElection(state.configuration(), state.id()) || isLongWithoutLeader);
+                && (mayStartElection(state.configuration(), state.id) || isLongWithoutLeader);
     }
 
     /** Whether this member is unhealthy or of priority 0, while there are other voters. */
     static boolean isLastResort(final RaftState state) {
         return hasOtherVoter(state) && (state.fitness() != Fitness.FIT
-                || !mayStartElection(state.configuration(), state.id()));
+                || !mayStartElection(state.configuration(), state.id));
     }
 
     /**
@@ -62,27 +63,11 @@ final class ElectionPriority {
      * above 0, or no voter has.
      */
     static boolean mayStartElection(final Configuration configuration, final int id) {
-        return priority(configuration, id) > 0 || !hasVoterAboveZero(configuration);
-    }
-
-    private static boolean hasVoterAboveZero(final Configuration configuration) {
-        for (int i = 0; i < configuration.members().size(); i++) {
-            final Configuration.Member member = configuration.members().get(i);
-            if (member.isVoter() && member.priority() > 0) {
-                return true;
-            }
-        }
-        return false;
+        return priority(configuration, id) > 0 || votersAbove(configuration, 0, id) == 0;
     }
 
     private static boolean hasOtherVoter(final RaftState state) {
-        for (int i = 0; i < state.configuration().members().size(); i++) {
-            final Configuration.Member member = state.configuration().members().get(i);
-            if (member.isVoter() && member.id() != state.id()) {
-                return true;
-            }
-        }
-        return false;
+        return votersAbove(state.configuration(), -1, state.id) > 0;
     }
 
     /** A member's priority; the default one for an id that is no member. */
@@ -91,13 +76,14 @@ final class ElectionPriority {
         return member == null ? Configuration.DEFAULT_PRIORITY : member.priority();
     }
 
-    private static int votersAbove(final Configuration configuration, final int id) {
-        final Configuration.Member self = configuration.member(id);
-        int preferred = 0;
-        for (int i = 0; self != null && i < configuration.members().size(); i++) {
+    /** Counts the voters other than member {@code id} whose priority is above that one. */
+    private static int votersAbove(final Configuration configuration, final int priority,
+            final int id) {
+        int count = 0;
+        for (int i = 0; i < configuration.members().size(); i++) {
             final Configuration.Member other = configuration.members().get(i);
-            preferred += other.isVoter() && other.priority() > self.priority() ? 1 : 0;
+            count += other.isVoter() && other.id() != id && other.priority() > priority ? 1 : 0;
         }
-        return preferred;
+        return count;
     }
 }

@@ -2,7 +2,6 @@ package io.quorate.raft;
 
 import io.quorate.detector.ElectionSchedule;
 import io.quorate.detector.FailureDetector;
-import io.quorate.wire.CheckReply;
 import java.util.SplittableRandom;
 
 /**
@@ -18,8 +17,8 @@ import java.util.SplittableRandom;
 final class ElectionTimer {
     private static final int ROUNDS_MAX = 20;    // doubles a slot to far more than a timeout
 
+    final FailureDetector detector;
     private final RaftState state;
-    private final FailureDetector detector;
     private final ElectionSchedule schedule;
     private final long electionSlotNs;       // time in which one election surely ends
     private boolean isWatchingLeader;        // a leader of this term; else it waits for one
@@ -41,7 +40,7 @@ final class ElectionTimer {
 
     ElectionTimer(final RaftState state) {
         this.state = state;
-        final RaftConfig config = state.config();
+        final RaftConfig config = state.config;
         final SplittableRandom random = new SplittableRandom(config.seed());
         final long minNs = config.electionTimeoutNsMin();
         final long maxNs = config.electionTimeoutNsMax();
@@ -85,11 +84,6 @@ final class ElectionTimer {
     /** Records that the process of this term's leader has ended, as its host reports. */
     void onConnectionLost() {
         isConnectionLost = true;
-    }
-
-    /** Passes the leader's answer to a health check on to the failure detector. */
-    void onCheckReply(final CheckReply reply) {
-        PeerHealthChecks.report(detector, reply, state.nowNs());
     }
 
     /**
@@ -211,7 +205,7 @@ final class ElectionTimer {
             isLeaderGone = true;
             isLeaderSuspected = true;
             electionRounds = 1;
-            rankDelayNs = electionSlotNs * ElectionPriority.rank(state.configuration(), state.id(),
+            rankDelayNs = electionSlotNs * ElectionPriority.rank(state.configuration(), state.id,
                     state.leaderId());
             electionAtNs = state.nowNs() + rankDelayNs;
         }
@@ -253,14 +247,9 @@ final class ElectionTimer {
         return isWatchingLeader && !isLeaderSuspected ? detector.deadlineNs() : electionAtNs;
     }
 
-    /** The number of the health check to send to the leader,
-            or {@link FailureDetector#NO_CHECK}. */
+    /** The number of the check to send to the leader, or {@link FailureDetector#NO_CHECK}. */
     long dueCheck() {
         return isWatchingLeader && state.leaderId() != 0 ? detector.dueCheck()
                 : FailureDetector.NO_CHECK;
-    }
-
-    void checkSent() {
-        detector.checkSent();
     }
 }

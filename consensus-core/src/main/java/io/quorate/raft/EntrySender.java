@@ -19,7 +19,6 @@ final class EntrySender {
     private static final DirectBuffer NO_ENTRIES = new UnsafeBuffer(new byte[0]);
 
     private final RaftState state;
-    private final RaftConfig config;
     private final AppendEntries message;
     private final LeaderLease lease;
     private final ProgressTracker tracker;
@@ -27,11 +26,10 @@ final class EntrySender {
     private final long[] credits = new long[MemberSlots.CAPACITY]; // in entries, by slot
     private long seenIndex;           // the log's last index a cycle ago
 
-    EntrySender(final RaftState state, final RaftConfig config, final AppendEntries message,
+    EntrySender(final RaftState state, final AppendEntries message,
             final LeaderLease lease, final ProgressTracker tracker,
             final SnapshotSender snapshots) {
         this.state = state;
-        this.config = config;
         this.message = message;
         this.lease = lease;
         this.tracker = tracker;
@@ -40,12 +38,12 @@ final class EntrySender {
 
     /** Starts a term: entries that are already in the log do not count as new. */
     void begin() {
-        seenIndex = state.log().lastIndex();
+        seenIndex = state.log.lastIndex();
     }
 
     /** Sends what is due to each peer; returns the number of messages. */
     int emit(final ReplicationProgress[] peers, final Outbound outbound) {
-        final long lastIndex = state.log().lastIndex();
+        final long lastIndex = state.log.lastIndex();
         final long appended = lastIndex - seenIndex;
         seenIndex = lastIndex;
         int sent = 0;
@@ -62,9 +60,8 @@ final class EntrySender {
     }
 
     private boolean sendHeartbeat(final ReplicationProgress peer, final Outbound outbound) {
-        final long prev = peer.heartbeatPrev(state.log().lastIndex());
-        fill(prev >= state.log().firstIndex() - 1 ? prev : 0).commitIndex(state.commitIndex())
-                .upgraded(false);
+        final long prev = peer.heartbeatPrev(state.log.lastIndex());
+        fill(prev >= state.log.firstIndex() - 1 ? prev : 0).upgraded(false);
         if (!outbound.send(peer.id, message)) {
             return false;
         }
@@ -78,11 +75,11 @@ final class EntrySender {
      */
     private boolean sendLossCheck(final ReplicationProgress peer, final Outbound outbound) {
         final long prev = peer.lastSentIndex();
-        if (prev < state.log().firstIndex() - 1) {
+        if (prev < state.log.firstIndex() - 1) {
             peer.giveUpInFlight();
             return false;
         }
-        fill(prev).commitIndex(state.commitIndex()).upgraded(false);
+        fill(prev).upgraded(false);
         if (!outbound.send(peer.id, message, NO_ENTRIES, 0, 0)) {
             return false;
         }
@@ -95,7 +92,7 @@ final class EntrySender {
         final int allowed = appended == 0 ? IDLE_MESSAGES : 0;
         long credit = Math.min(credits[peer.slot], 0) + GAIN * appended;
         int sent = 0;
-        while (peer.isDue(state.log().lastIndex())
+        while (peer.isDue(state.log.lastIndex())
                 && (sent < allowed || credit > 0 || peer.nextIndex() > state.commitIndex())) {
             final long next = peer.nextIndex();
             if (!sendNext(peer, outbound)) {
@@ -109,7 +106,7 @@ final class EntrySender {
     }
 
     private boolean sendNext(final ReplicationProgress peer, final Outbound outbound) {
-        final RaftLog log = state.log();
+        final RaftLog log = state.log;
         final long next = peer.nextIndex();
         if (next < log.firstIndex()) {
             snapshots.begin(peer);                   // purged here: the peer needs a snapshot
@@ -117,7 +114,7 @@ final class EntrySender {
         }
         final long last = log.read(next, outbound.frameCapacity() - message.fixedLength());
         final DirectBuffer entries = log.entries();
-        fill(next - 1).commitIndex(state.commitIndex()).upgraded(state.upgrade().isInLog());
+        fill(next - 1).upgraded(state.upgrade.isInLog());
         if (!outbound.send(peer.id, message, entries, 0, entries.capacity())) {
             return false;
         }
@@ -126,8 +123,8 @@ final class EntrySender {
     }
 
     private AppendEntries fill(final long prevIndex) {
-        return message.term(state.term()).prev(prevIndex, state.log().termAt(prevIndex))
-                .round(lease.rounds().newest()).promiseNs(config.promiseNs())
-                .degraded(tracker.isDegraded());
+        return message.term(state.term()).prev(prevIndex, state.log.termAt(prevIndex))
+                .round(lease.rounds.newest()).promiseNs(state.config.promiseNs())
+                .commitIndex(state.commitIndex()).degraded(tracker.isDegraded());
     }
 }

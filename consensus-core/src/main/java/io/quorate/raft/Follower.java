@@ -28,7 +28,6 @@ final class Follower {
     private boolean isReplyDue;      // though there is no progress to report
     private long rejectedPrev = NONE;
     private long hintTerm;
-    private long malformed;
     private BooleanSupplier isRestoring = () -> false;
     private boolean wasRestoring;    // as last reported
 
@@ -67,12 +66,12 @@ final class Follower {
         if (!received.check(message.buffer(), message.fixedLength(), message.bodyLength(),
                 prevIndex,
                 message.prevTerm(), message.term())) {
-            malformed++;
+            state.malformed++;
             return;
         }
         round = Math.max(round, message.round());
         if (prevIndex >= state.commitIndex()
-                && !state.log().holds(prevIndex, message.prevTerm())) {
+                && !state.log.holds(prevIndex, message.prevTerm())) {
             rejectedPrev = prevIndex;
             hintTerm = message.prevTerm();
             return;
@@ -96,7 +95,7 @@ final class Follower {
      * from the first one that differs (§5.3); a shorter or older message removes nothing.
      */
     private boolean appendMissing() {
-        final RaftLog log = state.log();
+        final RaftLog log = state.log;
         while (!received.isEmpty() && received.firstIndex() <= log.lastIndex()) {
             final long index = received.firstIndex();
             if (index > state.commitIndex() && log.termAt(index) != received.firstTerm()) {
@@ -109,7 +108,7 @@ final class Follower {
         if (received.isEmpty()) {
             return true;
         }
-        if (!log.storage().hasRoom(received.length())) {
+        if (!log.storage.hasRoom(received.length())) {
             return false;
         }
         log.append(received);
@@ -135,10 +134,10 @@ final class Follower {
         reply.term(state.term()).match(match, agreedIndex).round(round)
                 .identity(state.identity())
                 .unfit(state.fitness() != Fitness.FIT).restoring(isRestoring.getAsBoolean())
-                .accepted().stateLimit(state.stateLimits().own());
+                .accepted().stateLimit(state.stateLimits.own());
         if (rejectedPrev != NONE) {
-            final long hint = state.log().newestAtMost(rejectedPrev, hintTerm);
-            reply.rejected(rejectedPrev, hint, state.log().termAt(hint));
+            final long hint = state.log.newestAtMost(rejectedPrev, hintTerm);
+            reply.rejected(rejectedPrev, hint, state.log.termAt(hint));
         } else if (round > clockRound) {
             clocks.addTo(reply);
         }
@@ -160,13 +159,5 @@ final class Follower {
         agreedIndex = Math.max(agreedIndex, index);
         isReplyDue = true;
         state.commitTo(index);                    // only up to there, as later entries may differ
-    }
-
-    /**
-     * Returns how many messages were ignored because their entries were damaged, out of order or of
-     * an impossible term.
-     */
-    long malformed() {
-        return malformed;
     }
 }

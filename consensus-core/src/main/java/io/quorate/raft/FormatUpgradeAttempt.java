@@ -38,11 +38,11 @@ public final class FormatUpgradeAttempt {
     public FormatUpgradeAttempt(final Raft raft) {
         leader = raft.leader;
         state = raft.state;
-        deadlineNs = state.nowNs() + state.config().heartbeatNs()
-                + state.config().electionTimeoutNsMax();
-        upgrade = state.upgrade();
+        deadlineNs = state.nowNs() + state.config.heartbeatNs()
+                + state.config.electionTimeoutNsMax();
+        upgrade = state.upgrade;
         term = state.role() == Role.LEADER ? state.term() : 0;
-        round = raft.reads.lease.rounds().newest() + 1;
+        round = raft.reads.lease.rounds.newest() + 1;
     }
 
     /** Takes the next step. Call it in each duty cycle. */
@@ -68,7 +68,7 @@ public final class FormatUpgradeAttempt {
 
     private State askMembers() {
         final List<Integer> silent = state.configuration().members().stream()
-                .map(Configuration.Member::id).filter(id -> id != state.id()
+                .map(Configuration.Member::id).filter(id -> id != state.id
                         && leader.tracker.progress(id).acknowledgedRound() < round)
                 .toList();
         if (!silent.isEmpty() && state.nowNs() - deadlineNs < 0) {

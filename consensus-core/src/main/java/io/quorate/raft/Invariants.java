@@ -15,13 +15,13 @@ final class Invariants {
 
     /** Checks the member's invariants, also against its state at the last call. */
     void check(final RaftState state) {
-        final long lastNow = state.log().lastIndex();
+        final long lastNow = state.log.lastIndex();
         require(state.durableIndex() <= lastNow, "durable beyond the log", state);
         require(state.commitIndex() <= lastNow, "commit beyond the log", state);
         require(state.commitIndex() >= commitIndex, "commit went back", state);
         require(state.term() >= term, "term went back", state);
         require(state.role() != Role.PRE_CANDIDATE && state.role() != Role.CANDIDATE
-                || state.membership().mayLead(state.commitIndex()),
+                || state.membership.mayLead(state.commitIndex()),
                 "a member that is no voter started an election (§6)", state);
         if (state.term() == term) {
             checkWithinTerm(state, lastNow);
@@ -41,18 +41,18 @@ final class Invariants {
     }
 
     private void checkCommitted(final RaftState state) {
-        final boolean isKept = commitIndex < state.log().firstIndex() - 1
-                || state.log().termAt(commitIndex) == commitTerm;
+        final boolean isKept = commitIndex < state.log.firstIndex() - 1
+                || state.log.termAt(commitIndex) == commitTerm;
         require(isKept, "a committed entry changed (§5.4)", state);
         require(state.role() != Role.LEADER
-                || state.log().termAt(state.commitIndex()) == state.term(),
+                || state.log.termAt(state.commitIndex()) == state.term(),
                 "an earlier term's entry committed by counting (§5.4.2)", state);
     }
 
     private void remember(final RaftState state, final long lastNow) {
         if (state.commitIndex() != commitIndex) {
             commitIndex = state.commitIndex();
-            commitTerm = state.log().termAt(commitIndex);
+            commitTerm = state.log.termAt(commitIndex);
         }
         leaderId = state.term() == term && state.leaderId() == 0 ? leaderId : state.leaderId();
         term = state.term();

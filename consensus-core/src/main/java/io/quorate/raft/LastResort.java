@@ -1,7 +1,8 @@
 package io.quorate.raft;
 
+import static io.quorate.raft.Configuration.require;
+
 import io.quorate.Internal;
-import io.quorate.port.LogStorage;
 import io.quorate.port.Storage;
 import io.quorate.port.VoteStore;
 import io.quorate.wire.EntryType;
@@ -29,23 +30,24 @@ public final class LastResort {
      */
     public static void prepare(final RaftConfig config, final Storage disk,
             final Set<Integer> survivors) {
-        final Membership membership = new Membership(config.configuration(), config.self());
-        final RaftLog log = RaftLog.open(disk, membership);
-        requireMembers(membership.current(), config.self(), survivors);
+        final RaftLog log = open(config, disk, survivors);
         final VoteStore votes = disk.votes();
         votes.store(Math.max(votes.term(), log.lastTerm()) + 1, VoteStore.NOBODY,
                 votes.promiseNs());
     }
 
-    private static void requireMembers(final Configuration now, final int self,
+    /** Opens the log, and checks that the survivors are among its members. */
+    private static RaftLog open(final RaftConfig config, final Storage disk,
             final Set<Integer> survivors) {
+        final RaftLog log = RaftLog.open(disk, config);
+        final Configuration now = log.membership.current();
         for (final int id : survivors) {
             require(now.member(id) != null, "member " + id
-                    + " is not among the members of this log: "
-                    + now);
+                    + " is not among the members of this log: " + now);
         }
-        require(survivors.contains(self), "the member whose log this is, " + self
+        require(survivors.contains(config.self()), "the member whose log this is, " + config.self()
                 + ", must be among the survivors: " + survivors);
+        return log;
     }
 
     /**
@@ -62,10 +64,8 @@ public final class LastResort {
      */
     public static Configuration force(final RaftConfig config, final Storage disk,
             final Set<Integer> survivors) {
-        final Membership membership = new Membership(config.configuration(), config.self());
-        final RaftLog log = RaftLog.open(disk, membership);
-        final Configuration now = membership.current();
-        requireMembers(now, config.self(), survivors);
+        final RaftLog log = open(config, disk, survivors);
+        final Configuration now = log.membership.current();
         final Configuration forced = Configuration.forced(voters(now, survivors))
                 .withClusterIdentity(now.clusterIdentity(), now.isClusterIdentityCommitted());
         append(log, disk.votes(), forced);
@@ -85,7 +85,6 @@ public final class LastResort {
     private static void append(final RaftLog log, final VoteStore votes,
             final Configuration forced) {
         final DirectBuffer payload = forced.encode();
-        final LogStorage storage = log.storage();
         if (!log.hasRoom(payload.capacity())) {
             throw new IllegalStateException("the log has no room for one more entry;"
                     + " free some space on its disk");
@@ -94,12 +93,6 @@ public final class LastResort {
             throw new IllegalStateException("call prepare first, and close the storage after it");
         }
         log.append(votes.term(), EntryType.CONFIGURATION, 1, payload, 0, payload.capacity());
-        storage.endBatch();
-    }
-
-    private static void require(final boolean holds, final String otherwise) {
-        if (!holds) {
-            throw new IllegalArgumentException(otherwise);
-        }
+        log.storage.endBatch();
     }
 }

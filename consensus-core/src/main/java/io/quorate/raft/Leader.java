@@ -24,7 +24,6 @@ final class Leader {
     final Reconfiguration reconfiguration;
     final VoterWallClocks clocks;
     private final RaftState state;
-    private final RaftConfig config;
     private final LeaderLease lease;
     private final Reads reads;
     private final ReadIndexResponder readRequests;
@@ -35,22 +34,20 @@ final class Leader {
     private long heartbeatDueNs;
     private boolean hasAppendedNoOp;
     private boolean hasCommitted;                                        // an entry of its own term
-    private long staleReplies;
 
     Leader(final RaftState state, final SnapshotStore store, final Reads reads) {
         final AppendEntries message = state.fromSelf(AppendEntries.allocated());
         this.state = state;
         this.reads = reads;
-        config = state.config();
         lease = reads.lease;
         readRequests = new ReadIndexResponder(state, lease);
-        transfer = new LeadershipTransfer(state, config, lease);
+        transfer = new LeadershipTransfer(state, lease);
         snapshots = new SnapshotSender(state, store);
-        clocks = new VoterWallClocks(state, config);
-        tracker = new ProgressTracker(state, config, message);
-        entries = new EntrySender(state, config, message, lease, tracker, snapshots);
-        preferredLeader = new PreferredLeaderPolicy(state, config, transfer);
-        reconfiguration = new Reconfiguration(state, config, tracker, lease, transfer);
+        clocks = new VoterWallClocks(state);
+        tracker = new ProgressTracker(state, message);
+        entries = new EntrySender(state, message, lease, tracker, snapshots);
+        preferredLeader = new PreferredLeaderPolicy(state, transfer);
+        reconfiguration = new Reconfiguration(state, tracker, lease, transfer);
     }
 
     /**
@@ -72,10 +69,10 @@ final class Leader {
     }
 
     private void appendNoOp() {
-        if (!hasAppendedNoOp && state.upgrade().isFounding()) {
-            hasAppendedNoOp = state.upgrade().append(state.term());
-        } else if (!hasAppendedNoOp && state.log().hasRoom(0)) {
-            state.log().append(state.term(), EntryType.NO_OP, 1, NOTHING, 0, 0);
+        if (!hasAppendedNoOp && state.upgrade.isFounding()) {
+            hasAppendedNoOp = state.upgrade.append(state.term());
+        } else if (!hasAppendedNoOp && state.log.hasRoom(0)) {
+            state.log.append(state.term(), EntryType.NO_OP, 1, NOTHING, 0, 0);
             hasAppendedNoOp = true;
         }
     }
@@ -93,16 +90,16 @@ final class Leader {
         peer.isUnhealthy(reply.isUnfit());
         peer.onRestoring(reply.isRestoring(), reply.agreedIndex());
         acknowledge(peer, reply.round());
-        if (reply.hasWallClock() && lease.rounds().isRemembered(reply.round())) {
-            clocks.onReading(slot, reply.wallClockMs(), lease.rounds().sentNs(reply.round()));
+        if (reply.hasWallClock() && lease.rounds.isRemembered(reply.round())) {
+            clocks.onReading(slot, reply.wallClockMs(), lease.rounds.sentNs(reply.round()));
         }
         if (reply.isRejected()) {
             peer.rejected(reply.rejectedPrev(),
-                    state.log().agreementAtMost(reply.hintIndex(), reply.hintTerm()));
+                    state.log.agreementAtMost(reply.hintIndex(), reply.hintTerm()));
             peer.matched(reply.matchIndex(), reply.agreedIndex());
         } else {
             peer.accepted(reply.matchIndex(), reply.agreedIndex());
-            state.stateLimits().onReport(peer.id, reply.stateLimit());
+            state.stateLimits.onReport(peer.id, reply.stateLimit());
         }
     }
 
@@ -112,17 +109,17 @@ final class Leader {
      */
     void onSnapshotReply(final SnapshotReply reply, final int slot) {
         final ReplicationProgress peer = tracker.progress(slot, reply.from());
-        if (peer == null || reply.round() > lease.rounds().newest()) {
+        if (peer == null || reply.round() > lease.rounds.newest()) {
             return;
         }
         if (isFromCurrentStorage(peer, reply, reply.round())) {
             reconfiguration.onIdentity(peer.updateIdentity(reply.identity()));
         }
         acknowledge(peer, reply.round());
-        final Snapshot snapshot = peer.snapshotTransfer().snapshot();
+        final Snapshot snapshot = peer.snapshotTransfer.snapshot();
         if (snapshot != null && snapshot.lastIndex() == reply.lastIndex()
                 && snapshot.digest() == reply.digest()) {
-            peer.snapshotTransfer().onReply(reply.needed(), reply.isGap());
+            peer.snapshotTransfer.onReply(reply.needed(), reply.isGap());
         }
     }
 
@@ -133,23 +130,16 @@ final class Leader {
     private boolean isFromCurrentStorage(final ReplicationProgress peer, final Message reply,
             final long round) {
         final boolean isCurrent =
-                peer.checkIncarnation(reply.incarnation(), round, lease.rounds().newest() + 1);
+                peer.checkIncarnation(reply.incarnation(), round, lease.rounds.newest() + 1);
         if (!isCurrent) {
-            staleReplies++;
+            state.staleReplies++;
             lease.requestRound();
         }
         return isCurrent;
     }
 
-    /**
-     * Returns how many replies were ignored because their sender has since reopened its storage.
-     */
-    long staleReplies() {
-        return staleReplies;
-    }
-
     private void acknowledge(final ReplicationProgress peer, final long round) {
-        final HeartbeatSendTimes rounds = lease.rounds();
+        final HeartbeatSendTimes rounds = lease.rounds;
         if (rounds.isRemembered(round)) {
             peer.acknowledged(round, rounds.sentNs(round));
         }
@@ -159,7 +149,7 @@ final class Leader {
     private boolean isImpossible(final AppendReply reply) {
         return reply.agreedIndex() > state.lastIndex()
                 || reply.matchIndex() > reply.agreedIndex()
-                || reply.round() > lease.rounds().newest();
+                || reply.round() > lease.rounds.newest();
     }
 
     /** Records a follower's request for a read index. */
@@ -180,8 +170,8 @@ final class Leader {
             positions[peer.slot] = peer.matchIndex();
         }
         positions[MemberSlots.SELF] = state.durableIndex();
-        final long reached = state.membership().quorum().reached(positions);
-        if (reached > state.commitIndex() && state.log().termAt(reached) == state.term()) {
+        final long reached = state.membership.quorum().reached(positions);
+        if (reached > state.commitIndex() && state.log.termAt(reached) == state.term()) {
             state.commitTo(reached);
             hasCommitted = true;
         }
@@ -191,8 +181,8 @@ final class Leader {
         for (final ReplicationProgress peer : tracker.peers()) {
             positions[peer.slot] = peer.acknowledgedRound();
         }
-        positions[MemberSlots.SELF] = lease.rounds().newest();
-        lease.onQuorumReached(state.membership().quorum().reached(positions),
+        positions[MemberSlots.SELF] = lease.rounds.newest();
+        lease.onQuorumReached(state.membership.quorum().reached(positions),
                 state.isConfigurationCommitted());
         reads.onRounds(lease.readIndex(state.commitIndex()));
     }
@@ -203,7 +193,7 @@ final class Leader {
      * @return false if this leader must step down: no quorum acknowledges it, or it is no voter
      */
     boolean onTime(final long nowNs) {
-        if (nowNs - quorumContactNs(nowNs) > config.electionTimeoutNsMin()) {
+        if (nowNs - quorumContactNs(nowNs) > state.config.electionTimeoutNsMin()) {
             return false;
         }
         appendNoOp();
@@ -213,7 +203,7 @@ final class Leader {
         if (isNewRound) {
             beginRound(nowNs);
         } else if (lease.isRoundDue(nowNs)) {
-            lease.rounds().begin(nowNs);
+            lease.rounds.begin(nowNs);
             requestHeartbeats();
         }
         confirmRounds();             // last: clients that are answered now can join the next round
@@ -223,8 +213,8 @@ final class Leader {
     }
 
     private void beginRound(final long nowNs) {
-        heartbeatDueNs = nowNs + config.heartbeatNs();
-        lease.rounds().begin(nowNs);
+        heartbeatDueNs = nowNs + state.config.heartbeatNs();
+        lease.rounds.begin(nowNs);
         for (final ReplicationProgress peer : tracker.peers()) {
             peer.onHeartbeatRound();
             snapshots.onHeartbeatRound(peer);
@@ -240,7 +230,7 @@ final class Leader {
 
     private void requestHeartbeats() {
         for (final ReplicationProgress peer : tracker.peers()) {
-            if (state.membership().quorum().includes(peer.slot)) {
+            if (state.membership.quorum().includes(peer.slot)) {
                 peer.requestHeartbeat();
             }
         }
@@ -252,18 +242,18 @@ final class Leader {
             positions[peer.slot] = peer.contactNs() - nowNs;   // differences, as nanoTime may wrap
         }
         positions[MemberSlots.SELF] = 0;
-        return nowNs + state.membership().quorum().reached(positions);
+        return nowNs + state.membership.quorum().reached(positions);
     }
 
     /**
      * Returns how many entries may be proposed now in a frame with {@code length} payload bytes.
      */
     int room(final int length) {
-        final RaftLog log = state.log();
+        final RaftLog log = state.log;
         final long uncommitted = log.lastIndex() - state.commitIndex();
         return !hasAppendedNoOp || !log.hasRoom(length) || transfer.isUnderWay()
                 || preferredLeader.isInterim() ? 0
-                        : (int) Math.max(0, config.maxUncommitted() - uncommitted);
+                        : (int) Math.max(0, state.config.maxUncommitted() - uncommitted);
     }
 
     /**
@@ -272,7 +262,7 @@ final class Leader {
     int emit(final Outbound outbound) {
         int sent = entries.emit(tracker.peers(), outbound);
         for (final ReplicationProgress peer : tracker.peers()) {
-            sent += snapshots.emit(peer, lease.rounds().newest(), outbound);
+            sent += snapshots.emit(peer, lease.rounds.newest(), outbound);
         }
         return sent + readRequests.emit(outbound) + transfer.emit(outbound);
     }

@@ -20,7 +20,7 @@ final class LeaderLease {
      */
     static final long ROUND_SPACING_NS = 250_000;
 
-    private final HeartbeatSendTimes rounds;
+    final HeartbeatSendTimes rounds;
     private final long leaseNs;
     private long firstIndex;
     private long requestedRound;
@@ -57,10 +57,6 @@ final class LeaderLease {
      */
     long readIndex(final long commitIndex) {
         return Math.max(commitIndex, firstIndex);
-    }
-
-    HeartbeatSendTimes rounds() {
-        return rounds;
     }
 
     /** Requests a heartbeat round, not yet sent, to confirm a new read; returns its number. */

@@ -33,7 +33,7 @@ final class LeaderStickiness {
     /** Extends stickiness and promise from now on, if this cycle has brought a heartbeat. */
     void onTime(final boolean hasHeartbeat) {
         if (hasHeartbeat) {
-            stickyUntilNs = state.nowNs() + state.config().electionTimeoutNsMin();
+            stickyUntilNs = state.nowNs() + state.config.electionTimeoutNsMin();
             if (requestedPromiseNs > state.promiseNs()) {
                 state.extendPromise(requestedPromiseNs);
             }
@@ -61,7 +61,7 @@ final class LeaderStickiness {
      */
     long remainingNs() {
         if (state.role() == Role.LEADER) {
-            return state.config().electionTimeoutNsMin();    // a leader has contact with a quorum
+            return state.config.electionTimeoutNsMin();    // a leader has contact with a quorum
         }
         final long promised = Math.max(0, promiseLeftNs());
         final boolean isWithoutLeader = state.role() != Role.FOLLOWER || timer.isLeaderSuspected();

@@ -36,14 +36,14 @@ final class LeadershipTransfer {
     private long endsNs;
     private long sendDueNs;
 
-    LeadershipTransfer(final RaftState state, final RaftConfig config, final LeaderLease lease) {
+    LeadershipTransfer(final RaftState state, final LeaderLease lease) {
         this.state = state;
         this.lease = lease;
         message = state.fromSelf(TimeoutNow.allocated());
-        timeoutNs = config.electionTimeoutNsMin();
-        successionTimeoutNs = config.electionTimeoutNsMax();
-        retryNs = config.heartbeatNs();
-        silenceNsMax = MISSED_HEARTBEATS_MAX * config.heartbeatNs();
+        timeoutNs = state.config.electionTimeoutNsMin();
+        successionTimeoutNs = state.config.electionTimeoutNsMax();
+        retryNs = state.config.heartbeatNs();
+        silenceNsMax = MISSED_HEARTBEATS_MAX * state.config.heartbeatNs();
     }
 
     /**
@@ -56,7 +56,7 @@ final class LeadershipTransfer {
         if (isUnderWay()) {
             return Refusal.TRANSFER_IN_FLIGHT;
         }
-        if (state.membership().isChanging(state.commitIndex())) {
+        if (state.membership.isChanging(state.commitIndex())) {
             return Refusal.CHANGE_IN_FLIGHT;
         }
         final ReplicationProgress to = id == 0 ? bestTarget(peers) : votingPeer(id, peers);
@@ -85,7 +85,7 @@ final class LeadershipTransfer {
     private boolean remainsVoter(final ReplicationProgress peer) {
         final Configuration.Member member = state.configuration().member(peer.id);
         return member != null && member.after() == MemberRole.VOTER
-                && state.membership().quorum().includes(peer.slot);
+                && state.membership.quorum().includes(peer.slot);
     }
 
     /** The best healthy voter in contact that may start elections; null if there is none. */
@@ -179,7 +179,7 @@ final class LeadershipTransfer {
         }
         if (state.leaderId() != 0) {
             final boolean isDone = state.leaderId() == target.id
-                    || candidates != NOBODY && state.leaderId() != state.id();
+                    || candidates != NOBODY && state.leaderId() != state.id;
             outcome = isDone ? TransferOutcome.DONE : TransferOutcome.LOST;
         } else if (nowNs - endsNs >= 0) {
             outcome = TransferOutcome.LOST;

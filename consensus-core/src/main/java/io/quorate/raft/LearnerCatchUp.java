@@ -45,7 +45,7 @@ final class LearnerCatchUp {
     /** Records the member's progress; the leader's log ends at {@code lastIndex}. */
     void onTime(final long lastIndex, final long nowNs) {
         final long match = member.matchIndex();
-        final long bytes = member.snapshotTransfer().written();
+        final long bytes = member.snapshotTransfer.written();
         final boolean isLoadingNow =
                 member.isRestoring() || member.state() == ReplicationProgress.State.SNAPSHOT;
         if (match > matchIndex || bytes != snapshotBytes || isLoadingNow != isLoading

@@ -1,14 +1,15 @@
 package io.quorate.raft;
 
+import static io.quorate.raft.Configuration.voters;
+
 import io.quorate.Internal;
+import io.quorate.raft.Configuration.Member;
 import io.quorate.wire.Message;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
-import java.util.stream.Collectors;
 import org.agrona.DirectBuffer;
 
 /**
@@ -23,8 +24,8 @@ public final class Membership {
     /** Only the newest can be truncated: the two newest have all members that matter. */
     private static final int RECENT = 2;
 
+    final MemberSlots slots;
     private final Deque<Entry> entries = new ArrayDeque<>();
-    private final MemberSlots slots;
     private final IntPredicate isNamed = this::isNamed;
     private final int[] displacedIds = new int[MemberSlots.CAPACITY];      // by slot; 0 for none
     private Quorum quorum;
@@ -58,10 +59,6 @@ public final class Membership {
         return quorum;
     }
 
-    MemberSlots slots() {
-        return slots;
-    }
-
     /**
      * Whether this member is in a configuration of its log or snapshot. Until then it must not
      * vote, as it can't know who may be elected.
@@ -89,11 +86,11 @@ public final class Membership {
     boolean mayLead(final long commitIndex) {
         return isVoter() || index() > commitIndex && entries.stream().skip(1).findFirst()
                 .map(before -> before.configuration().member(slots.idOf(MemberSlots.SELF)))
-                .filter(Configuration.Member::isVoter).isPresent();
+                .filter(Member::isVoter).isPresent();
     }
 
     /** The members of the configuration in effect, then those of the one before it. */
-    public List<Configuration.Member> recent() {
+    public List<Member> recent() {
         return entries.stream().limit(RECENT).flatMap(e -> e.configuration().members().stream())
                 .toList();
     }
@@ -111,20 +108,15 @@ public final class Membership {
      * entering and then leaving a joint configuration (§6).
      */
     private void requireSuccessor(final Configuration next) {
-        final boolean isEntry = voters(next, Configuration.Member::before)
-                .equals(voters(current(), Configuration.Member::before)) && !current().isJoint();
-        final boolean isExit = voters(next, Configuration.Member::before)
-                .equals(voters(current(), Configuration.Member::after)) && !next.isJoint();
+        final List<Integer> voters = voters(next.members(), Member::before);
+        final boolean isEntry = voters.equals(voters(current().members(), Member::before))
+                && !current().isJoint();
+        final boolean isExit = voters.equals(voters(current().members(), Member::after))
+                && !next.isJoint();
         if (!isEntry && !isExit) {
             throw new InvariantViolation("voters changed without both majorities (§6): from "
                     + current() + " to " + next);
         }
-    }
-
-    private static Set<Integer> voters(final Configuration configuration,
-            final Function<Configuration.Member, MemberRole> role) {
-        return configuration.members().stream().filter(m -> role.apply(m) == MemberRole.VOTER)
-                .map(Configuration.Member::id).collect(Collectors.toSet());
     }
 
     /** Replaces all configurations by that of a snapshot, whose entry is committed. */
@@ -143,8 +135,8 @@ public final class Membership {
                         .equals(withoutIdentities(current()))).isPresent();
     }
 
-    private static List<Configuration.Member> withoutIdentities(final Configuration configuration) {
-        return configuration.members().stream().map(member -> new Configuration.Member(member.id(),
+    private static List<Member> withoutIdentities(final Configuration configuration) {
+        return configuration.members().stream().map(member -> new Member(member.id(),
                 Configuration.UNBOUND, member.before(), member.after(), member.priority(),
                 member.address())).toList();
     }
@@ -182,18 +174,17 @@ public final class Membership {
 
     private void onConfigurationChange() {
         version++;
-        for (final Configuration.Member member : current().members()) {
+        for (final Member member : current().members()) {
             if (slots.assign(member.id(), isNamed) < 0) {
                 throw new InvariantViolation("no slot is left for member " + member.id());
             }
         }
-        quorum = new Quorum(voterSlots(Configuration.Member::before),
-                voterSlots(Configuration.Member::after));
+        quorum = new Quorum(voterSlots(Member::before),
+                voterSlots(Member::after));
     }
 
-    private int[] voterSlots(final Function<Configuration.Member, MemberRole> role) {
-        return current().members().stream().filter(m -> role.apply(m) == MemberRole.VOTER)
-                .mapToInt(member -> slots.slotOf(member.id())).toArray();
+    private int[] voterSlots(final Function<Member, MemberRole> role) {
+        return voters(current().members(), role).stream().mapToInt(slots::slotOf).toArray();
     }
 
     private boolean isNamed(final int id) {

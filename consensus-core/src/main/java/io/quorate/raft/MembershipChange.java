@@ -107,7 +107,7 @@ public record MembershipChange(long configurationIndex, List<Wanted> members) {
                     + wanted(id).address + "; if it has moved and kept its directory, ask for a"
                     + " move; if it has a new, empty directory, remove it first, then add it");
         }
-        return with(new Wanted(id, role, Configuration.DEFAULT_PRIORITY, address), false);
+        return with(new Wanted(id, role, Configuration.DEFAULT_PRIORITY, address));
     }
 
     /** Removes a member. */
@@ -120,13 +120,13 @@ public record MembershipChange(long configurationIndex, List<Wanted> members) {
     /** Changes the address of a member, which keeps its storage, role and priority. */
     public MembershipChange move(final int id, final String address) {
         final Wanted member = wanted(id);
-        return with(new Wanted(id, member.role, member.priority, address), true);
+        return with(new Wanted(id, member.role, member.priority, address));
     }
 
     /** Changes the role of a member. */
     public MembershipChange role(final int id, final MemberRole role) {
         final Wanted member = wanted(id);
-        return with(new Wanted(id, role, member.priority, member.address), true);
+        return with(new Wanted(id, role, member.priority, member.address));
     }
 
     /**
@@ -135,14 +135,13 @@ public record MembershipChange(long configurationIndex, List<Wanted> members) {
      */
     public MembershipChange priority(final int id, final int priority) {
         final Wanted member = wanted(id);
-        return with(new Wanted(id, member.role, priority, member.address), true);
+        return with(new Wanted(id, member.role, priority, member.address));
     }
 
-    private MembershipChange with(final Wanted wanted, final boolean isKnown) {
+    /** Adds a member, in place of one with the same id. */
+    private MembershipChange with(final Wanted wanted) {
         final List<Wanted> next = new ArrayList<>(members);
-        if (isKnown) {
-            next.remove(wanted(wanted.id));
-        }
+        next.removeIf(other -> other.id == wanted.id);
         next.add(wanted);
         return new MembershipChange(configurationIndex, next);
     }

@@ -32,7 +32,7 @@ final class MessageRouter {
     MessageRouter(final Raft raft) {
         this.raft = raft;
         state = raft.state;
-        membership = state.membership();
+        membership = state.membership;
         election = raft.election;
         notice = state.fromSelf(AppendReply.allocated());
     }
@@ -42,11 +42,11 @@ final class MessageRouter {
      * address or a {@code cluster.id}.
      */
     void route(final Message message) {
-        if (!state.cluster().isOwn(message)) {
+        if (!state.cluster.isOwn(message)) {
             membership.countRefused();
             return;
         }
-        if (!state.upgrade().admits(message)) {
+        if (!state.upgrade.admits(message)) {
             return;
         }
         switch (message.type()) {
@@ -74,7 +74,7 @@ final class MessageRouter {
     private void onRequestVote(final RequestVote request) {
         final int slot = membership.senderSlot(request);
         if (slot >= 0 && !state.isDisplaced()) {
-            state.upgrade().onRequestVote(request);
+            state.upgrade.onRequestVote(request);
             election.onRequestVote(request, slot);
         }
     }
@@ -87,14 +87,14 @@ final class MessageRouter {
     }
 
     private void onAppendEntries(final AppendEntries message) {
-        if (isFromLeader(message, message.promiseNs()) && state.upgrade().mayStore(message)) {
+        if (isFromLeader(message, message.promiseNs()) && state.upgrade.mayStore(message)) {
             raft.troubles().onAppendEntries(message);
             raft.follower.onAppendEntries(message);
         }
     }
 
     private void onInstallSnapshot(final InstallSnapshot message) {
-        if (isFromLeader(message, message.promiseNs()) && state.upgrade().mayStore(message)) {
+        if (isFromLeader(message, message.promiseNs()) && state.upgrade.mayStore(message)) {
             raft.follower.snapshots.onInstallSnapshot(message);
         }
     }
@@ -166,12 +166,8 @@ final class MessageRouter {
      * the current term.
      */
     private void onCheck(final Check check) {
-        final int slot = membership.senderSlot(check);
-        if (slot >= 0 && check.term() > state.term()) {
-            election.becomeFollower(check.term(), 0);
-        }
+        final int slot = adoptTerm(check, 0);
         if (slot >= 0) {
-            noteLeaderMessage(check);
             raft.checks.onCheck(check, slot);
         }
     }
@@ -183,32 +179,32 @@ final class MessageRouter {
         }
     }
 
+    /** Like {@link #adoptTerm}, but returns -1 if the message is of an older term. */
+    private int slotInTerm(final Message message, final int leaderId) {
+        final int slot = adoptTerm(message, leaderId);
+        return message.term() == state.term() ? slot : -1;
+    }
+
     /**
-     * Adopts a newer term and returns the sender's slot; -1 if the message is of an older term.
+     * Adopts a newer term and returns the sender's slot; -1 if the sender is refused.
      *
      * @param leaderId the leader of the newer term; 0 if the message does not tell
      */
-    private int slotInTerm(final Message message, final int leaderId) {
+    private int adoptTerm(final Message message, final int leaderId) {
         final int slot = membership.senderSlot(message);
         if (slot >= 0 && message.term() > state.term()) {
             election.becomeFollower(message.term(), leaderId);
         }
-        if (slot >= 0) {
-            noteLeaderMessage(message);
-        }
-        return message.term() == state.term() ? slot : -1;
-    }
-
-    private void noteLeaderMessage(final Message message) {
-        if (message.from() == state.leaderId() && message.term() == state.term()) {
+        if (slot >= 0 && message.from() == state.leaderId() && message.term() == state.term()) {
             election.timer.onLeaderMessage();
         }
+        return slot;
     }
 
     /** Sends the current term to leaders of older terms from which messages have arrived. */
     int emitToStaleLeaders(final Outbound outbound) {
         int sent = 0;
-        for (int slot = 0; slot < membership.slots().limit(); slot++) {
+        for (int slot = 0; slot < membership.slots.limit(); slot++) {
             if (staleLeaders[slot] != NOBODY && outbound.send(staleLeaders[slot],
                     notice.term(state.term()).identity(state.identity()))) {
                 staleLeaders[slot] = NOBODY;

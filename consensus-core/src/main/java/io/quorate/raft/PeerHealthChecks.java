@@ -36,7 +36,7 @@ final class PeerHealthChecks {
         this.state = state;
         this.electionTimer = electionTimer;
         this.tracker = tracker;
-        settings = state.config().detection().detector();
+        settings = state.config.detection().detector();
         check = state.fromSelf(Check.allocated());
         reply = state.fromSelf(CheckReply.allocated());
     }
@@ -51,24 +51,25 @@ final class PeerHealthChecks {
 
     /**
      * Passes the reply to a health check on: to that follower's check on a leader, or to the
-     * election timer on a follower.
+     * failure detector on a follower.
      */
     void onCheckReply(final CheckReply message, final int slot) {
         if (message.isOfFollower() && state.role() == Role.LEADER && ids[slot] == message.from()) {
-            report(checks[slot], message, state.nowNs());
+            report(checks[slot], message);
         } else if (!message.isOfFollower() && state.leaderId() == message.from()) {
-            electionTimer.onCheckReply(message);
+            report(electionTimer.detector, message);
         }
     }
 
     /**
      * Reports an answer to a detector; a member that calls itself unhealthy has failed the check.
      */
-    static void report(final FailureDetector detector, final CheckReply reply, final long nowNs) {
-        if (reply.isGood() && !reply.isUnhealthy()) {
-            detector.onCheckAnswered(reply.number(), nowNs);
-        } else if (detector.onCheckRejected(reply.number(), nowNs) && reply.isUnhealthy()) {
-            detector.onUnhealthy(nowNs);
+    private void report(final FailureDetector detector, final CheckReply answer) {
+        if (answer.isGood() && !answer.isUnhealthy()) {
+            detector.onCheckAnswered(answer.number(), state.nowNs());
+        } else if (detector.onCheckRejected(answer.number(), state.nowNs())
+                && answer.isUnhealthy()) {
+            detector.onUnhealthy(state.nowNs());
         }
     }
 
@@ -86,12 +87,12 @@ final class PeerHealthChecks {
                 check.term(state.term()).number(number).ofFollower(false))) {
             return 0;
         }
-        electionTimer.checkSent();
+        electionTimer.detector.checkSent();
         return 1;
     }
 
     private int sendReplies(final Outbound outbound) {
-        final int limit = state.membership().slots().limit();
+        final int limit = state.membership.slots.limit();
         int sent = 0;
         for (int slot = 0; slot < limit; slot++) {
             if (replyTo[slot] != NOBODY) {
@@ -121,7 +122,7 @@ final class PeerHealthChecks {
      * counts that follower as inactive.
      */
     void onConnectionLost(final int id) {
-        final int slot = state.membership().slots().slotOf(id);
+        final int slot = state.membership.slots.slotOf(id);
         if (state.role() == Role.FOLLOWER && state.leaderId() == id) {
             electionTimer.onConnectionLost();
         } else if (state.role() == Role.LEADER && slot > MemberSlots.SELF && checks[slot] != null

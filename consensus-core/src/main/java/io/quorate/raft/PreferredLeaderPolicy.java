@@ -24,12 +24,11 @@ final class PreferredLeaderPolicy {
     private long mayTransferNs;          // earliest time of the next attempt
     private long pauseNs;                // from the next attempt to the one after it
 
-    PreferredLeaderPolicy(final RaftState state, final RaftConfig config,
-            final LeadershipTransfer transfer) {
+    PreferredLeaderPolicy(final RaftState state, final LeadershipTransfer transfer) {
         this.state = state;
         this.transfer = transfer;
-        holdNs = config.preferenceHoldNs();
-        silenceNsMax = config.electionTimeoutNsMin() / 2;
+        holdNs = state.config.preferenceHoldNs();
+        silenceNsMax = state.config.electionTimeoutNsMin() / 2;
         pauseNs = holdNs;
         mayTransferNs = state.nowNs();
     }
@@ -59,7 +58,7 @@ final class PreferredLeaderPolicy {
         final ReplicationProgress next = isInterim ? bestSuccessor(peers)
                 : steadyPreferred(nowNs, peers);
         if (next == null || transfer.outcome() == TransferOutcome.UNDER_WAY
-                || state.membership().isChanging(state.commitIndex())) {
+                || state.membership.isChanging(state.commitIndex())) {
             return 0;
         }
         isInterim = false;
@@ -73,7 +72,7 @@ final class PreferredLeaderPolicy {
     private ReplicationProgress bestSuccessor(final ReplicationProgress[] peers) {
         ReplicationProgress best = null;
         for (final ReplicationProgress peer : peers) {
-            if (state.membership().quorum().includes(peer.slot) && peer.acknowledgedRound() > 0
+            if (state.membership.quorum().includes(peer.slot) && peer.acknowledgedRound() > 0
                     && !peer.isUnhealthy()
                     && ElectionPriority.mayStartElection(state.configuration(), peer.id)
                     && (best == null || peer.matchIndex() > best.matchIndex())) {
@@ -99,10 +98,10 @@ final class PreferredLeaderPolicy {
     /** The member with the highest priority above this leader's, of those that keep up. */
     private ReplicationProgress mostPreferred(final long nowNs, final ReplicationProgress[] peers) {
         ReplicationProgress most = null;
-        int priority = ElectionPriority.priority(state.configuration(), state.id());
+        int priority = ElectionPriority.priority(state.configuration(), state.id);
         for (final ReplicationProgress peer : peers) {
             final int its = ElectionPriority.priority(state.configuration(), peer.id);
-            if (its > priority && state.membership().quorum().includes(peer.slot)
+            if (its > priority && state.membership.quorum().includes(peer.slot)
                     && !peer.isUnhealthy() && keepsUp(nowNs, peer)) {
                 most = peer;
                 priority = its;

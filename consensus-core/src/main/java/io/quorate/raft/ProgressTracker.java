@@ -15,7 +15,6 @@ final class ProgressTracker {
     private static final ReplicationProgress[] NOBODY = {};
 
     private final RaftState state;
-    private final RaftConfig config;
     private final ReplicationProgress[] bySlot = new ReplicationProgress[MemberSlots.CAPACITY];
     // of the peers, by slot
     private final MemberProblem[] troubles = new MemberProblem[MemberSlots.CAPACITY];
@@ -29,10 +28,9 @@ final class ProgressTracker {
     private long earlierCommit;       // and at the sample before
 
     /** Takes the message that the leader sends to all peers, to name troubled ones in it. */
-    ProgressTracker(final RaftState state, final RaftConfig config, final AppendEntries message) {
+    ProgressTracker(final RaftState state, final AppendEntries message) {
         this.message = message;
         this.state = state;
-        this.config = config;
     }
 
     /** Starts a term, in which nothing is known of any peer. */
@@ -55,7 +53,7 @@ final class ProgressTracker {
      */
     void update(final Configuration before, final long nextRound, final long nowNs) {
         final List<ReplicationProgress> next = new ArrayList<>();
-        state.configuration().inReplicationOrder().filter(member -> member.id() != state.id())
+        state.configuration().inReplicationOrder().filter(member -> member.id() != state.id)
                 .forEach(member -> next.add(startProgress(member.id(),
                         before.member(member.id()) == null, nextRound, nowNs)));
         for (final ReplicationProgress peer : peers) {
@@ -69,10 +67,10 @@ final class ProgressTracker {
 
     private ReplicationProgress startProgress(final int id, final boolean isNew,
             final long nextRound, final long nowNs) {
-        final int slot = state.membership().slots().slotOf(id);
+        final int slot = state.membership.slots.slotOf(id);
         if (isNew || progress(slot, id) == null) {
             if (bySlot[slot] == null || bySlot[slot].id != id) {
-                bySlot[slot] = new ReplicationProgress(id, slot, config);
+                bySlot[slot] = new ReplicationProgress(id, slot, state.config);
             }
             troubles[slot] = MemberProblem.NONE;
             bySlot[slot].begin(state.lastIndex() + 1, nextRound, nowNs);
@@ -93,7 +91,7 @@ final class ProgressTracker {
 
     /** The progress of a member of the newest configuration. */
     ReplicationProgress progress(final int id) {
-        return progress(state.membership().slots().slotOf(id), id);
+        return progress(state.membership.slots.slotOf(id), id);
     }
 
     private boolean isTracked(final ReplicationProgress progress) {
@@ -110,7 +108,7 @@ final class ProgressTracker {
      * that were committed that long ago. Called at the start of a heartbeat round.
      */
     void updateDegraded(final long nowNs) {
-        final long spanNs = config.electionTimeoutNsMin();
+        final long spanNs = state.config.electionTimeoutNsMin();
         if (nowNs - sampledNs >= spanNs) {
             earlierCommit = sampledCommit;
             sampledCommit = state.commitIndex();
@@ -118,7 +116,7 @@ final class ProgressTracker {
         }
         isDegraded = false;
         for (final ReplicationProgress peer : peers) {
-            final boolean isVoter = state.membership().quorum().includes(peer.slot);
+            final boolean isVoter = state.membership.quorum().includes(peer.slot);
             troubles[peer.slot] = trouble(peer, isVoter, nowNs - peer.contactNs() > spanNs);
             isDegraded |= isVoter && troubles[peer.slot] != MemberProblem.NONE;
         }
@@ -127,7 +125,7 @@ final class ProgressTracker {
 
     private MemberProblem trouble(final ReplicationProgress peer, final boolean isVoter,
             final boolean isSilent) {
-        if (isSilent && state.membership().hasOtherStorage(peer.slot, peer.id)) {
+        if (isSilent && state.membership.hasOtherStorage(peer.slot, peer.id)) {
             return MemberProblem.DISPLACED;
         }
         if (isVoter && isSilent) {
@@ -172,7 +170,7 @@ final class ProgressTracker {
     void dropRemoved(final long nowNs) {
         if (!state.isConfigurationCommitted()) {
             removedSinceNs = nowNs;
-        } else if (nowNs - removedSinceNs > config.electionTimeoutNsMin()
+        } else if (nowNs - removedSinceNs > state.config.electionTimeoutNsMin()
                 && peers.length > 0 && !isMember(peers[peers.length - 1])) {
             for (final ReplicationProgress peer : peers) {
                 if (!isMember(peer)) {

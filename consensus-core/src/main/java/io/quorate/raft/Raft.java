@@ -49,7 +49,7 @@ public final class Raft {
         follower = new Follower(state, disk.snapshots(), leader.clocks);
         election = new Election(state, reads, follower, leader);
         checks = new PeerHealthChecks(state, election.timer, leader.tracker);
-        troubles = new UnhealthyMemberTracker(state, config, leader.tracker);
+        troubles = new UnhealthyMemberTracker(state, leader.tracker);
         founding = new ClusterFounding(state, election);
         compaction = new Compaction(state, follower, leader.tracker);
         status = new RaftStatusView(this);
@@ -91,13 +91,13 @@ public final class Raft {
     /** Appends entries for which there was {@link #room} in this cycle; returns the last index. */
     public long append(final int type, final int count, final DirectBuffer payload,
             final int offset, final int length) {
-        return state.log().append(state.term(), type, count, payload, offset, length);
+        return state.log.append(state.term(), type, count, payload, offset, length);
     }
 
     /** Appends a client's entries, whose payload is a head followed by a body. */
     public long append(final int type, final int count, final DirectBuffer head,
             final DirectBuffer body, final int offset, final int length) {
-        return state.log().append(state.term(), type, count, head, body, offset, length);
+        return state.log.append(state.term(), type, count, head, body, offset, length);
     }
 
     /**
@@ -153,12 +153,12 @@ public final class Raft {
      * old build.
      */
     public FormatUpgrade upgrade() {
-        return state.upgrade();
+        return state.upgrade;
     }
 
     /** Returns the limits on how many bytes each member's state machine may hold. */
     public StateSizeLimits stateLimits() {
-        return state.stateLimits();
+        return state.stateLimits;
     }
 
     /** The members that the leader cannot count on, and why. */
@@ -198,7 +198,7 @@ public final class Raft {
      * @return 0 if nothing has changed
      */
     public int onDurable() {
-        state.log().storage().endBatch();
+        state.log.storage.endBatch();
         final long commitBefore = state.commitIndex();
         final int installed = follower.snapshots.pollWriter();
         final boolean isDurableChanged = state.pollDurable();
@@ -239,7 +239,7 @@ public final class Raft {
      */
     public int emit(final Outbound outbound) {
         state.checkInvariants();
-        state.cluster().update(state.commitIndex());
+        state.cluster.update(state.commitIndex());
         if (!state.isHardStateDurable()) {
             return 0;
         }
@@ -249,7 +249,7 @@ public final class Raft {
             case FOLLOWER -> follower.emit(outbound) + follower.snapshots.emit(outbound)
                     + reads.requester.emit(outbound);
         };
-        return ofRole + election.emitReplies(outbound) + router.emitToStaleLeaders(outbound)
+        return ofRole + election.replies.emit(outbound) + router.emitToStaleLeaders(outbound)
                 + checks.emit(outbound) + election.bootstrap.emit(outbound);
     }
 
@@ -305,7 +305,7 @@ public final class Raft {
      */
     public void alreadyCommitted(final long index) {
         state.commitTo(index);
-        state.cluster().update(state.commitIndex());
+        state.cluster.update(state.commitIndex());
     }
 
     /** The members, by the newest configuration in the log, committed or not. */
@@ -315,7 +315,7 @@ public final class Raft {
 
     /** Returns the log index of the newest configuration; 0 for the initial configuration. */
     public long configurationIndex() {
-        return state.membership().index();
+        return state.membership.index();
     }
 
     /** The wall clocks of the voters, for the log's date. */
@@ -340,27 +340,27 @@ public final class Raft {
      * the wrong storage.
      */
     public long refused() {
-        return state.membership().refused();
+        return state.membership.refused();
     }
 
     /** Returns how many messages were ignored as their entries were damaged or out of order. */
     public long malformed() {
-        return follower.malformed() + follower.snapshots.malformed();
+        return state.malformed;
     }
 
     /** The identity of the cluster that this member belongs to, from its log. */
     public ClusterIdentity cluster() {
-        return state.cluster();
+        return state.cluster;
     }
 
     /** Returns this member's incarnation, which identifies this opening of its storage. */
     public Incarnation incarnation() {
-        return state.incarnation();
+        return state.incarnation;
     }
 
     /** The configurations that are in the log. */
     public Membership membership() {
-        return state.membership();
+        return state.membership;
     }
 
     @Override

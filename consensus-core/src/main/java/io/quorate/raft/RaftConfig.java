@@ -1,5 +1,7 @@
 package io.quorate.raft;
 
+import static io.quorate.raft.Configuration.require;
+
 import io.quorate.Internal;
 import io.quorate.detector.Detection;
 import java.util.List;
@@ -124,12 +126,6 @@ public record RaftConfig(long clusterId, int self, Configuration configuration,
     /** How long a leader's lease lasts; 0 while lease reads are off. */
     long leaseNs() {
         return promiseNs / 100 * leasePercent;
-    }
-
-    private static void require(final boolean holds, final String otherwise) {
-        if (!holds) {
-            throw new IllegalArgumentException(otherwise);
-        }
     }
 
     /**

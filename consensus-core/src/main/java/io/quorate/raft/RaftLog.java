@@ -15,11 +15,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class RaftLog {
     private static final long NOT_UPGRADED = Long.MAX_VALUE;
 
-    private final LogStorage storage;
+    final LogStorage storage;
+    final Membership membership;
     private final GatheringLog gathering;        // the same; null if it takes no pieces
     private final ExpandableArrayBuffer joined = new ExpandableArrayBuffer();
     private final EntryTerms terms;
-    private final Membership membership;
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
     private final UnsafeBuffer gathered = new UnsafeBuffer(0, 0);
     private long upgradeIndex = NOT_UPGRADED;
@@ -43,7 +43,8 @@ final class RaftLog {
      * snapshot replaces it. A crash between the two steps of installing a snapshot leaves such a
      * log.
      */
-    static RaftLog open(final Storage disk, final Membership membership) {
+    static RaftLog open(final Storage disk, final RaftConfig config) {
+        final Membership membership = new Membership(config.configuration(), config.self());
         final Snapshot newest = disk.snapshots().newest();
         if (newest != null) {
             if (!holds(disk.log(), newest.lastIndex(), newest.lastTerm())) {
@@ -93,13 +94,6 @@ final class RaftLog {
         upgradeIndex = SnapshotBlockReader.isUpgraded(snapshot) ? firstIndex() - 1 : NOT_UPGRADED;
     }
 
-    private void noteUpgrade(final long index, final int type, final DirectBuffer payload,
-            final int offset, final int length) {
-        if (UpgradeEntry.isOne(type, payload, offset, length)) {
-            upgradeIndex = Math.min(upgradeIndex, index);
-        }
-    }
-
     /**
      * Returns the index of the {@link UpgradeEntry}; {@link Long#MAX_VALUE} if there is none. If
      * only a snapshot covers that entry, returns an index before this log's first.
@@ -113,16 +107,21 @@ final class RaftLog {
         long index = firstIndex;
         int at = offset;
         while (at < offset + length) {
-            terms.append(index, EntryFrame.term(buffer, at));
-            if (EntryFrame.type(buffer, at) == EntryType.CONFIGURATION
-                    && index > membership.index()) {     // else the snapshot's is newer
-                membership.append(index, buffer, at + EntryFrame.HEADER_LENGTH,
-                        EntryFrame.payloadLength(buffer, at));
-            }
-            noteUpgrade(index, EntryFrame.type(buffer, at), buffer, at + EntryFrame.HEADER_LENGTH,
-                    EntryFrame.payloadLength(buffer, at));
+            noteFrame(index, EntryFrame.term(buffer, at), EntryFrame.type(buffer, at), buffer,
+                    at + EntryFrame.HEADER_LENGTH, EntryFrame.payloadLength(buffer, at));
             index += EntryFrame.count(buffer, at);
             at += EntryFrame.frameLengthAt(buffer, at);
+        }
+    }
+
+    private void noteFrame(final long index, final long term, final int type,
+            final DirectBuffer payload, final int offset, final int length) {
+        terms.append(index, term);
+        if (type == EntryType.CONFIGURATION && index > membership.index()) {
+            membership.append(index, payload, offset, length);   // else the snapshot's is newer
+        }
+        if (UpgradeEntry.isOne(type, payload, offset, length)) {
+            upgradeIndex = Math.min(upgradeIndex, index);
         }
     }
 
@@ -131,11 +130,7 @@ final class RaftLog {
             final int offset, final int length) {
         final long first = lastIndex() + 1;
         final long last = storage.append(term, type, count, payload, offset, length);
-        terms.append(first, term);
-        if (type == EntryType.CONFIGURATION) {
-            membership.append(first, payload, offset, length);
-        }
-        noteUpgrade(first, type, payload, offset, length);
+        noteFrame(first, term, type, payload, offset, length);
         return last;
     }
 
@@ -257,17 +252,8 @@ final class RaftLog {
                 || otherLastTerm == lastTerm() && otherLastIndex >= lastIndex();
     }
 
-    /** Whether a snapshot can replace the log without waiting for the disk. */
-    boolean isReadyToReset() {
-        return storage.isReadyToReset();
-    }
-
     boolean hasRoom(final int payloadLength) {
         return storage.hasRoom(EntryFrame.frameLength(payloadLength));
-    }
-
-    LogStorage storage() {
-        return storage;
     }
 
     long firstIndex() {

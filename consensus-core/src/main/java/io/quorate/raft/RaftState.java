@@ -10,15 +10,19 @@ import io.quorate.wire.Message;
  * committed, and the time of this duty cycle. {@link Election} changes the role.
  */
 final class RaftState {
-    private final RaftConfig config;
-    private final int id;
+    final RaftConfig config;
+    final int id;
+    final Incarnation incarnation;
+    final Membership membership;
+    final RaftLog log;
+    final FormatUpgrade upgrade;
+    final StateSizeLimits stateLimits;
+    final ClusterIdentity cluster;
+    /** Messages ignored as their entries or snapshot chunks were damaged or impossible. */
+    long malformed;
+    /** Replies ignored as their sender has since reopened its storage. */
+    long staleReplies;
     private final VoteStore votes;
-    private final Incarnation incarnation;
-    private final Membership membership;
-    private final RaftLog log;
-    private final FormatUpgrade upgrade;
-    private final StateSizeLimits stateLimits;
-    private final ClusterIdentity cluster;
     private final Invariants invariants = new Invariants();
     private Role role = Role.FOLLOWER;
     private long term;
@@ -42,22 +46,14 @@ final class RaftState {
         promiseNs = votes.promiseNs();
         logHolder = votes.logHolder();
         incarnation = new Incarnation(votes, config.seed(), nowNs);
-        membership = new Membership(config.configuration(), id);
         final Snapshot newest = disk.snapshots().newest();
-        log = RaftLog.open(disk, membership);
+        log = RaftLog.open(disk, config);
+        membership = log.membership;
         upgrade = new FormatUpgrade(log, votes, membership);
         stateLimits = new StateSizeLimits(id, membership);
         commitIndex = Math.max(log.firstIndex() - 1, newest == null ? 0 : newest.lastIndex());
-        durableIndex = log.storage().durableIndex();
+        durableIndex = log.storage.durableIndex();
         cluster = new ClusterIdentity(this);
-    }
-
-    RaftConfig config() {
-        return config;
-    }
-
-    ClusterIdentity cluster() {
-        return cluster;
     }
 
     /**
@@ -72,11 +68,6 @@ final class RaftState {
     /** Throws {@link InvariantViolation} if a rule of Raft was broken since the last call. */
     void checkInvariants() {
         invariants.check(this);
-    }
-
-    /** This member's id. */
-    int id() {
-        return id;
     }
 
     Role role() {
@@ -154,24 +145,7 @@ final class RaftState {
         return votes.identity();
     }
 
-    /** The number that identifies this opening of the storage. */
-    Incarnation incarnation() {
-        return incarnation;
-    }
-
     // ---- log and members ------------------------------------------------------------------------
-
-    RaftLog log() {
-        return log;
-    }
-
-    StateSizeLimits stateLimits() {
-        return stateLimits;
-    }
-
-    FormatUpgrade upgrade() {
-        return upgrade;
-    }
 
     long lastIndex() {
         return log.lastIndex();
@@ -179,13 +153,13 @@ final class RaftState {
 
     /** Returns the index of the last entry on this member's disk, as of {@link #pollDurable}. */
     long durableIndex() {
-        return Math.min(durableIndex, log.storage().durableIndex());
+        return Math.min(durableIndex, log.storage.durableIndex());
     }
 
     /** Reads from storage how far the log is durable; true if that has changed. */
     boolean pollDurable() {
         final long before = durableIndex;
-        durableIndex = log.storage().durableIndex();
+        durableIndex = log.storage.durableIndex();
         return durableIndex != before;
     }
 
@@ -207,10 +181,6 @@ final class RaftState {
     void install(final Snapshot snapshot) {
         log.resetTo(snapshot);
         commitIndex = snapshot.lastIndex();
-    }
-
-    Membership membership() {
-        return membership;
     }
 
     /** The newest configuration in the log, committed or not. */

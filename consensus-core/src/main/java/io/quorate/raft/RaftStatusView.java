@@ -58,16 +58,16 @@ public class RaftStatusView {
      * storage.
      */
     public long staleReplies() {
-        return raft.leader.staleReplies();
+        return state.staleReplies;
     }
 
     /** A detailed status of this member; allocates. */
     public Standing standing() {
         final boolean isLeader = state.role() == Role.LEADER;
-        return new Standing(state.id(), state.role(), state.term(), state.leaderId(),
-                new Standing.Positions(state.log().firstIndex(), state.lastIndex(),
+        return new Standing(state.id, state.role(), state.term(), state.leaderId(),
+                new Standing.Positions(state.log.firstIndex(), state.lastIndex(),
                         state.durableIndex(), state.commitIndex()),
-                new Standing.Member(state.membership().isVoter(), state.isDisplaced(),
+                new Standing.Member(state.membership.isVoter(), state.isDisplaced(),
                         state.isHardStateDurable(), raft.election.stickiness.promiseLeftNs(),
                         state.fitness(), raft.election.timer.deadlineNs() - state.nowNs()),
                 state.leaderId() == 0 ? raft.election.tally.ballots() : List.of(),
@@ -77,11 +77,11 @@ public class RaftStatusView {
 
     private List<Standing.Peer> peers() {
         return List.of(raft.leader.tracker.peers()).stream().map(peer -> Standing.Peer.of(peer,
-                state.membership().quorum().includes(peer.slot), state.nowNs())).toList();
+                state.membership.quorum().includes(peer.slot), state.nowNs())).toList();
     }
 
     private Standing.Rounds rounds(final boolean isLeader) {
-        return isLeader ? new Standing.Rounds(raft.reads.lease.rounds().newest(),
+        return isLeader ? new Standing.Rounds(raft.reads.lease.rounds.newest(),
                 raft.reads.lease.confirmedRound(), raft.reads.leaseIndex())
                 : new Standing.Rounds(0, 0, 0);
     }

@@ -27,8 +27,8 @@ final class ReadIndexRequester {
     ReadIndexRequester(final RaftState state) {
         this.state = state;
         request = state.fromSelf(ReadRequest.allocated());
-        retryNs = state.config().heartbeatNs();
-        answered = state.incarnation().firstRequestNumber();
+        retryNs = state.config.heartbeatNs();
+        answered = state.incarnation.firstRequestNumber();
         sent = answered;
         next = answered;
     }

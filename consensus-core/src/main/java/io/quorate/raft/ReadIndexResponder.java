@@ -58,7 +58,7 @@ final class ReadIndexResponder {
 
     /** Assigns the next heartbeat round to new requests; called before a round may begin. */
     void assignRounds(final long nowNs) {
-        final int limit = state.membership().slots().limit();
+        final int limit = state.membership.slots.limit();
         for (int slot = 0; slot < limit; slot++) {
             if (requesters[slot] != 0 && rounds[slot] == NOT_YET
                     && !(isByLease[slot] && lease.holdsLease(nowNs))) {
@@ -71,7 +71,7 @@ final class ReadIndexResponder {
      * Marks the requests that can be answered now; called after acknowledged rounds were counted.
      */
     void answerConfirmed(final long nowNs) {
-        final int limit = state.membership().slots().limit();
+        final int limit = state.membership.slots.limit();
         for (int slot = 0; slot < limit; slot++) {
             if (requesters[slot] != 0 && rounds[slot] != DONE && isConfirmed(slot, nowNs)
                     && state.commitIndex() >= indexes[slot]) {    // includes the term's no-op (§8)
@@ -87,7 +87,7 @@ final class ReadIndexResponder {
     }
 
     int emit(final Outbound outbound) {
-        final int limit = state.membership().slots().limit();
+        final int limit = state.membership.slots.limit();
         int sent = 0;
         for (int slot = 0; slot < limit; slot++) {
             if (requesters[slot] != 0 && isReplyDue[slot]) {

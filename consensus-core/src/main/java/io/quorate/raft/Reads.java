@@ -23,8 +23,8 @@ public final class Reads {
 
     Reads(final RaftState state) {
         this.state = state;
-        lease = new LeaderLease(Math.max(state.config().electionTimeoutNsMin(),
-                state.config().promiseNs()), state.config().leaseNs());
+        lease = new LeaderLease(Math.max(state.config.electionTimeoutNsMin(),
+                state.config.promiseNs()), state.config.leaseNs());
         requester = new ReadIndexRequester(state);
     }
 
@@ -97,7 +97,7 @@ public final class Reads {
         if (lease.confirmedRound() > confirmed) {
             confirmed = lease.confirmedRound();
             readIndex = index;
-            currentAsOfNs = lease.rounds().sentNs(confirmed);
+            currentAsOfNs = lease.rounds.sentNs(confirmed);
         }
     }
 

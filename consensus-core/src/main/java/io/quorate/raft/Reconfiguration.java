@@ -30,13 +30,13 @@ final class Reconfiguration {
     private List<LearnerCatchUp> catchUps = List.of();
     private long caughtUpNs;                      // when the last new voter had caught up
 
-    Reconfiguration(final RaftState state, final RaftConfig config, final ProgressTracker tracker,
+    Reconfiguration(final RaftState state, final ProgressTracker tracker,
             final LeaderLease lease, final LeadershipTransfer transfer) {
         this.state = state;
         this.tracker = tracker;
         this.lease = lease;
         this.transfer = transfer;
-        timeoutNs = config.electionTimeoutNsMin();
+        timeoutNs = state.config.electionTimeoutNsMin();
     }
 
     /** Starts a new term as leader, with no change under way. */
@@ -89,13 +89,13 @@ final class Reconfiguration {
         caughtUpNs = nowNs;
         catchUps = newVoters.stream().map(id ->
                 new LearnerCatchUp(tracker.progress(id), beganAtIndex, nowNs, timeoutNs)).toList();
-        return state.membership().index();
+        return state.membership.index();
     }
 
     private long refusal(final MembershipChange change, final long nowNs) {
         final Configuration current = state.configuration();
-        if (requested != null || state.membership().isChanging(state.commitIndex())
-                || !state.membership().isVoter()) {
+        if (requested != null || state.membership.isChanging(state.commitIndex())
+                || !state.membership.isVoter()) {
             return Refusal.CHANGE_IN_FLIGHT;
         }
         if (transfer.outcome() == TransferOutcome.UNDER_WAY) {
@@ -104,7 +104,7 @@ final class Reconfiguration {
         if (!state.hasCommittedInTerm() || !state.isConfigurationCommitted()) {
             return Raft.BACK_PRESSURED;                   // thesis §4.1 as amended in 2015
         }
-        if (!state.membership().isUnchangedSince(change.configurationIndex())) {
+        if (!state.membership.isUnchangedSince(change.configurationIndex())) {
             return Refusal.STALE_CONFIGURATION;
         }
         if (change.members().stream().noneMatch(wanted ->
@@ -134,7 +134,7 @@ final class Reconfiguration {
         for (final Configuration.Member member : next.members()) {
             if (member.after() == MemberRole.VOTER) {
                 voters++;
-                alive += member.id() == state.id() || trusted.contains(member.id())
+                alive += member.id() == state.id || trusted.contains(member.id())
                         || isAlive(tracker.progress(member.id()), heldIndex, nowNs) ? 1 : 0;
             }
         }
@@ -161,7 +161,7 @@ final class Reconfiguration {
             catchUp(current, nowNs);
         } else if (requested != null) {
             finish(ChangeState.DONE);
-        } else if (!state.membership().isVoter()) {
+        } else if (!state.membership.isVoter()) {
             return handOverLeadership();                  // thesis §4.2.2
         }
         return true;
@@ -176,7 +176,7 @@ final class Reconfiguration {
 
     /** Writes the identities of the members' storages into the log; false if all are there. */
     private boolean bindIdentities(final Configuration current) {
-        final Configuration bound = current.bindIdentities(id -> id == state.id()
+        final Configuration bound = current.bindIdentities(id -> id == state.id
                 ? state.identity() : tracker.progress((int) id).identity());
         isBindingDue = !bound.equals(current) || !current.isClusterIdentityCommitted();
         return isBindingDue && append(bound);
@@ -232,19 +232,19 @@ final class Reconfiguration {
                 "a configuration before the last one is committed (thesis §4.1)", state);
         final Configuration before = state.configuration();
         final DirectBuffer payload = withClusterIdentity(next, before.clusterIdentity()).encode();
-        if (!state.log().hasRoom(payload.capacity())) {
+        if (!state.log.hasRoom(payload.capacity())) {
             return false;
         }
-        state.log().append(state.term(), EntryType.CONFIGURATION, 1, payload, 0,
+        state.log.append(state.term(), EntryType.CONFIGURATION, 1, payload, 0,
                 payload.capacity());
-        tracker.update(before, lease.rounds().newest() + 1, state.nowNs());
+        tracker.update(before, lease.rounds.newest() + 1, state.nowNs());
         return true;
     }
 
     /** Copies the cluster's identity into a configuration, or draws one if there is none yet. */
     private Configuration withClusterIdentity(final Configuration next, final long identity) {
         return identity == ClusterIdentity.UNKNOWN
-                ? next.withClusterIdentity(state.incarnation().newClusterIdentity(), false)
+                ? next.withClusterIdentity(state.incarnation.newClusterIdentity(), false)
                 : next.withClusterIdentity(identity, true);
     }
 }

@@ -26,8 +26,9 @@ final class ReplicationProgress {
 
     final int id;
     final int slot;
+    /** The transfer of a snapshot to the peer; idle except in {@link State#SNAPSHOT}. */
+    final SnapshotSendProgress snapshotTransfer = new SnapshotSendProgress();
     private final InflightWindow window;
-    private final SnapshotSendProgress snapshotTransfer = new SnapshotSendProgress();
     private State state = State.PROBE;
     private long matchIndex;          // the peer's last entry on disk
     private long agreedIndex;         // the last that it has at all
@@ -322,11 +323,6 @@ final class ReplicationProgress {
 
     State state() {
         return state;
-    }
-
-    /** The transfer of a snapshot to the peer; idle except in {@link State#SNAPSHOT}. */
-    SnapshotSendProgress snapshotTransfer() {
-        return snapshotTransfer;
     }
 
     boolean isWindowFull() {

@@ -29,7 +29,6 @@ final class SnapshotReceiver {
     private long reportedWritten = NOTHING_REPORTED;
     private boolean isReplyDue;
     private boolean isGap;
-    private long malformed;
 
     SnapshotReceiver(final RaftState state, final Follower follower, final SnapshotStore store) {
         this.state = state;
@@ -41,7 +40,7 @@ final class SnapshotReceiver {
     /** Writes a chunk, or reports that this log needs no snapshot. */
     void onInstallSnapshot(final InstallSnapshot message) {
         if (!isPossible(message)) {
-            malformed++;
+            state.malformed++;
             return;
         }
         round = message.term() > term ? message.round() : Math.max(round, message.round());
@@ -69,7 +68,7 @@ final class SnapshotReceiver {
 
     /** Whether this log lacks the snapshot's last entry. */
     private boolean isNeeded(final long lastIndex, final long lastTerm) {
-        return lastIndex > state.commitIndex() && !state.log().holds(lastIndex, lastTerm);
+        return lastIndex > state.commitIndex() && !state.log.holds(lastIndex, lastTerm);
     }
 
     private boolean isSameSnapshot(final InstallSnapshot message) {
@@ -112,7 +111,7 @@ final class SnapshotReceiver {
         if (writerState == State.DURABLE) {
             final Snapshot snapshot = store.newest();
             if (isNeeded(snapshot.lastIndex(), snapshot.lastTerm())) {
-                if (!state.log().isReadyToReset()) {
+                if (!state.log.storage.isReadyToReset()) {
                     return 0;                // tries again in the next cycle, without waiting
                 }
                 state.install(snapshot);
@@ -120,7 +119,7 @@ final class SnapshotReceiver {
             follower.onSnapshotAgreed(snapshot.lastIndex(), term == state.term() ? round : 0);
             writer = null;
         } else if (writerState == State.DAMAGED) {
-            malformed++;
+            state.malformed++;
             writer = null;                   // the next chunk starts it again
         } else if (state.commitIndex() >= writer.lastIndex()) {
             abandon();
@@ -165,10 +164,5 @@ final class SnapshotReceiver {
     Compaction.Reception reception() {
         return writer == null ? null
                 : new Compaction.Reception(writer.lastIndex(), writer.written(), length);
-    }
-
-    /** Returns how many chunks and snapshots were ignored as damaged or impossible. */
-    long malformed() {
-        return malformed;
     }
 }

@@ -17,16 +17,14 @@ final class SnapshotSender {
     private final RaftState state;
     private final SnapshotStore store;
     private final InstallSnapshot message;
-    private final RaftConfig config;
     private final int windowBytes;
     private final UnsafeBuffer chunk = new UnsafeBuffer(0, 0);
 
     SnapshotSender(final RaftState state, final SnapshotStore store) {
         this.state = state;
         this.store = store;
-        config = state.config();
         message = state.fromSelf(InstallSnapshot.allocated());
-        windowBytes = Math.min(config.windowBytes(), WINDOW_BYTES_MAX);
+        windowBytes = Math.min(state.config.windowBytes(), WINDOW_BYTES_MAX);
     }
 
     /** Starts to send the newest snapshot to a peer, if there is one and the peer is alive. */
@@ -48,12 +46,12 @@ final class SnapshotSender {
     }
 
     private boolean isAlive(final ReplicationProgress peer) {
-        return state.nowNs() - peer.contactNs() <= config.electionTimeoutNsMax();
+        return state.nowNs() - peer.contactNs() <= state.config.electionTimeoutNsMax();
     }
 
     int emit(final ReplicationProgress peer, final long round, final Outbound outbound) {
         int sent = 0;
-        while (sent < CHUNKS_PER_CYCLE && peer.snapshotTransfer().isDue(windowBytes)
+        while (sent < CHUNKS_PER_CYCLE && peer.snapshotTransfer.isDue(windowBytes)
                 && send(peer, round, outbound)) {
             sent++;
         }
@@ -62,7 +60,7 @@ final class SnapshotSender {
 
     private boolean send(final ReplicationProgress peer, final long round,
             final Outbound outbound) {
-        final SnapshotSendProgress transfer = peer.snapshotTransfer();
+        final SnapshotSendProgress transfer = peer.snapshotTransfer;
         final Snapshot snapshot = transfer.snapshot();
         final int room = Math.max(1, outbound.frameCapacity() - message.fixedLength());
         final int length = transfer.nextLength(room);
@@ -72,8 +70,8 @@ final class SnapshotSender {
         snapshot.read(transfer.sent(), chunk, 0, length);
         message.term(state.term()).last(snapshot.lastIndex(), snapshot.lastTerm())
                 .content(snapshot.length(), snapshot.digest()).offset(transfer.sent())
-                .round(round).promiseNs(config.promiseNs()).body(chunk, 0, length);
-        message.upgraded(state.upgrade().isInLog());
+                .round(round).promiseNs(state.config.promiseNs()).body(chunk, 0, length);
+        message.upgraded(state.upgrade.isInLog());
         if (!outbound.send(peer.id, message, chunk, 0, length)) {
             return false;
         }

@@ -15,17 +15,14 @@ import java.util.TreeMap;
 @Internal
 public final class UnhealthyMemberTracker {
     private final RaftState state;
-    private final RaftConfig config;
     private final ProgressTracker tracker;
     // by a member's tag
     private final MemberProblem[] reported = new MemberProblem[AppendEntries.TAGS];
     private final long[] reportedNs = new long[AppendEntries.TAGS];
     private boolean isLeaderDegraded;
 
-    UnhealthyMemberTracker(final RaftState state, final RaftConfig config,
-            final ProgressTracker tracker) {
+    UnhealthyMemberTracker(final RaftState state, final ProgressTracker tracker) {
         this.state = state;
-        this.config = config;
         this.tracker = tracker;
         Arrays.fill(reported, MemberProblem.NONE);
     }
@@ -49,15 +46,15 @@ public final class UnhealthyMemberTracker {
 
     /** Returns what is wrong with member {@code id}, as far as this member knows. */
     public MemberProblem of(final int id) {
-        if (id == state.id() && state.isDisplaced()) {
+        if (id == state.id && state.isDisplaced()) {
             return MemberProblem.DISPLACED;
         }
         if (state.role() == Role.LEADER) {
             return tracker.troubleOf(id);
         }
         final int tag = AppendEntries.tagOf(id);
-        final long turnNs = config.electionTimeoutNsMax()
-                + state.configuration().members().size() * config.heartbeatNs();
+        final long turnNs = state.config.electionTimeoutNsMax()
+                + state.configuration().members().size() * state.config.heartbeatNs();
         return state.leaderId() == 0 || state.nowNs() - reportedNs[tag] > turnNs
                 || isAmbiguous(id) ? MemberProblem.NONE : reported[tag];
     }
@@ -75,7 +72,7 @@ public final class UnhealthyMemberTracker {
     /** All members with which something is wrong, by id; allocates. */
     public SortedMap<Integer, MemberProblem> all() {
         final SortedMap<Integer, MemberProblem> all = new TreeMap<>();
-        all.put(state.id(), of(state.id()));
+        all.put(state.id, of(state.id));
         state.configuration().members().forEach(member -> all.put(member.id(), of(member.id())));
         all.values().removeIf(trouble -> trouble == MemberProblem.NONE);
         return all;

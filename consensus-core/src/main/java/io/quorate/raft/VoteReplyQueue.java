@@ -56,7 +56,7 @@ final class VoteReplyQueue {
 
     int emit(final Outbound outbound) {
         dropRepliesOfOldTerm();
-        final int limit = state.membership().slots().limit();
+        final int limit = state.membership.slots.limit();
         int sent = 0;
         for (int slot = 0; slot < limit; slot++) {
             if (replyTo[slot] != VoteStore.NOBODY) {

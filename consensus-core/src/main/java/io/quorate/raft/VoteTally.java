@@ -29,7 +29,7 @@ final class VoteTally {
         this.state = state;
         this.bootstrap = bootstrap;
         request = state.fromSelf(RequestVote.allocated());
-        electionNumber = state.incarnation().firstRequestNumber();
+        electionNumber = state.incarnation.firstRequestNumber();
     }
 
     /** Starts a pre-vote or a vote, in which only this member's own vote is granted so far. */
@@ -67,7 +67,7 @@ final class VoteTally {
             answers[slot] = GRANTED;
         } else if (reply.remainingNs() > 0) {
             askAtNs[slot] = state.nowNs() + Math.min(reply.remainingNs(), isLeaderGone
-                    ? state.config().electionSlotNs() / RETRIES_PER_SLOT : Long.MAX_VALUE);
+                    ? state.config.electionSlotNs() / RETRIES_PER_SLOT : Long.MAX_VALUE);
         } else {
             answers[slot] = REFUSED;
         }
@@ -100,7 +100,7 @@ final class VoteTally {
     List<Standing.Ballot> ballots() {
         final List<Standing.Ballot> ballots = new ArrayList<>();
         for (final Configuration.Member voter : state.configuration().members()) {
-            final int slot = state.membership().slots().slotOf(voter.id());
+            final int slot = state.membership.slots.slotOf(voter.id());
             if (slot != MemberSlots.SELF && quorum().includes(slot)) {
                 ballots.add(new Standing.Ballot(voter.id(), answers[slot] == GRANTED,
                         refusals[slot], state.nowNs() - answeredNs[slot],
@@ -111,7 +111,7 @@ final class VoteTally {
     }
 
     private Quorum quorum() {
-        return state.membership().quorum();
+        return state.membership.quorum();
     }
 
     private boolean isUnanswered(final int slot) {
@@ -120,20 +120,20 @@ final class VoteTally {
 
     int emit(final Outbound outbound) {
         final boolean isPreVote = state.role() == Role.PRE_CANDIDATE;
-        final MemberSlots slots = state.membership().slots();
+        final MemberSlots slots = state.membership.slots;
         int sent = 0;
         for (int slot = 0; slot < slots.limit(); slot++) {
             if (isUnanswered(slot) && state.nowNs() - askAtNs[slot] >= 0) {
                 request.term(isPreVote ? state.term() + 1 : state.term()).preVote(isPreVote)
-                        .last(state.lastIndex(), state.log().lastTerm())
+                        .last(state.lastIndex(), state.log.lastTerm())
                         .electionNumber(electionNumber)
                         .transfer(!isPreVote && isTransfer())
                         .askedAll(!isPreVote && state.lastIndex() == 0)
                         .ordered(bootstrap.isOrdered())
                         .identity(state.identity());
-                request.upgraded(!isPreVote && state.upgrade().isFounding());
+                request.upgraded(!isPreVote && state.upgrade.isFounding());
                 if (outbound.send(slots.idOf(slot), request)) {
-                    askAtNs[slot] = state.nowNs() + state.config().heartbeatNs();
+                    askAtNs[slot] = state.nowNs() + state.config.heartbeatNs();
                     sent++;
                 }
             }
@@ -147,7 +147,7 @@ final class VoteTally {
      */
     long nextDueNs(final long timeoutNs) {
         long due = bootstrap.nextDueNs(timeoutNs);
-        for (int slot = 0; slot < state.membership().slots().limit(); slot++) {
+        for (int slot = 0; slot < state.membership.slots.limit(); slot++) {
             if (isUnanswered(slot) && askAtNs[slot] - due < 0) {
                 due = askAtNs[slot];
             }

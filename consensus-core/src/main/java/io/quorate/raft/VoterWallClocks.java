@@ -30,9 +30,9 @@ public final class VoterWallClocks {
     private LongSupplier wallMs;                         // null unless the date is needed
     private boolean hasArrivals;
 
-    VoterWallClocks(final RaftState state, final RaftConfig config) {
+    VoterWallClocks(final RaftState state) {
         this.state = state;
-        validNs = 2 * config.electionTimeoutNsMax();
+        validNs = 2 * state.config.electionTimeoutNsMax();
     }
 
     /** Sets this member's wall clock. Without a clock, the member reports no time to leaders. */
@@ -108,7 +108,7 @@ public final class VoterWallClocks {
             final long ms = nowMs[slot];
             agreeingMs[slot] = ms >= earliestMs && ms <= earliestMs + TOLERANCE_MS ? ms : UNKNOWN;
         }
-        return state.membership().quorum().reached(agreeingMs);
+        return state.membership.quorum().reached(agreeingMs);
     }
 
     private long readingMs(final int slot, final long nowNs) {
@@ -120,7 +120,7 @@ public final class VoterWallClocks {
     /** Whether every voter has told this leader its time. */
     public boolean areAllKnown(final long nowNs) {
         for (int slot = 0; slot < readingsMs.length; slot++) {
-            if (slot != MemberSlots.SELF && state.membership().quorum().includes(slot)
+            if (slot != MemberSlots.SELF && state.membership.quorum().includes(slot)
                     && readingMs(slot, nowNs) == UNKNOWN) {
                 return false;
             }
@@ -130,6 +130,6 @@ public final class VoterWallClocks {
 
     /** What another member's clock shows at {@code nowNs}, or {@link #UNKNOWN}. */
     public long readingOf(final int memberId, final long nowNs) {
-        return readingMs(state.membership().slots().slotOf(memberId), nowNs);
+        return readingMs(state.membership.slots.slotOf(memberId), nowNs);
     }
 }

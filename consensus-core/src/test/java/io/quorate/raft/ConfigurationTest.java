@@ -134,7 +134,7 @@ class ConfigurationTest {
     @Test
     void aSlotStaysWithItsMemberWhileOthersComeAndGo() {
         final Membership membership = new Membership(Configuration.ofVoters(List.of(1, 2, 3)), 1);
-        final int slot = membership.slots().slotOf(3);
+        final int slot = membership.slots.slotOf(3);
         for (int i = 0; i < 500; i++) {
             final Configuration next = Configuration.of(List.of(
                     Configuration.Member.of(1, MemberRole.VOTER, ""),
@@ -143,8 +143,8 @@ class ConfigurationTest {
                     Configuration.Member.of(10 + i, MemberRole.OBSERVER, "")));
             final DirectBuffer bytes = next.encode();
             membership.append(i + 1, bytes, 0, bytes.capacity());
-            assertEquals(slot, membership.slots().slotOf(3));
-            assertTrue(membership.slots().slotOf(10 + i) > 0);
+            assertEquals(slot, membership.slots.slotOf(3));
+            assertTrue(membership.slots.slotOf(10 + i) > 0);
         }
     }
 }

@@ -92,7 +92,7 @@ class InterruptedChangeTest {
                 && !leader.raft().changeState().isUnderWay()
                 && leader.raft().configuration().member(leader.id) != null
                 && leader.raft().configurationIndex() <= leader.raft().commitIndex()
-                && leader.raft().state.log().termAt(leader.raft().commitIndex())
+                && leader.raft().state.log.termAt(leader.raft().commitIndex())
                         == leader.raft().term();
     }
 }

@@ -32,7 +32,7 @@ public final class PlantedRaft {
     /** Learners count as voters, but not for themselves. */
     public static void countsLearners(final Raft raft) {
         count(raft, raft.configuration(), member -> member.isVoter()
-                || member.before() == MemberRole.LEARNER && member.id() != raft.state.id());
+                || member.before() == MemberRole.LEARNER && member.id() != raft.state.id);
     }
 
     /** A configuration takes effect only once it is committed. */
@@ -41,7 +41,7 @@ public final class PlantedRaft {
     }
 
     private static void count(final Raft raft, final Configuration configuration) {
-        final MemberSlots roster = raft.membership().slots();
+        final MemberSlots roster = raft.membership().slots;
         PlantedFields.set(raft.membership(), "quorum", new Quorum(
                 slots(configuration, roster, m -> m.before() == MemberRole.VOTER),
                 slots(configuration, roster, m -> m.after() == MemberRole.VOTER)));
@@ -57,7 +57,7 @@ public final class PlantedRaft {
 
     private static void count(final Raft raft, final Configuration configuration,
             final Predicate<Configuration.Member> counts) {
-        final int[] slots = slots(configuration, raft.membership().slots(), counts);
+        final int[] slots = slots(configuration, raft.membership().slots, counts);
         PlantedFields.set(raft.membership(), "quorum", new Quorum(slots, slots));
     }
 
@@ -69,7 +69,7 @@ public final class PlantedRaft {
 
     /** The lease starts when acknowledgements arrive, not when the round was sent. */
     public static void leaseFromReceipt(final Raft raft, final long nowNs) {
-        final HeartbeatSendTimes rounds = raft.reads.lease.rounds();
+        final HeartbeatSendTimes rounds = raft.reads.lease.rounds;
         Arrays.fill((long[]) PlantedFields.get(rounds, "timesNs"), nowNs);
     }
 
@@ -85,7 +85,7 @@ public final class PlantedRaft {
             @SuppressWarnings("unchecked")
             final Deque<Object> entries = (Deque<Object>) PlantedFields.get(membership, "entries");
             entries.addLast(PlantedFields.make(entries.getFirst(), -1L,
-                    Configuration.ofVoters(List.of(raft.state.id()))));
+                    Configuration.ofVoters(List.of(raft.state.id))));
         }
     }
 
@@ -99,7 +99,7 @@ public final class PlantedRaft {
         final Configuration recovered = raft.configuration();
         if (recovered.isForced() && ElectionPriority.priority(
                 raft.membership().asOf(raft.configurationIndex() - 1),
-                raft.state.id()) == 0) {
+                raft.state.id) == 0) {
             raft.election.timer.waitForLeader();
         }
     }
@@ -141,8 +141,8 @@ public final class PlantedRaft {
         final Configuration.Member member =
                 isWaiting ? raft.configuration().member(target.id) : null;
         if (isWaiting && (member == null || member.after() != MemberRole.VOTER)) {
-            final ReplicationProgress never = new ReplicationProgress(raft.state.id(),
-                    MemberSlots.SELF, raft.state.config());
+            final ReplicationProgress never = new ReplicationProgress(raft.state.id,
+                    MemberSlots.SELF, raft.state.config);
             never.begin(1, 0, raft.state.nowNs());
             PlantedFields.set(raft.leader.transfer, "target", never);
         }
