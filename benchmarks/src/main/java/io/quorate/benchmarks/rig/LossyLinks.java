@@ -3,9 +3,10 @@ package io.quorate.benchmarks.rig;
 import io.quorate.port.ForwardingTransport;
 import io.quorate.port.Transport;
 import io.quorate.wire.Message;
+import java.util.Collections;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.agrona.DirectBuffer;
 
 /**
@@ -13,38 +14,30 @@ import org.agrona.DirectBuffer;
  * link loses all. The sender does not notice, as on any network. Any thread.
  */
 public final class LossyLinks {
-    private final int members;
-    private final AtomicLongArray shares;                // as bits of a double
+    private final AtomicReferenceArray<Loss> losses;     // by member
     private final AtomicLong lost = new AtomicLong();
+
+    private record Loss(double sent, double received) {
+    }
 
     /** Intact links between members with the ids 1 to {@code members}. */
     public LossyLinks(final int members) {
-        this.members = members;
-        shares = new AtomicLongArray(members * members);
+        losses = new AtomicReferenceArray<>(
+                Collections.nCopies(members + 1, new Loss(0, 0)).toArray(Loss[]::new));
     }
 
-    private int way(final int from, final int to) {
-        return (from - 1) * members + to - 1;
-    }
-
-    /** Sets the share of messages to drop from one member to another, from 0 to 1. */
-    public void lose(final int from, final int to, final double share) {
-        shares.set(way(from, to), Double.doubleToLongBits(share));
-    }
-
-    /** Drops a share of the messages that a member sends, and of those that it receives. */
+    /** Drops a share, from 0 to 1, of what a member sends, and of what it receives. */
     public void loseOf(final int member, final double sentShare, final double receivedShare) {
-        for (int other = 1; other <= members; other++) {
-            if (other != member) {
-                lose(member, other, sentShare);
-                lose(other, member, receivedShare);
-            }
-        }
+        losses.set(member, new Loss(sentShare, receivedShare));
+    }
+
+    private double share(final int from, final int to) {
+        return Math.max(losses.get(from).sent, losses.get(to).received);
     }
 
     /** Whether the link from one member to another is cut. */
     public boolean isCut(final int from, final int to) {
-        return Double.longBitsToDouble(shares.get(way(from, to))) >= 1;
+        return share(from, to) >= 1;
     }
 
     /** How many messages were lost. */
@@ -54,9 +47,8 @@ public final class LossyLinks {
 
     /** Decides at random whether a message is lost, and counts it if so. */
     public boolean isLost(final int from, final int to) {
-        final long bits = shares.get(way(from, to));
-        final boolean isLost = bits != 0
-                && ThreadLocalRandom.current().nextDouble() < Double.longBitsToDouble(bits);
+        final double share = share(from, to);
+        final boolean isLost = share > 0 && ThreadLocalRandom.current().nextDouble() < share;
         if (isLost) {
             lost.incrementAndGet();
         }
