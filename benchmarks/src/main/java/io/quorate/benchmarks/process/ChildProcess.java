@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -22,11 +23,10 @@ public class ChildProcess {
     private final String name;
     private final Path log;
     private final ProcessBuilder builder;
-    private Process process;                             // null before the first start
+    private Process process;                             // these three are null before a start
     private OrphanGuard guard;
-    private ProcessThrottle throttle;                    // null until this process needs one
+    private ProcessThrottle throttle;
     private boolean isWanted;
-    private boolean isPaused;
 
     /**
      * A program that does not run yet.
@@ -81,6 +81,7 @@ public class ChildProcess {
         try {
             process = builder.start();
             guard = OrphanGuard.killing(process);
+            throttle = new ProcessThrottle(guard);
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot start " + name + " as a process", e);
         }
@@ -98,13 +99,9 @@ public class ChildProcess {
 
     private void end(final Consumer<Process> signal) {
         isWanted = false;
-        isPaused = false;
         if (process != null) {
             signal.accept(process);
-        }
-        if (throttle != null) {
             throttle.close();                            // only now: it would go on before its end
-            throttle = null;
         }
     }
 
@@ -124,34 +121,14 @@ public class ChildProcess {
         clean();
     }
 
-    /** Pauses the process, or resumes it. */
-    final void pause(final boolean pauses) {
-        if (hasThrottle()) {
-            throttle.pause(pauses);
-            isPaused = pauses;
-        }
-    }
-
-    /**
-     * Pauses the process for {@code byNs} in each period; 0 ends the throttling. See
-     * {@link ProcessThrottle}.
-     */
-    final void slow(final long byNs) {
-        if (hasThrottle()) {
-            throttle.slow(byNs);
-        }
-    }
-
-    private boolean hasThrottle() {
-        if (throttle == null && isWanted && process.isAlive()) {
-            throttle = new ProcessThrottle(guard);
-        }
-        return throttle != null;
+    /** Returns what pauses or slows the process; nothing while it does not run. */
+    final Optional<ProcessThrottle> throttle() {
+        return isWanted && process.isAlive() ? Optional.of(throttle) : Optional.empty();
     }
 
     /** Whether the process runs, and was neither paused nor told to end. */
     public boolean runs() {
-        return isWanted && !isPaused && process.isAlive();
+        return isWanted && !throttle.isPaused() && process.isAlive();
     }
 
     /**
@@ -164,7 +141,7 @@ public class ChildProcess {
             throw new IllegalStateException(name + " ended by itself with exit code "
                     + process.exitValue() + ": " + lastLines(log));
         }
-        if (throttle != null) {
+        if (isWanted) {
             throttle.requireWorks();
         }
     }

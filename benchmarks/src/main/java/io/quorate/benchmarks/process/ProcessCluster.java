@@ -210,12 +210,12 @@ public final class ProcessCluster implements ClusterUnderTest {
         final MemberProcess member = member(id);
         switch (fault) {
             case CRASH, KILL9 -> member.kill();
-            case PAUSE -> member.pause(true);
+            case PAUSE -> member.throttle().ifPresent(throttle -> throttle.pause(true));
             case PARTITION, ONE_WAY, ONE_WAY_OUT, LOSSY_LINK -> {
                 require(relay != null, fault, "processes without a relay");
                 relay.lose(id, fault.sentLoss(by), fault.receivedLoss(by));
             }
-            case SLOW_NODE -> member.slow(by.byNs());
+            case SLOW_NODE -> member.throttle().ifPresent(throttle -> throttle.slow(by.byNs()));
             case CLOCK_STEP -> {
                 require(plan.hasFakedClocks, fault, "processes without faked clocks");
                 member.stepClock(by.byNs());
@@ -243,9 +243,9 @@ public final class ProcessCluster implements ClusterUnderTest {
         }
         switch (fault) {
             case CRASH, KILL9, RESTORED_COPY -> member(id).start();
-            case PAUSE -> member(id).pause(false);
+            case PAUSE -> member(id).throttle().ifPresent(throttle -> throttle.pause(false));
             case PARTITION, ONE_WAY, ONE_WAY_OUT, LOSSY_LINK -> relay.lose(id, 0, 0);
-            case SLOW_NODE -> member(id).slow(0);
+            case SLOW_NODE -> member(id).throttle().ifPresent(throttle -> throttle.slow(0));
             case REPLACED_DISK -> addAgain(id);
             case CLOCK_STEP, TRANSFER, DISK_STALL -> {
                 // over at once, or never begun

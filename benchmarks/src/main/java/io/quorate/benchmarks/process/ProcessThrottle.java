@@ -36,6 +36,10 @@ final class ProcessThrottle implements AutoCloseable {
         signal();
     }
 
+    boolean isPaused() {
+        return isPaused;
+    }
+
     private synchronized void rest(final boolean isStill) {
         isResting = isStill;
         signal();
