@@ -104,7 +104,7 @@ public class SnapshotBenchmark extends LoadParams {
     private void takeSnapshot() {
         client.complete(COMMANDS);
         final long before = leader.snapshotIndex();
-        leader.takeSnapshot();
+        leader.node().takeSnapshot();
         while (leader.snapshotIndex() == before) {
             client.complete(COMMANDS);
         }

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -155,18 +156,23 @@ final class CommitRun {
      * @throws SafetyViolation if it did not
      */
     void verify() {
+        awaitApplied(peer, answered, number -> {});
+        if (peer.applied() != answered) {
+            throw new SafetyViolation(answered + " commands were sent and answered, and the leader"
+                    + " has applied " + peer.applied());
+        }
+    }
+
+    /** Waits until the leader has applied what was answered; throws if a command is lost. */
+    static void awaitApplied(final Peer peer, final long answered, final LongConsumer onAnswer) {
         try {
             Deadline.await("what was answered to be applied", () -> {
-                peer.poll(number -> {});
+                peer.poll(onAnswer);
                 return peer.applied() >= answered;
             });
         } catch (final IllegalStateException e) {
             throw new SafetyViolation("lost: " + answered + " commands were answered, and the"
                     + " leader has applied " + peer.applied());
-        }
-        if (peer.applied() != answered) {
-            throw new SafetyViolation(answered + " commands were sent and answered, and the leader"
-                    + " has applied " + peer.applied());
         }
     }
 }

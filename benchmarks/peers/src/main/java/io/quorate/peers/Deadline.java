@@ -25,10 +25,15 @@ public final class Deadline {
     public static void await(final String what, final BooleanSupplier condition) {
         final long startNs = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - startNs > TimeUnit.SECONDS.toNanos(SECONDS)) {
-                throw new IllegalStateException("waited " + SECONDS + " s in vain for " + what);
-            }
+            requireInTime(startNs, what);
             LockSupport.parkNanos(LOOK_NS);
+        }
+    }
+
+    /** Throws, naming {@code what}, if a wait that began at {@code startNs} has lasted too long. */
+    static void requireInTime(final long startNs, final String what) {
+        if (System.nanoTime() - startNs > TimeUnit.SECONDS.toNanos(SECONDS)) {
+            throw new IllegalStateException("waited " + SECONDS + " s in vain for " + what);
         }
     }
 }

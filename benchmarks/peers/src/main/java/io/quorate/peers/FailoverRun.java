@@ -48,7 +48,7 @@ final class FailoverRun {
         final long tookNs = awaitSuccessor(victim, first) - killedNs;
         peer.restart(victim);
         steady(2 * SETTLE_NS);
-        verify();
+        CommitRun.awaitApplied(peer, answered, onAnswer);
         return tookNs;
     }
 
@@ -60,7 +60,7 @@ final class FailoverRun {
         final long startNs = System.nanoTime();
         while (System.nanoTime() - startNs < forNs || peer.leader() < 0 || !peer.isComplete()) {
             turn();
-            requireInTime(startNs, "a leader and all nodes");
+            Deadline.requireInTime(startNs, "a leader and all nodes");
         }
         awaitAnswer(sent, "a command while nothing was amiss");
     }
@@ -86,14 +86,7 @@ final class FailoverRun {
         final long startNs = System.nanoTime();
         while (newest < number) {
             turn();
-            requireInTime(startNs, "the answer to " + what);
-        }
-    }
-
-    private static void requireInTime(final long startNs, final String what) {
-        if (System.nanoTime() - startNs > TimeUnit.SECONDS.toNanos(Deadline.SECONDS)) {
-            throw new IllegalStateException("waited " + Deadline.SECONDS + " s in vain for "
-                    + what);
+            Deadline.requireInTime(startNs, "the answer to " + what);
         }
     }
 
@@ -116,18 +109,5 @@ final class FailoverRun {
         }
         newest = number;
         answered++;
-    }
-
-    private void verify() {
-        final long acknowledged = answered;
-        try {
-            Deadline.await("what was answered to be applied", () -> {
-                peer.poll(onAnswer);
-                return peer.applied() >= acknowledged;
-            });
-        } catch (final IllegalStateException e) {
-            throw new SafetyViolation("lost: " + acknowledged + " commands were answered, and the"
-                    + " new leader has applied " + peer.applied());
-        }
     }
 }

@@ -65,7 +65,7 @@ final class HistoryClient {
             begin(nowNs);
         }
         if (submitter == null && rig.member(target).isAlive()) {
-            submitter = rig.member(target).submitter(1);
+            submitter = rig.member(target).node().submitter(1);
         }
         isOpen = submitter != null && submitter.submit(0, new UnsafeBuffer(command), 0,
                 command.length) == ACCEPTED;

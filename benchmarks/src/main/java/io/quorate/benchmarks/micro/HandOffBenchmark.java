@@ -78,7 +78,7 @@ public class HandOffBenchmark extends MicroBenchmark {
         public void open(final HandOffBenchmark node) {
             request = new UnsafeBuffer(ByteBuffer.allocateDirect(node.payload));
             submitter = node.made.getAndIncrement() < node.producers
-                    ? node.rig.leader().submitter(WINDOW) : null;
+                    ? node.rig.leader().node().submitter(WINDOW) : null;
         }
 
         private void onAnswer(final Answer answer) {

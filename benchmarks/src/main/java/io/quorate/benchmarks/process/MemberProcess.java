@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.process;
 
+import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
@@ -34,7 +35,7 @@ public final class MemberProcess extends ChildProcess {
         shards = plan.shards() == 1 ? List.of(directory) : IntStream.range(0, plan.shards())
                 .mapToObj(shard -> directory.resolve("shard-" + shard)).toList();
         counters = new CountersReader[shards.size()];
-        clock = plan.hasFakedClocks
+        clock = plan.isPlanned.test(Fault.CLOCK_STEP)
                 ? new FakedWallClock(FakedWallClock.library(), beside(parent, id, ".clock")) : null;
         if (clock != null) {
             environment().putAll(clock.environment());

@@ -26,6 +26,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /**
@@ -43,7 +44,7 @@ public final class ProcessCluster implements ClusterUnderTest {
     private final List<MemberProcess> members = new ArrayList<>();
     private RemoteCluster remote;
     private Relay relay;                                 // null where members meet directly
-    private AdminClient operator;                        // null until a transfer needs it
+    private AdminClient operator;                        // null unless transfers are planned
     private boolean isClosed;
 
     /**
@@ -68,7 +69,8 @@ public final class ProcessCluster implements ClusterUnderTest {
         plan.writeKeys(parent);
         remote = RemoteCluster.of(DirectoryTree.write(parent.resolve("client.properties"),
                 plan.clientFile(this::address)));
-        relay = plan.isRelayed ? relay() : null;
+        relay = Stream.of(Fault.values()).filter(Fault::strikesLinks).anyMatch(plan.isPlanned)
+                ? relay() : null;
         for (int id = 1; id <= plan.members(); id++) {
             final List<String> flags = plan.flags();
             if (relay != null) {
@@ -79,6 +81,9 @@ public final class ProcessCluster implements ClusterUnderTest {
             member(id).configure(plan.memberFile(id, "bootstrap", this::addressForMembers));
         }
         members.forEach(MemberProcess::start);
+        if (plan.isPlanned.test(Fault.TRANSFER)) {
+            operator = new AdminClient(connect(client().callTimeout(AdminClient.TIMEOUT).inline()));
+        }
     }
 
     private Relay relay() {
@@ -196,43 +201,23 @@ public final class ProcessCluster implements ClusterUnderTest {
         }
     }
 
-    /**
-     * Connects the client for leadership transfers now, so that the first transfer need not wait.
-     */
-    public void prepareTransfers() {
-        if (operator == null) {
-            operator = new AdminClient(connect(client().callTimeout(AdminClient.TIMEOUT).inline()));
-        }
-    }
-
     @Override
     public void strike(final int id, final Fault fault, final FaultStrength by, final long forNs) {
         final MemberProcess member = member(id);
+        if ((fault.strikesLinks() || fault.isMomentary()) && !plan.isPlanned.test(fault)) {
+            throw fault.impossibleIn("processes whose plan does not name it");
+        }
         switch (fault) {
             case CRASH, KILL9 -> member.kill();
             case PAUSE -> member.throttle().ifPresent(throttle -> throttle.pause(true));
-            case PARTITION, ONE_WAY, ONE_WAY_OUT, LOSSY_LINK -> {
-                require(relay != null, fault, "processes without a relay");
+            case PARTITION, ONE_WAY, ONE_WAY_OUT, LOSSY_LINK ->
                 relay.lose(id, fault.sentLoss(by), fault.receivedLoss(by));
-            }
             case SLOW_NODE -> member.throttle().ifPresent(throttle -> throttle.slow(by.byNs()));
-            case CLOCK_STEP -> {
-                require(plan.hasFakedClocks, fault, "processes without faked clocks");
-                member.stepClock(by.byNs());
-            }
-            case TRANSFER -> {
-                prepareTransfers();
-                operator.transfer();
-            }
+            case CLOCK_STEP -> member.stepClock(by.byNs());
+            case TRANSFER -> operator.transfer();
             case REPLACED_DISK -> member.loseDisk();
             case RESTORED_COPY -> member.restoreCopy();
             case DISK_STALL -> throw fault.impossibleIn("a process");
-        }
-    }
-
-    private static void require(final boolean isPossible, final Fault fault, final String where) {
-        if (!isPossible) {
-            throw fault.impossibleIn(where);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.process;
 
+import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.security.KeyList;
 import io.quorate.security.OwnKey;
 import io.quorate.security.Right;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,8 +27,7 @@ public final class ProcessClusterPlan {
     private static final long SMALL_HEAP = 128 << 20;    // what a node is given at least
     private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
 
-    boolean isRelayed;
-    boolean hasFakedClocks;
+    Predicate<Fault> isPlanned = fault -> false;
     Path directory;                                      // null for a temporary one
     Duration timeout = Duration.ofMinutes(3);            // a busy host needs more than one
 
@@ -97,15 +98,12 @@ public final class ProcessClusterPlan {
         return this;
     }
 
-    /** Sets whether members communicate through a relay, which link faults need. */
-    public ProcessClusterPlan relayed(final boolean has) {
-        isRelayed = has;
-        return this;
-    }
-
-    /** Sets whether members read their clocks through libfaketime, which a clock step needs. */
-    public ProcessClusterPlan fakedClocks(final boolean has) {
-        hasFakedClocks = has;
+    /**
+     * Names the faults that will be injected. Those of links need a relay between the members, a
+     * clock step needs libfaketime, and a transfer needs a client that is connected before.
+     */
+    public ProcessClusterPlan faults(final Predicate<Fault> planned) {
+        isPlanned = planned;
         return this;
     }
 

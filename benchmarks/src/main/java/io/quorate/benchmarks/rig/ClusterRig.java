@@ -210,7 +210,9 @@ public final class ClusterRig extends RigMembersView implements ClusterUnderTest
         restarts.join();                                 // a fault needs a running member
         switch (fault) {
             case CRASH, KILL9 -> crash(member(id));
-            case TRANSFER -> member(id).transfer();
+            case TRANSFER -> {
+                final var unused = member(id).node().transfer(0);    // its role shows the outcome
+            }
             default -> inject(id, fault, by);
         }
     }

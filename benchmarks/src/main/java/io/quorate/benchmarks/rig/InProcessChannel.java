@@ -35,7 +35,7 @@ final class InProcessChannel implements Channel {
             return true;                                 // taken, and lost
         }
         if (submitters[member - 1] == null) {
-            submitters[member - 1] = to.submitter(WINDOW);
+            submitters[member - 1] = to.node().submitter(WINDOW);
         }
         return submitters[member - 1].submit(request, body, offset, length)
                 != Outcome.BACK_PRESSURED;

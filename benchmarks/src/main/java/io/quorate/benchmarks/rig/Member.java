@@ -2,25 +2,20 @@ package io.quorate.benchmarks.rig;
 
 import io.quorate.Idle;
 import io.quorate.liveness.TcpLiveness;
-import io.quorate.node.ChangeAnswer;
 import io.quorate.node.Clocks;
 import io.quorate.node.HealthLimits;
 import io.quorate.node.HeapGauge;
 import io.quorate.node.IngressConfig;
-import io.quorate.node.MembershipView;
 import io.quorate.node.NodeAgent;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.SnapshotPolicy;
-import io.quorate.node.Submitter;
 import io.quorate.port.LogStorage;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Storage;
 import io.quorate.port.Transport;
-import io.quorate.raft.MembershipChange;
 import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Role;
-import java.util.concurrent.CompletableFuture;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
@@ -149,7 +144,7 @@ public final class Member implements Agent {
         if (isCrashed || applied - snapshotIndex() < PURGE_STEP) {
             return 0;
         }
-        takeSnapshot();
+        node.takeSnapshot();
         return applied;
     }
 
@@ -192,6 +187,11 @@ public final class Member implements Agent {
         return config.self();
     }
 
+    /** Returns the node of the member's current run, for requests. Any thread. */
+    public NodeAgent node() {
+        return node;
+    }
+
     /** Returns whether the member was started and has not crashed. */
     public boolean isAlive() {
         return !isCrashed;
@@ -205,11 +205,6 @@ public final class Member implements Agent {
     /** The last published value of a counter, also after a crash. */
     public long counter(final NodeCounter counter) {
         return counters.get(counter);
-    }
-
-    /** Asks the member to transfer its leadership, if it leads. Any thread may call this. */
-    public void transfer() {
-        final var unused = node.transfer(0);             // what came of it is seen in its role
     }
 
     /** Returns the member's current term. */
@@ -242,11 +237,6 @@ public final class Member implements Agent {
         return Math.min(counters.get(NodeCounter.DURABLE_INDEX), appliedIndex());
     }
 
-    /** Asks the member to take a snapshot. Any thread may call this. */
-    public void takeSnapshot() {
-        node.takeSnapshot();
-    }
-
     /** Returns the last index that the member's newest snapshot covers; 0 if there is none. */
     public long snapshotIndex() {
         return counter(NodeCounter.SNAPSHOT_INDEX);
@@ -266,21 +256,6 @@ public final class Member implements Agent {
     boolean isInConfiguration(final int member) {
         final NodeAgent alive = node;
         return alive != null && alive.membership().configuration().member(member) != null;
-    }
-
-    /** Returns the cluster configuration that this member knows. */
-    public MembershipView membership() {
-        return node.membership();
-    }
-
-    /** Requests a membership change, which succeeds only if this member leads. */
-    public CompletableFuture<ChangeAnswer> change(final MembershipChange change) {
-        return node.change(change);
-    }
-
-    /** Opens a submitter with that window. Any thread. */
-    public Submitter submitter(final int window) {
-        return node.submitter(window);
     }
 
     /** Returns the error that stopped the member; null if there was none. */

@@ -48,7 +48,7 @@ public final class MemberTarget implements LoadTarget {
         this.window = window;
         this.idle = idle;
         member = wanted(rig.awaitLeader());
-        submitter = member.submitter(window);
+        submitter = member.node().submitter(window);
         again = new UnsafeBuffer(ByteBuffer.allocateDirect(rig.config().payload()));
     }
 
@@ -122,7 +122,7 @@ public final class MemberTarget implements LoadTarget {
         if (next != null && next.isAlive()) {
             if (next != member) {
                 submitter.close();
-                submitter = next.submitter(window);
+                submitter = next.node().submitter(window);
                 member = next;
             }
             isTurnedAway = false;

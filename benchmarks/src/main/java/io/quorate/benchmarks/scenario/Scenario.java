@@ -42,12 +42,6 @@ public record Scenario(String name, String title, int nodes, int observers,
         return config().shards();
     }
 
-    /** Whether a step injects a fault into links. */
-    boolean strikesLinks() {
-        return steps.stream().anyMatch(step ->
-                step instanceof ScenarioStep.Strike strike && strike.fault().strikesLinks());
-    }
-
     /** Whether a step injects that fault. */
     boolean strikes(final Fault fault) {
         return steps.stream().anyMatch(step ->

@@ -82,18 +82,14 @@ public final class ScenarioClusterFactory {
             throw new BadInputException("fault transfer needs shards = 1 or --sim: between"
                     + " processes, leaders of shards return to the member that is preferred");
         }
-        final ProcessCluster cluster = new ProcessCluster(plan(scenario));
-        if (scenario.strikes(Fault.TRANSFER)) {
-            cluster.prepareTransfers();
-        }
-        return cluster;
+        return new ProcessCluster(plan(scenario));
     }
 
     private static ProcessClusterPlan plan(final Scenario scenario) {
         final ProcessClusterPlan plan = new ProcessClusterPlan(scenario.nodes())
                 .observers(scenario.observers())
                 .touchedHeap(scenario.jvm().touchedBytes()).jvm(scenario.jvm().flags())
-                .relayed(scenario.strikesLinks()).fakedClocks(scenario.strikes(Fault.CLOCK_STEP))
+                .faults(scenario::strikes)
                 .set("detector.link", "none");           // as in virtual time and in one JVM
         scenario.settings().forEach(plan::set);
         return plan;

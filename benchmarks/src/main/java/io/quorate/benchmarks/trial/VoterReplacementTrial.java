@@ -47,9 +47,9 @@ public final class VoterReplacementTrial implements RepeatableTrial {
         leader = start.await(client::step);
         rig.await("the identities of all members", () -> {
             client.step();
-            return leader.membership().configuration().members().stream()
+            return leader.node().membership().configuration().members().stream()
                     .mapToLong(Configuration.Member::identity).allMatch(identity -> identity != 0)
-                    && leader.commitIndex() >= leader.membership().index();
+                    && leader.commitIndex() >= leader.node().membership().index();
         });
     }
 
@@ -58,7 +58,8 @@ public final class VoterReplacementTrial implements RepeatableTrial {
     public void perform() {
         final long fromNs = System.nanoTime();
         client.watchGaps(fromNs);
-        answer = leader.change(new MembershipChange(leader.membership().index(), others()));
+        answer = leader.node().change(
+                new MembershipChange(leader.node().membership().index(), others()));
         rig.await("the other members", () -> {
             client.step();
             return answer.isDone();

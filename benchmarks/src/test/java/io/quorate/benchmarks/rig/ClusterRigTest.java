@@ -121,7 +121,7 @@ class ClusterRigTest {
 
     private static void takeSnapshot(final ClusterRig rig, final Member member) {
         final long before = member.snapshotIndex();
-        member.takeSnapshot();
+        member.node().takeSnapshot();
         rig.await("a snapshot", () -> member.snapshotIndex() > before);
     }
 

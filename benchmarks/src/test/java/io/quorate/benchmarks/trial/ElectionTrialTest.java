@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.Member;
 import io.quorate.benchmarks.rig.Rigs;
@@ -48,7 +49,7 @@ class ElectionTrialTest {
             final ElectionTrial election = new ElectionTrial(rig, Cause.CRASH, 42);
             election.prepare();
             final Member victim = rig.leader();
-            victim.transfer();
+            rig.strike(victim.id(), Fault.TRANSFER);
             rig.await("another leader", () -> rig.awaitLeader() != victim);
 
             election.perform();

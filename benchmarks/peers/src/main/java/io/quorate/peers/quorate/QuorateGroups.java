@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -83,10 +84,7 @@ public final class QuorateGroups extends GroupedPeer {
         if (groups == 1) {
             builder.priority(leaderOf(0) + 1, 2);        // shards have such a rule by default
         }
-        final Counter[] own = new Counter[groups];
-        for (int group = 0; group < groups; group++) {
-            own[group] = new Counter();
-        }
+        final Counter[] own = Stream.generate(Counter::new).limit(groups).toArray(Counter[]::new);
         final List<RaftNode> nodes;
         if (groups == 1) {
             final RaftNode node = RaftNode.launch(builder.build(), own[0]);

@@ -38,7 +38,7 @@ public final class QuorateInProcess extends QuoratePeer {
 
     private void follow(final Member newest) {
         leader = newest;
-        submitter = newest.submitter(window);
+        submitter = newest.node().submitter(window);
     }
 
     @Override
