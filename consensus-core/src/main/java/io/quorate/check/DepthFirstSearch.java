@@ -1,6 +1,7 @@
 package io.quorate.check;
 
 import java.util.ArrayDeque;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -22,114 +23,115 @@ import java.util.Set;
  * has a return, it can take the place of any other in an order that explains the history.
  */
 final class DepthFirstSearch<S, C> implements HistorySearch<S, C> {
-    /** One operation in its place, and what was true before it. */
-    private record Step<S>(int candidate, S state, int newest, S before, int highest) {
+    /** One operation in its place, and the states before and after it. */
+    private record Step<S>(int operation, S before, S after) {
+    }
+
+    /**
+     * How far the search has come. Orders that reach the same node have the same continuations.
+     *
+     * @param first   the first answered operation that is not in order
+     * @param later   the answered operations after that one that are in order
+     * @param used    the unknown operations that are in order
+     * @param unknown the last step if its answer is unknown, else null
+     */
+    private record Node<S>(int first, BitSet later, BitSet used, S state, Step<S> unknown) {
     }
 
     private static final int NONE = -1;
 
     private final Model<S, C> model;
-    private final List<Operation<C>> answered;
-    private final List<Operation<C>> unknown;
-    private final CallReturnList timeline;
-    private final long[] isOrdered;             // of the answered
-    private final long[] isUsed;                // of the unknown
-    private final int[] olderEqual;             // of the unknown: the next older one, or NONE
-    private final Set<SearchNode> visited = new HashSet<>();
+    private final S initial;
+    private final List<Operation<C>> operations;         // the answered first, each kind by call
+    private final int answered;                          // how many are
+    private final int[] olderEqual;                      // of the unknown: the next older, or NONE
+    private final BitSet ordered = new BitSet();         // of the answered
+    private final BitSet used = new BitSet();            // of the unknown, counted from 0
+    private final Set<Node<S>> visited = new HashSet<>();
     private final Set<S> states = new HashSet<>();
     private final Deque<Step<S>> steps = new ArrayDeque<>();
-    private S state;
-    private int newest = NONE;                      // the last in order if unknown, else NONE
-    private S before;                           // what was true before that one
-    private int highest = NONE;                 // of the answered in order
+    private int first;                                   // of the answered that are not in order
     private long asked;
 
-    DepthFirstSearch(final Model<S, C> model, final S initial,
-            final List<Operation<C>> operations) {
+    DepthFirstSearch(final Model<S, C> model, final S initial, final List<Operation<C>> all) {
         this.model = model;
-        final List<Operation<C>> byCall = operations.stream()
-                .sorted(Comparator.comparingLong(Operation::callNs)).toList();
-        answered = byCall.stream().filter(Operation::isAnswered).toList();
-        unknown = byCall.stream().filter(operation -> !operation.isAnswered()).toList();
-        timeline = new CallReturnList(answered);
-        isOrdered = new long[(answered.size() >> 6) + 1];
-        isUsed = new long[(unknown.size() >> 6) + 1];
-        olderEqual = olderEqual(unknown);
-        state = initial;
-        states.add(initial);
-    }
-
-    private static int[] olderEqual(final List<? extends Operation<?>> operations) {
-        final Map<Object, Integer> newest = new HashMap<>();
-        final int[] older = new int[operations.size()];
-        for (int i = 0; i < older.length; i++) {
-            final Integer before = newest.put(operations.get(i).call(), i);
-            older[i] = before == null ? NONE : before;
+        this.initial = initial;
+        operations = all.stream().sorted(Comparator.comparing(Operation<C>::isAnswered).reversed()
+                .thenComparingLong(Operation::callNs)).toList();
+        answered = (int) all.stream().filter(Operation::isAnswered).count();
+        olderEqual = new int[all.size()];
+        final Map<C, Integer> newest = new HashMap<>();
+        for (int i = answered; i < olderEqual.length; i++) {
+            final Integer older = newest.put(operations.get(i).call(), i);
+            olderEqual[i] = older == null ? NONE : older;
         }
-        return older;
+        states.add(initial);
     }
 
     @Override
     public Verdict.Result run(final long maxSteps) {
-        int candidate = timeline.first();
-        while (!timeline.isEmpty()) {
-            candidate = nextCandidate(candidate);
-            if (candidate >= 0) {
-                if (asked >= maxSteps) {
-                    return Verdict.Result.UNDECIDED;
-                }
-                candidate = attempt(candidate) ? timeline.first() : after(candidate);
-            } else if (steps.isEmpty()) {
+        int candidate = nextCandidate(first);
+        while (first < answered) {
+            if (candidate == NONE && steps.isEmpty()) {
                 return Verdict.Result.VIOLATION;
+            } else if (candidate == NONE) {
+                candidate = nextCandidate(undo() + 1);
+            } else if (asked >= maxSteps) {
+                return Verdict.Result.UNDECIDED;
             } else {
-                candidate = undo();
+                candidate = nextCandidate(attempt(candidate) ? first : candidate + 1);
             }
         }
         return Verdict.Result.LINEARIZABLE;
     }
 
-    /**
-     * Returns the next candidate at or after {@code from} that may be linearized now; negative if
-     * none.
-     */
+    /** Returns the next operation from {@code from} on that may be linearized now, or NONE. */
     private int nextCandidate(final int from) {
-        if (from < timeline.end()) {
-            return CallReturnList.isCall(from) ? from : nextCandidate(timeline.end() + 1);
+        final long limitNs = firstReturnNs();
+        final int next = ordered.nextClearBit(from);
+        if (next < answered && isCalledBy(next, limitNs)) {
+            return next;
         }
-        final long limitNs = answered.get(timeline.firstToReturn()).returnNs();
-        int index = from - timeline.end() - 1;
-        while (index < unknown.size() && (isUsed(index)
-                || olderEqual[index] != NONE && !isUsed(olderEqual[index]))) {
-            index++;
+        for (int i = Math.max(from, answered); isCalledBy(i, limitNs); i++) {
+            if (!isUsed(i) && (olderEqual[i] == NONE || isUsed(olderEqual[i]))) {
+                return i;
+            }
         }
-        return index < unknown.size() && unknown.get(index).callNs() <= limitNs
-                ? timeline.end() + 1 + index : -1;
+        return NONE;
     }
 
-    private int after(final int candidate) {
-        return candidate < timeline.end() ? timeline.after(candidate) : candidate + 1;
+    /** When the first remaining operation returns. None that is called later can precede it. */
+    private long firstReturnNs() {
+        long returnNs = Operation.NEVER;
+        for (int i = first; isCalledBy(i, returnNs); i = ordered.nextClearBit(i + 1)) {
+            returnNs = Math.min(returnNs, operations.get(i).returnNs());
+        }
+        return returnNs;
     }
 
-    private boolean isUsed(final int index) {
-        return (isUsed[index >> 6] & 1L << index) != 0;
+    private boolean isCalledBy(final int operation, final long timeNs) {
+        return operation < operations.size() && operations.get(operation).callNs() <= timeNs;
+    }
+
+    private boolean isUsed(final int operation) {
+        return used.get(operation - answered);
     }
 
     /**
      * Linearizes {@code candidate} next; false if that is impossible, useless, or was tried before.
      */
     private boolean attempt(final int candidate) {
+        final S state = steps.isEmpty() ? initial : steps.peek().after;
         final S next = step(state, candidate);
-        if (next == null || !isAnswered(candidate) && next.equals(state)
-                || newest != NONE && isNewestIdle(candidate, next)) {
+        if (next == null || candidate >= answered && next.equals(state)
+                || isLastStepIdle(candidate, next)) {
             return false;
         }
-        steps.push(new Step<>(candidate, state, newest, before, highest));
-        before = isAnswered(candidate) ? null : state;
-        newest = isAnswered(candidate) ? NONE : candidate;
-        state = next;
+        steps.push(new Step<>(candidate, state, next));
         states.add(next);
         flip(candidate);
-        if (visited.add(new SearchNode(ordered(), state, before))) {
+        if (visited.add(new Node<>(first, ordered.get(first, Math.max(first, ordered.length())),
+                (BitSet) used.clone(), next, candidate < answered ? null : steps.peek()))) {
             return true;
         }
         undo();
@@ -137,75 +139,39 @@ final class DepthFirstSearch<S, C> implements HistorySearch<S, C> {
     }
 
     /**
-     * Returns whether the newest linearized operation, whose outcome is unknown, could equally be
+     * Returns whether the last linearized operation has an unknown outcome, and could equally be
      * omitted or come after {@code candidate}.
      */
-    private boolean isNewestIdle(final int candidate, final S next) {
-        final S without = step(before, candidate);
+    private boolean isLastStepIdle(final int candidate, final S next) {
+        final Step<S> last = steps.peek();
+        if (last == null || last.operation < answered) {
+            return false;
+        }
+        final S without = step(last.before, candidate);
         return without != null && (next.equals(without)
-                || (isAnswered(candidate) || candidate < newest)
-                        && next.equals(step(without, newest)));
+                || candidate < last.operation && next.equals(step(without, last.operation)));
     }
 
-    private boolean isAnswered(final int candidate) {
-        return candidate < timeline.end();
-    }
-
-    private S step(final S from, final int candidate) {
+    private S step(final S from, final int operation) {
         asked++;
-        return isAnswered(candidate)
-                ? model.step(from, answered.get(CallReturnList.operationOf(candidate)).call(), true)
-                : model.step(from, unknown.get(candidate - timeline.end() - 1).call(), false);
+        return model.step(from, operations.get(operation).call(), operation < answered);
     }
 
-    /**
-     * Removes the last linearized operation, and returns the candidate with which the search
-     * continues.
-     */
+    /** Removes the last linearized operation, and returns it. */
     private int undo() {
-        final Step<S> step = steps.pop();
-        final int candidate = step.candidate;
-        flip(candidate);
-        state = step.state;
-        newest = step.newest;
-        before = step.before;
-        highest = step.highest;
-        return after(candidate);
+        final int operation = steps.pop().operation;
+        flip(operation);
+        return operation;
     }
 
     /** Toggles whether an operation is part of the linearization. */
-    private void flip(final int candidate) {
-        if (candidate > timeline.end()) {
-            final int index = candidate - timeline.end() - 1;
-            isUsed[index >> 6] ^= 1L << index;
-            return;
-        }
-        final int operation = CallReturnList.operationOf(candidate);
-        final boolean isIn = (isOrdered[operation >> 6] & 1L << operation) != 0;
-        isOrdered[operation >> 6] ^= 1L << operation;
-        if (isIn) {
-            timeline.putBack(operation);
+    private void flip(final int operation) {
+        if (operation < answered) {
+            ordered.flip(operation);
+            first = ordered.nextClearBit(Math.min(first, operation));
         } else {
-            timeline.takeOut(operation);
-            highest = Math.max(highest, operation);
+            used.flip(operation - answered);
         }
-    }
-
-    /**
-     * Encodes which operations are linearized: the unanswered ones, and the answered ones after the
-     * first that remains.
-     */
-    private long[] ordered() {
-        final int first = timeline.isEmpty() ? answered.size()
-                : CallReturnList.operationOf(timeline.first());
-        final int from = first >> 6;
-        final int words = Math.max(0, (highest >> 6) + 1 - from);
-        final long[] all = new long[isUsed.length + 2 + words];
-        System.arraycopy(isUsed, 0, all, 0, isUsed.length);
-        all[isUsed.length] = first;
-        all[isUsed.length + 1] = newest;
-        System.arraycopy(isOrdered, from, all, isUsed.length + 2, words);
-        return all;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.quorate.check;
 
 import io.quorate.check.KeyValueCall.Kind;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -15,47 +16,45 @@ final class RegisterHistory {
     /** Stands for each value on which no return depends any more. */
     static final int OTHER = 0;
 
-    /** Calls come before returns of the same instant: those operations overlap. */
-    private static final Comparator<long[]> BY_TIME_THEN_CALLS_FIRST =
-            Comparator.<long[]>comparingLong(event -> event[0])
-                    .thenComparingLong(event -> event[1]).thenComparingLong(event -> event[2]);
+    /** The call or the return of the operation with that number. */
+    record Event(long timeNs, boolean isReturn, int operation) {
+    }
     private static final int NEVER = -1;
 
     private final List<Operation<KeyValueCall>> operations = new ArrayList<>();
     private final Map<Long, Integer> numbers = new HashMap<>();
     private final List<Long> values = new ArrayList<>();
-    private final long[][] events;
+    private final List<Event> events = new ArrayList<>();
     private final int[] lastNeeded;              // by value: the number of a return
 
     RegisterHistory(final long initial, final List<Operation<KeyValueCall>> all) {
         values.add(null);
-        number(initial);
-        final List<long[]> times = new ArrayList<>();
+        numberOf(initial);
         for (final Operation<KeyValueCall> operation : all) {
             final KeyValueCall call = operation.call();
             if (operation.isAnswered()) {
-                times.add(new long[] {operation.returnNs(), 1, operations.size()});
+                events.add(new Event(operation.returnNs(), true, operations.size()));
             } else if (call.kind() == Kind.GET
                     || call.kind() == Kind.CAS && call.expect() == call.value()) {
                 continue;                        // it can have changed nothing
             }
-            times.add(new long[] {operation.callNs(), 0, operations.size()});
+            events.add(new Event(operation.callNs(), false, operations.size()));
             operations.add(operation);
-            number(call.value());
-            number(call.expect());
-            number(call.result());
+            numberOf(call.value());
+            numberOf(call.expect());
+            numberOf(call.result());
         }
-        times.sort(BY_TIME_THEN_CALLS_FIRST);
-        events = times.toArray(long[][]::new);
+        // Calls come before returns of the same instant: those operations overlap.
+        events.sort(Comparator.comparingLong(Event::timeNs).thenComparing(Event::isReturn));
         lastNeeded = lastNeeded();
     }
 
-    private int number(final long value) {
-        final Integer known = numbers.putIfAbsent(value, values.size());
-        if (known == null) {
+    /** Returns the number of a value, and gives it one if it has none yet. */
+    int numberOf(final long value) {
+        return numbers.computeIfAbsent(value, unknown -> {
             values.add(value);
-        }
-        return numbers.get(value);
+            return values.size() - 1;
+        });
     }
 
     /**
@@ -65,11 +64,11 @@ final class RegisterHistory {
      */
     private int[] lastNeeded() {
         final int[] last = new int[values.size()];
-        java.util.Arrays.fill(last, NEVER);
+        Arrays.fill(last, NEVER);
         int returns = 0;
-        for (final long[] event : events) {
-            if (event[1] == 1) {
-                final RegisterEffect effect = effect((int) event[2]);
+        for (final Event event : events) {
+            if (event.isReturn) {
+                final RegisterEffect effect = effect(event.operation);
                 if (Math.max(effect.needs(), effect.avoids()) != RegisterEffect.NONE) {
                     last[Math.max(effect.needs(), effect.avoids())] = returns;
                 }
@@ -81,8 +80,8 @@ final class RegisterHistory {
         for (boolean isChanged = true; isChanged;) {
             isChanged = false;
             for (final Operation<KeyValueCall> swap : swaps) {
-                final int expected = number(swap.call().expect());
-                final int written = number(swap.call().value());
+                final int expected = numberOf(swap.call().expect());
+                final int written = numberOf(swap.call().value());
                 isChanged |= last[written] > last[expected];
                 last[expected] = Math.max(last[expected], last[written]);
             }
@@ -93,29 +92,21 @@ final class RegisterHistory {
     /** What an answered operation reveals about the key's value. */
     RegisterEffect effect(final int operation) {
         final KeyValueCall call = operations.get(operation).call();
-        final int value = number(call.value());
+        final int value = numberOf(call.value());
         return switch (call.kind()) {
-            case GET -> new RegisterEffect(number(call.result()), RegisterEffect.NONE,
+            case GET -> new RegisterEffect(numberOf(call.result()), RegisterEffect.NONE,
                     RegisterEffect.NONE);
             case PUT -> new RegisterEffect(RegisterEffect.NONE, RegisterEffect.NONE, value);
             case CAS -> call.result() != 1
-                    ? new RegisterEffect(RegisterEffect.NONE, number(call.expect()),
+                    ? new RegisterEffect(RegisterEffect.NONE, numberOf(call.expect()),
                             RegisterEffect.NONE)
-                    : new RegisterEffect(number(call.expect()), RegisterEffect.NONE,
+                    : new RegisterEffect(numberOf(call.expect()), RegisterEffect.NONE,
                             call.expect() == call.value() ? RegisterEffect.NONE : value);
         };
     }
 
-    int events() {
-        return events.length;
-    }
-
-    boolean isReturn(final int event) {
-        return events[event][1] == 1;
-    }
-
-    int operationOf(final int event) {
-        return (int) events[event][2];
+    List<Event> events() {
+        return events;
     }
 
     Operation<KeyValueCall> operation(final int number) {
@@ -128,10 +119,6 @@ final class RegisterHistory {
      */
     int valueAfter(final int returns, final int value) {
         return lastNeeded[value] >= returns ? value : OTHER;
-    }
-
-    int numberOf(final long value) {
-        return numbers.get(value);
     }
 
     /** Returns the value with that number; for {@link #OTHER}, a value that no operation uses. */

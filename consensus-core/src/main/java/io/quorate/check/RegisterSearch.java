@@ -53,7 +53,7 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
 
     RegisterSearch(final long initial, final List<Operation<KeyValueCall>> operations) {
         history = new RegisterHistory(initial, operations);
-        places = new int[history.events()];
+        places = new int[operations.size()];
         states.add(new RegisterSearchState(named(history.numberOf(initial))));
     }
 
@@ -70,9 +70,9 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
     @Override
     public Verdict.Result run(final long steps) {
         maxSteps = steps;
-        for (int event = 0; event < history.events(); event++) {
-            final int operation = history.operationOf(event);
-            if (history.isReturn(event)) {
+        for (final RegisterHistory.Event event : history.events()) {
+            final int operation = event.operation();
+            if (event.isReturn()) {
                 states = onReturn(places[operation]);
                 if (isGivenUp) {
                     return Verdict.Result.UNDECIDED;

@@ -1,6 +1,6 @@
 package io.quorate.check;
 
-import java.util.Arrays;
+import java.math.BigInteger;
 
 /**
  * One way in which a history can have gone so far, as {@link RegisterSearch} tells them apart: the
@@ -10,16 +10,16 @@ final class RegisterSearchState {
     private static final int[] NONE = {};
 
     private final int value;
-    private final long[] effective;      // a bit for each open operation; no 0 at the end
+    private final BigInteger effective;                  // a bit for each open operation
     /** Pairs of a kind of unanswered writes and how many of it took effect, by rising kind. */
     private final int[] used;
 
     /** Nothing has happened yet. */
     RegisterSearchState(final int value) {
-        this(value, new long[0], NONE);
+        this(value, BigInteger.ZERO, NONE);
     }
 
-    private RegisterSearchState(final int value, final long[] effective, final int[] used) {
+    private RegisterSearchState(final int value, final BigInteger effective, final int[] used) {
         this.value = value;
         this.effective = effective;
         this.used = used;
@@ -35,20 +35,13 @@ final class RegisterSearchState {
     }
 
     boolean isEffective(final int place) {
-        return place >> 6 < effective.length && (effective[place >> 6] & 1L << place) != 0;
+        return effective.testBit(place);
     }
 
     /** A copy in which the operation at that place has taken effect, or has not. */
     RegisterSearchState with(final int place, final boolean isEffective) {
-        final int word = place >> 6;
-        final long[] changed = Arrays.copyOf(effective, Math.max(effective.length, word + 1));
-        changed[word] = isEffective ? changed[word] | 1L << place : changed[word] & ~(1L << place);
-        int length = changed.length;
-        while (length > 0 && changed[length - 1] == 0) {
-            length--;
-        }
-        return new RegisterSearchState(value, length == changed.length ? changed
-                : Arrays.copyOf(changed, length), used);
+        return new RegisterSearchState(value,
+                isEffective ? effective.setBit(place) : effective.clearBit(place), used);
     }
 
     int used(final int kind) {
@@ -96,7 +89,7 @@ final class RegisterSearchState {
 
     /** Returns whether both states differ at most in which unanswered writes took effect. */
     boolean isLike(final RegisterSearchState other) {
-        return value == other.value && Arrays.equals(effective, other.effective);
+        return value == other.value && effective.equals(other.effective);
     }
 
     /**
@@ -119,6 +112,6 @@ final class RegisterSearchState {
 
     /** A hash that is equal for all states that are {@link #isLike} each other. */
     int hashOfLike() {
-        return Arrays.hashCode(effective) * 31 + value;
+        return effective.hashCode() * 31 + value;
     }
 }
