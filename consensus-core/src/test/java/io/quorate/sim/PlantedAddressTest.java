@@ -25,7 +25,7 @@ class PlantedAddressTest {
 
             @Override
             public Transport transport(final SimulatedNode node, final Transport transport) {
-                final long disk = node.disk().identity();
+                final long disk = node.stored().identity;
                 return firstDisks.computeIfAbsent(node.id(), id -> disk) == disk ? transport
                         : new ByTheLog(node, transport);
             }

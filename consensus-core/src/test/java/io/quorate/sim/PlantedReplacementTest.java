@@ -73,7 +73,7 @@ class PlantedReplacementTest {
 
         @Override
         void onCycle(final SimulatedNode node) {
-            openings.put(node.raft().incarnation().number(), node.disk().openings());
+            openings.put(node.raft().incarnation().number(), node.stored().openings);
         }
 
         @Override

@@ -75,7 +75,7 @@ public final class CommittedHistory {
         final SimulatedEntry newest = get(lastIndex());
         int holders = 0;
         for (final SimulatedNode holder : sim.nodes) {
-            holders |= holder.disk().holds(newest) ? 1 << holder.id() : 0;
+            holders |= holder.stored().holds(newest) ? 1 << holder.id() : 0;
         }
         if (!isQuorum(node, newest.index(), holders)) {
             checks.fail("I6 committed on a quorum: node {} committed index {} of term {}, which "

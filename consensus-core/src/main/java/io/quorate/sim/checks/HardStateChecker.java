@@ -31,7 +31,7 @@ final class HardStateChecker {
     }
 
     public void onStart(final SimulatedNode node) {
-        final SimulatedVoteStore.HardState hardState = node.disk().hardState();
+        final SimulatedVoteStore.HardState hardState = node.stored().hardState;
         if (hardState.term() < sentTerms[node.id()]) {
             checks.fail("I8 terms never fall: node {} begins a life in term {} and has spoken of "
                     + "{}", node.id(), hardState.term(), sentTerms[node.id()]);
@@ -47,7 +47,7 @@ final class HardStateChecker {
     public void onSent(final SimulatedNode node, final int to, final Message message) {
         final boolean isPreVote = message instanceof RequestVote request && request.isPreVote();
         final long term = isPreVote ? message.term() - 1 : message.term();
-        final SimulatedVoteStore.HardState hardState = node.disk().hardState();
+        final SimulatedVoteStore.HardState hardState = node.stored().hardState;
         if (term > hardState.term()) {
             checks.fail("I10 nothing before it is durable: node {} speaks of term {} while its "
                     + "disk has {}", node.id(), term, hardState.term());
@@ -71,7 +71,7 @@ final class HardStateChecker {
     void onLeader(final SimulatedNode node, final long term) {
         final int[] ofTerm = voters.get(term);
         final int bits = (ofTerm == null ? 0 : ofTerm[node.id()]) | 1 << node.id();
-        final SimulatedVoteStore.HardState hardState = node.disk().hardState();
+        final SimulatedVoteStore.HardState hardState = node.stored().hardState;
         if (!NaiveQuorum.areReached(node.raft().configuration(), bits) || hardState.term() < term) {
             checks.fail("I1 elected by a quorum (§5.2): node {} leads in term {} with {} votes, "
                     + "which are none of {}", node.id(), term, Integer.bitCount(bits),

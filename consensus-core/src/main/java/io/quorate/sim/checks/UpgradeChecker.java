@@ -43,7 +43,7 @@ final class UpgradeChecker {
     }
 
     private void requireMark(final SimulatedNode node) {
-        if (sim.builds.isOld(node) || !node.disk().hardState().isUpgraded()) {
+        if (sim.builds.isOld(node) || !node.stored().hardState.isUpgraded()) {
             checks.fail("upgrade: node {} holds the upgrade, and an old build {}", node.id(),
                     sim.builds.isOld(node) ? "runs there" : "would open its disk");
         }

@@ -115,7 +115,7 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
     public void beginRestore() {
         machine.beginRestore();
         sim.slowRestores.onBegin(node);
-        sim.checks.onRestore(node, node.disk().snapshots().lastIndex());
+        sim.checks.onRestore(node, node.stored().snapshotIndex());
     }
 
     @Override

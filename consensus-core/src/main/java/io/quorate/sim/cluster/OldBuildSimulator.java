@@ -32,7 +32,7 @@ public final class OldBuildSimulator {
     /** Decides the build of a process that starts on an open disk, and returns its transport. */
     Transport start(final SimulatedNode node, final Transport wire) {
         runningOld.set(node.id(),
-                installedOld.get(node.id()) && !node.disk().hardState().isUpgraded());
+                installedOld.get(node.id()) && !node.stored().hardState.isUpgraded());
         return isOld(node) ? new OldWire(wire) : wire;
     }
 

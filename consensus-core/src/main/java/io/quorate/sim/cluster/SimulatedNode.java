@@ -12,6 +12,7 @@ import io.quorate.sim.Fault;
 import io.quorate.sim.checks.ReplyChecker;
 import io.quorate.sim.checks.RuleViolation;
 import io.quorate.sim.clients.ReadClients;
+import io.quorate.sim.disk.DiskContent;
 import io.quorate.sim.disk.SimulatedDisk;
 import io.quorate.sim.network.SimulatedTransport;
 import io.quorate.sim.settings.RunParameters;
@@ -304,6 +305,11 @@ public final class SimulatedNode {
 
     public SimulatedDisk disk() {
         return disk;
+    }
+
+    /** What the disk would surely keep over a crash. */
+    public DiskContent stored() {
+        return disk.content();
     }
 
     public NodeSubmitters submitters() {

@@ -1,22 +1,20 @@
 package io.quorate.sim.disk;
 
 import io.quorate.sim.SimulatedDatabase;
-import io.quorate.sim.cluster.SimulatedNode;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** The database of a member's state machine, on its disk. */
 final class DatabaseFile implements SimulatedDatabase {
-    private final SimulatedNode node;
-    private UnsafeBuffer content;                        // replaced, never changed; null if empty
+    private final SimulatedDisk disk;
 
-    DatabaseFile(final SimulatedNode node) {
-        this.node = node;
+    DatabaseFile(final SimulatedDisk disk) {
+        this.disk = disk;
     }
 
     @Override
     public DirectBuffer content() {
-        return content;
+        return disk.content().database;
     }
 
     @Override
@@ -32,18 +30,8 @@ final class DatabaseFile implements SimulatedDatabase {
     }
 
     private void replace(final UnsafeBuffer next) {
-        node.crashPoints().onPortCall();
-        content = next;
-        node.crashPoints().onPortCall();
-    }
-
-    /** The content, for a copy of the disk. */
-    UnsafeBuffer image() {
-        return content;
-    }
-
-    /** Replaces the database's content when the disk is replaced. */
-    void hold(final UnsafeBuffer other) {
-        content = other;
+        disk.node.crashPoints().onPortCall();
+        disk.content().database = next;
+        disk.node.crashPoints().onPortCall();
     }
 }

@@ -18,11 +18,10 @@ public final class DiskCopier {
     }
 
     /** Returns an open in-memory copy of the disk's identity, term, vote, log and snapshot. */
-    public static Storage of(final SimulatedDisk disk) {
-        final MemoryVoteStore votes = new MemoryVoteStore(disk.identity()).open();
-        votes.store(disk.hardState().term(), disk.hardState().votedFor(),
-                disk.hardState().promiseNs());
-        return new Storage(log(disk.image()), votes, snapshots(disk.snapshots().image()));
+    public static Storage of(final DiskContent disk) {
+        final MemoryVoteStore votes = new MemoryVoteStore(disk.identity).open();
+        votes.store(disk.hardState.term(), disk.hardState.votedFor(), disk.hardState.promiseNs());
+        return new Storage(log(disk.log), votes, snapshots(disk.snapshot));
     }
 
     private static MemoryLog log(final EntryList image) {

@@ -6,32 +6,24 @@ import io.quorate.port.StorageException;
 import io.quorate.sim.Event;
 import io.quorate.sim.Fault;
 import io.quorate.sim.SimulatedDatabase;
-import io.quorate.sim.checks.InvariantChecker;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.settings.SeededRandom;
-import io.quorate.storage.memory.MemorySnapshot;
 import java.util.function.Consumer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A node's disk, which outlives its processes: it syncs in its own time, stalls, fails, runs out
  * of room, and at a crash keeps what was synced and perhaps some of what was not.
  */
 public final class SimulatedDisk {
-    private final SimulationContext sim;
-    private final SimulatedNode node;
+    final SimulationContext sim;
+    final SimulatedNode node;
     private final SeededRandom random;
-    private long identity;
-    private final EntryList image = new EntryList();
-    private SimulatedVoteStore.HardState hardState = new SimulatedVoteStore.HardState(0, 0, 0);
+    private DiskContent content;
+    private DiskContent replacement;                     // for the next start; null for none
     private SimulatedLog log;
     private SimulatedVoteStore votes;
     private SimulatedSnapshotStore snapshots;
-    private MemorySnapshot snapshot;                     // the newest that the disk has
-    private final DatabaseFile database;                 // of the state machine, if it has one
-    private int openings;
-    private Consumer<SimulatedDisk> change;              // before the next life begins; or null
     private long stalledUntilNs;
     private long fullUntilNs;
     private boolean isPoisoned;
@@ -41,62 +33,29 @@ public final class SimulatedDisk {
         this.sim = sim;
         this.node = node;
         this.random = random;
-        identity = random.seed() | 1;
-        database = new DatabaseFile(node);
+        content = new DiskContent(random.seed() | 1);
     }
 
     /** Opens the disk's content as the storage of a node that starts. */
     public Storage open() {
         isPoisoned = false;
-        if (change != null) {
-            change.accept(this);
-            change = null;
+        if (replacement != null) {
+            content = replacement;
+            replacement = null;
             sim.checks.onOtherDisk(node);
         }
-        log = new SimulatedLog(this, image);
-        votes = new SimulatedVoteStore(this, hardState, ++openings);
-        snapshots = new SimulatedSnapshotStore(this, snapshot);
-        sim.note(Event.START, node, null, openings, hardState.term(), image.lastIndex(), 0);
+        content.openings++;
+        log = new SimulatedLog(this);
+        votes = new SimulatedVoteStore(this);
+        snapshots = new SimulatedSnapshotStore(this);
+        sim.note(Event.START, node, null, content.openings, content.hardState.term(),
+                content.log.lastIndex(), 0);
         return new Storage(log, votes, snapshots);
     }
 
-    /** Copies what would survive a crash, to be restored later. */
-    public Consumer<SimulatedDisk> copy() {
-        final EntryList entries = new EntryList();
-        entries.copyFrom(image);
-        final SimulatedVoteStore.HardState copiedWord = hardState();
-        final MemorySnapshot copiedSnapshot = snapshots.image();
-        final int copiedOpenings = openings;
-        final long copiedIdentity = identity;
-        final UnsafeBuffer copiedDatabase = database.image();
-        return disk -> {
-            disk.hold(copiedIdentity, entries, copiedWord, copiedSnapshot, copiedOpenings);
-            disk.database.hold(copiedDatabase);
-        };
-    }
-
-    /** Restores a copy when the node starts next. Until then checkers see the old content. */
-    public void putBack(final Consumer<SimulatedDisk> copy) {
-        change = copy;
-    }
-
-    /** Replaces the disk by an empty one when the node starts next. */
-    public void replace(final long newIdentity) {
-        change = disk -> {
-            disk.hold(newIdentity, new EntryList(), new SimulatedVoteStore.HardState(0, 0, 0), null,
-                    0);
-            disk.database.hold(null);
-        };
-    }
-
-    private void hold(final long newIdentity, final EntryList entries,
-            final SimulatedVoteStore.HardState newWord, final MemorySnapshot newSnapshot,
-            final int newOpenings) {
-        identity = newIdentity;
-        image.copyFrom(entries);
-        hardState = newWord;
-        snapshot = newSnapshot;
-        openings = newOpenings;
+    /** Gives the disk another content at the next start. Until then checkers see the old one. */
+    public void replace(final DiskContent other) {
+        replacement = other;
     }
 
     /** Opens the storage of the stopped member for an operator's tool, and closes it afterwards. */
@@ -104,51 +63,38 @@ public final class SimulatedDisk {
         try (Storage storage = open()) {
             work.accept(storage);
         }
-        hardState = votes.image();
-        snapshot = snapshots.image();
     }
 
     /** Ends the process. A power loss also discards the page cache. */
     public void crash(final boolean isPowerLost) {
-        final int lost = log.unsynced();
         final long lastIndex = log.lastIndex();
-        final int kept = isPowerLost ? survivors(lost) : lost;
-        log.crash(kept);
-        final int hardStates = votes.unsynced();
-        final int keptWords = isPowerLost ? survivors(hardStates) : hardStates;
-        votes.crash(keptWords);
-        hardState = votes.image();
-        final int unnamed = snapshots.unsynced();
-        final boolean isNamed = random.chance(0.5);
-        snapshots.crash(isNamed);
-        snapshot = snapshots.image();
-        count(Fault.LOST_SNAPSHOT, isNamed ? 0 : unnamed);
-        final long returned = Math.max(0, image.lastIndex() - lastIndex);
-        count(Fault.LOST_ENTRIES, lost - kept);
-        count(Fault.LOST_VOTE, hardStates - keptWords);
-        count(Fault.RETURNED_ENTRIES, returned);
-        sim.note(Event.CRASH, node, isPowerLost ? "loses power" : "is killed", lost - kept,
-                returned, 0, 0);
+        final int lost = log.cache.crash(isPowerLost);
+        final long returned = Math.max(0, content.log.lastIndex() - lastIndex);
+        count(Fault.LOST_ENTRIES, lost > 0);
+        count(Fault.RETURNED_ENTRIES, returned > 0);
+        count(Fault.LOST_VOTE, votes.cache.crash(isPowerLost) > 0);
+        count(Fault.LOST_SNAPSHOT, snapshots.crash(random.chance(0.5)));
+        sim.note(Event.CRASH, node, isPowerLost ? "loses power" : "is killed", lost, returned, 0,
+                0);
     }
 
     /** Records that the process has closed its storage cleanly. */
     public void closed() {
-        hardState = votes.image();
-        snapshot = snapshots.image();
         sim.struck(Fault.STOP, node);
         sim.note(Event.CRASH, node, "ends cleanly", 0, 0, 0, 0);
-        if (log.trueDurableIndex() < log.lastIndex() || votes.unsynced() > 0) {
+        if (log.trueDurableIndex() < log.lastIndex() || !votes.cache.unsynced().isEmpty()) {
             misused("it was closed and not all of it is durable");
         }
     }
 
-    private void count(final Fault fault, final long times) {
-        if (times > 0) {
+    private void count(final Fault fault, final boolean hasStruck) {
+        if (hasStruck) {
             sim.struck(fault, node);
         }
     }
 
-    private int survivors(final int written) {
+    /** Draws how many of the unsynced writes survive a power loss. */
+    int survivors(final int written) {
         return random.chance(0.5) ? 0 : random.below(written + 1);
     }
 
@@ -203,7 +149,7 @@ public final class SimulatedDisk {
 
     boolean hasRoom() {
         final boolean isFull = fullUntilNs > sim.time.nowNs();
-        count(Fault.NO_ROOM, isFull ? 1 : 0);
+        count(Fault.NO_ROOM, isFull);
         return !isFull;
     }
 
@@ -222,19 +168,9 @@ public final class SimulatedDisk {
         fullUntilNs = 0;
     }
 
-    void onLogSynced(final long durableIndex) {
-        sim.note(Event.SYNC_LOG, node, durableIndex, 0);
-        node.wakeSoon();
-    }
-
-    void onVoteSynced(final SimulatedVoteStore.HardState durable) {
-        hardState = durable;
-        sim.note(Event.SYNC_VOTE, node, durable.term(), durable.votedFor());
-        node.wakeSoon();
-    }
-
-    void onSnapshotSynced(final long lastIndex) {
-        sim.note(Event.SYNC_SNAPSHOT, node, lastIndex, 0);
+    /** Writes a finished sync to the trace, and wakes the process that waits for it. */
+    void onSynced(final Event event, final long a, final long b) {
+        sim.note(event, node, a, b);
         node.wakeSoon();
     }
 
@@ -250,54 +186,19 @@ public final class SimulatedDisk {
         return sim.exact != null || random.chance(0.8) ? length : random.below(length + 1);
     }
 
-    public int chunkBytes() {
-        return sim.conditions.disk().chunkBytes();
-    }
-
-    public Durability durability() {
-        return sim.conditions.cluster().durability();
-    }
-
-    public SimulatedNode node() {
-        return node;
-    }
-
-    public InvariantChecker checks() {
-        return sim.checks;
+    /** Whether a write is durable only after a sync. */
+    boolean needsSync() {
+        return sim.conditions.cluster().durability() == Durability.FSYNC;
     }
 
     /** The database of the member's state machine. */
     public SimulatedDatabase database() {
-        return database;
+        return new DatabaseFile(this);
     }
 
-    public long identity() {
-        return identity;
-    }
-
-    public int openings() {
-        return openings;
-    }
-
-    /** Whether {@code entry} would survive a crash, in the log or in a snapshot. */
-    public boolean holds(final SimulatedEntry entry) {
-        return image.termAt(entry.index()) == entry.term()
-                || snapshots != null && snapshots.durableIndex() >= entry.index();
-    }
-
-    /** The part of the log that would surely survive a crash. */
-    public EntryList image() {
-        return image;
-    }
-
-    /** The term and vote that would surely survive a crash. */
-    public SimulatedVoteStore.HardState hardState() {
-        return votes.image();
-    }
-
-    /** The snapshots of the running process, or of the last one. */
-    public SimulatedSnapshotStore snapshots() {
-        return snapshots;
+    /** What would surely survive a crash. */
+    public DiskContent content() {
+        return content;
     }
 
     /** The log of the running process, or of the last one. */

@@ -1,10 +1,8 @@
 package io.quorate.sim.disk;
 
-import io.quorate.port.Durability;
 import io.quorate.port.LogStorage;
+import io.quorate.sim.Event;
 import io.quorate.wire.EntryFrame;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -21,23 +19,21 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class SimulatedLog implements LogStorage {
     private static final int MAX_PAYLOAD = 1 << 16;
 
+    final WriteCache<SimulatedEntry> cache;              // the first entry of each frame
     private final SimulatedDisk disk;
     private final EntryList live = new EntryList();
     private final EntryList image;
-    private final Deque<SimulatedEntry> written = new ArrayDeque<>();
-    private final GroupCommit line;
     private UnsafeBuffer chunk = new UnsafeBuffer(new byte[0]);
     private int chunkUsed;
-    private int published;
-    private int syncing;
     private long durableIndex;
 
-    SimulatedLog(final SimulatedDisk disk, final EntryList image) {
+    SimulatedLog(final SimulatedDisk disk) {
         this.disk = disk;
-        this.image = image;
+        image = disk.content().log;
         live.copyFrom(image);
         durableIndex = live.lastIndex();
-        line = new GroupCommit(disk, this::onSynced);
+        cache = new WriteCache<>(disk, this::keep,
+                () -> disk.onSynced(Event.SYNC_LOG, durableIndex, 0));
     }
 
     @Override
@@ -108,16 +104,17 @@ public final class SimulatedLog implements LogStorage {
 
     private void reserve(final int bytes) {
         if (chunk.capacity() - chunkUsed < bytes) {
-            chunk = new UnsafeBuffer(new byte[Math.max(bytes, disk.chunkBytes())]);
+            chunk = new UnsafeBuffer(new byte[Math.max(bytes, disk.sim.conditions.disk()
+                    .chunkBytes())]);
             chunkUsed = 0;
         }
     }
 
     /** Adds the frame that begins with this entry. */
     private void add(final SimulatedEntry first) {
-        written.add(first);
+        cache.add(first);
         for (SimulatedEntry entry = first; entry != null; entry = entry.next()) {
-            disk.checks().onAppend(disk.node(), entry, live.termAt(live.lastIndex()));
+            disk.sim.checks.onAppend(disk.node, entry, live.termAt(live.lastIndex()));
             live.supersede(entry);
         }
     }
@@ -125,42 +122,21 @@ public final class SimulatedLog implements LogStorage {
     @Override
     public void endBatch() {
         disk.touch();
-        if (published == written.size()) {
+        cache.publish();
+    }
+
+    private void keep(final SimulatedEntry first) {
+        if (first.isReset()) {
+            image.resetTo(first.index(), first.term());
             return;
         }
-        published = written.size();
-        if (disk.durability() != Durability.FSYNC) {
-            keep(published);
-        } else if (line.begin()) {
-            syncing = published;
+        for (SimulatedEntry entry = first; entry != null; entry = entry.next()) {
+            image.supersede(entry);
         }
-    }
-
-    private void onSynced() {
-        keep(syncing);
-        syncing = 0;
-        if (line.isNextDue() && line.begin()) {
-            syncing = published;
+        if (first.index() == durableIndex + 1 && live.has(first.index())
+                && live.get(first.index()).isVery(first)) {
+            durableIndex = first.lastOfFrame();
         }
-        disk.onLogSynced(durableIndex);
-    }
-
-    private void keep(final int count) {
-        for (int i = 0; i < count; i++) {
-            final SimulatedEntry first = written.remove();
-            if (first.isReset()) {
-                image.resetTo(first.index(), first.term());
-                continue;
-            }
-            for (SimulatedEntry entry = first; entry != null; entry = entry.next()) {
-                image.supersede(entry);
-            }
-            if (first.index() == durableIndex + 1 && live.has(first.index())
-                    && live.get(first.index()).isVery(first)) {
-                durableIndex = first.lastOfFrame();
-            }
-        }
-        published -= count;
     }
 
     @Override
@@ -187,8 +163,8 @@ public final class SimulatedLog implements LogStorage {
         if (live.get(index).nth() > 0) {
             disk.misused("the log is cut at " + index + ", in the midst of a frame");
         }
-        disk.checks().onTruncate(disk.node(), index, live.lastIndex());
-        disk.node().crashPoints().onPerilousMoment();
+        disk.sim.checks.onTruncate(disk.node, index, live.lastIndex());
+        disk.node.crashPoints().onPerilousMoment();
         live.truncateFrom(index);
         durableIndex = Math.min(durableIndex, index - 1);
     }
@@ -200,12 +176,9 @@ public final class SimulatedLog implements LogStorage {
             disk.misused("entries up to " + index + " are purged and only those up to "
                     + durableIndex + " durable");
         }
-        if (index > disk.snapshots().durableIndex()) {
-            disk.misused("entries up to " + index + " are purged and no snapshot beyond "
-                    + disk.snapshots().durableIndex() + " is durable");
-        }
+        requireSnapshotOf(index);
         live.purgeTo(index);
-        if (disk.isPurgedAtOnce() && written.stream().noneMatch(SimulatedEntry::isReset)) {
+        if (disk.isPurgedAtOnce() && cache.unsynced().stream().noneMatch(SimulatedEntry::isReset)) {
             image.purgeTo(index);
         }
     }
@@ -213,32 +186,25 @@ public final class SimulatedLog implements LogStorage {
     @Override
     public void resetTo(final long index, final long term) {
         disk.touch();
-        disk.node().crashPoints().onPerilousMoment();
-        if (index > disk.snapshots().durableIndex()) {
-            disk.misused("the log begins anew after entry " + index + " and no snapshot beyond "
-                    + disk.snapshots().durableIndex() + " is durable");
-        }
+        disk.node.crashPoints().onPerilousMoment();
+        requireSnapshotOf(index);
         live.resetTo(index, term);
         durableIndex = index;
-        written.add(SimulatedEntry.reset(index, term));
+        cache.add(SimulatedEntry.reset(index, term));
         endBatch();
+    }
+
+    private void requireSnapshotOf(final long index) {
+        if (index > disk.content().snapshotIndex()) {
+            disk.misused("entries up to " + index + " are dropped and no snapshot beyond "
+                    + disk.content().snapshotIndex() + " is durable");
+        }
     }
 
     @Override
     public boolean isReadyToReset() {
         disk.touch();
         return disk.hasRoom();
-    }
-
-    /** Ends the process; {@code survivors} of the published writes stay on the disk. */
-    public void crash(final int survivors) {
-        line.close();
-        keep(survivors);
-    }
-
-    /** How many entries are written and published, and not yet synced. */
-    int unsynced() {
-        return published;
     }
 
     public EntryList live() {
@@ -255,7 +221,6 @@ public final class SimulatedLog implements LogStorage {
 
     @Override
     public void close() {
-        line.close();
-        keep(written.size());
+        cache.close();
     }
 }

@@ -1,9 +1,9 @@
 package io.quorate.sim.disk;
 
-import io.quorate.port.Durability;
 import io.quorate.port.Snapshot;
 import io.quorate.port.SnapshotStore;
 import io.quorate.port.SnapshotWriter;
+import io.quorate.sim.Event;
 import io.quorate.sim.network.SimulatedNetwork;
 import io.quorate.storage.memory.MemorySnapshot;
 import org.agrona.DirectBuffer;
@@ -14,30 +14,26 @@ import org.agrona.DirectBuffer;
  */
 public final class SimulatedSnapshotStore implements SnapshotStore {
     private final SimulatedDisk disk;
-    private MemorySnapshot image;                        // what the disk has
-    private MemorySnapshot newest;                       // what the node knows of
     private Writer writer;
     private boolean isClosed;
 
-    SimulatedSnapshotStore(final SimulatedDisk disk, final MemorySnapshot image) {
+    SimulatedSnapshotStore(final SimulatedDisk disk) {
         this.disk = disk;
-        this.image = image;
-        newest = image;
     }
 
     @Override
     public Snapshot newest() {
         disk.touch();
-        return newest;
+        return disk.content().snapshot;
     }
 
     @Override
     public SnapshotWriter begin(final long lastIndex, final long lastTerm) {
         disk.touch();
-        disk.node().crashPoints().onPerilousMoment();
-        if (lastIndex <= lastIndex()) {
-            disk.misused("a snapshot of entry " + lastIndex + " is begun after one of "
-                    + lastIndex());
+        disk.node.crashPoints().onPerilousMoment();
+        final long newest = disk.content().snapshotIndex();
+        if (lastIndex <= newest) {
+            disk.misused("a snapshot of entry " + lastIndex + " is begun after one of " + newest);
         }
         if (writer != null) {
             writer.abandon();
@@ -46,32 +42,14 @@ public final class SimulatedSnapshotStore implements SnapshotStore {
         return writer;
     }
 
-    /** Ends the process. A finished snapshot survives only if it was already renamed. */
-    public void crash(final boolean isNamed) {
+    /** Ends the process; returns whether a finished snapshot is lost, as it was not renamed yet. */
+    boolean crash(final boolean isNamed) {
         isClosed = true;
-        if (isNamed && unsynced() > 0) {
-            image = writer.memory;
+        final boolean isUnsynced = writer != null && writer.isSyncing;
+        if (isUnsynced && isNamed) {
+            disk.content().snapshot = writer.memory;
         }
-    }
-
-    /** Returns how many snapshots are complete but not yet known to be durable: 0 or 1. */
-    int unsynced() {
-        return writer != null && writer.isSyncing ? 1 : 0;
-    }
-
-    /** The snapshot that would surely survive a crash. */
-    public MemorySnapshot image() {
-        return image;
-    }
-
-    /** Returns the last index of the newest durable snapshot, for checkers; 0 if there is none. */
-    public long lastIndex() {
-        return newest == null ? 0 : newest.lastIndex();
-    }
-
-    /** The last entry of the snapshot that would surely survive a crash; 0 if there is none. */
-    public long durableIndex() {
-        return image == null ? 0 : image.lastIndex();
+        return isUnsynced && !isNamed;
     }
 
     @Override
@@ -113,9 +91,9 @@ public final class SimulatedSnapshotStore implements SnapshotStore {
         @Override
         public void finish() {
             disk.touch();
-            disk.node().crashPoints().onPerilousMoment();
+            disk.node.crashPoints().onPerilousMoment();
             memory.finish();
-            if (isSyncing && disk.durability() == Durability.FSYNC) {
+            if (isSyncing && disk.needsSync()) {
                 disk.afterSync(this::synced);
             } else if (isSyncing) {
                 synced();
@@ -127,9 +105,8 @@ public final class SimulatedSnapshotStore implements SnapshotStore {
                 return;
             }
             isSyncing = false;
-            image = memory;
-            newest = memory;
-            disk.onSnapshotSynced(memory.lastIndex());
+            disk.content().snapshot = memory;
+            disk.onSynced(Event.SYNC_SNAPSHOT, memory.lastIndex(), 0);
         }
 
         @Override

@@ -1,45 +1,36 @@
 package io.quorate.sim.disk;
 
-import io.quorate.port.Durability;
 import io.quorate.port.VoteStore;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import io.quorate.sim.Event;
 
 /** The vote file (term and vote) as one process sees it, on a disk that lags behind. */
 public final class SimulatedVoteStore implements VoteStore {
     /** What is stored at once. */
     public record HardState(long term, int votedFor, long promiseNs, int logHolder,
             boolean isUpgraded) {
-        /** Of a member that has heard of no log, and of no upgrade. */
-        public HardState(final long term, final int votedFor, final long promiseNs) {
-            this(term, votedFor, promiseNs, NOBODY, false);
-        }
     }
 
+    final WriteCache<HardState> cache;
     private final SimulatedDisk disk;
-    private final int incarnation;
-    private final Deque<HardState> written = new ArrayDeque<>();
-    private final GroupCommit line;
+    private final DiskContent content;
     private HardState live;
-    private HardState image;
-    private int syncing;
 
-    SimulatedVoteStore(final SimulatedDisk disk, final HardState image, final int incarnation) {
+    SimulatedVoteStore(final SimulatedDisk disk) {
         this.disk = disk;
-        this.image = image;
-        this.incarnation = incarnation;
-        live = image;
-        line = new GroupCommit(disk, this::onSynced);
+        content = disk.content();
+        live = content.hardState;
+        cache = new WriteCache<>(disk, kept -> content.hardState = kept, () -> disk.onSynced(
+                Event.SYNC_VOTE, content.hardState.term(), content.hardState.votedFor()));
     }
 
     @Override
     public long identity() {
-        return disk.identity();
+        return content.identity;
     }
 
     @Override
     public int incarnation() {
-        return incarnation;
+        return content.openings;
     }
 
     @Override
@@ -70,14 +61,10 @@ public final class SimulatedVoteStore implements VoteStore {
     }
 
     private void write(final HardState next) {
-        disk.node().crashPoints().onPerilousMoment();
+        disk.node.crashPoints().onPerilousMoment();
         live = next;
-        written.add(live);
-        if (disk.durability() != Durability.FSYNC) {
-            keep(1);
-        } else if (line.begin()) {
-            syncing = written.size();
-        }
+        cache.add(live);
+        cache.publish();
     }
 
     @Override
@@ -99,47 +86,17 @@ public final class SimulatedVoteStore implements VoteStore {
             write(new HardState(live.term(), live.votedFor(), live.promiseNs(), live.logHolder(),
                     true));
         }
-        return image.isUpgraded();
+        return content.hardState.isUpgraded();
     }
 
     @Override
     public boolean isDurable() {
         disk.touch();
-        return written.isEmpty();
-    }
-
-    private void onSynced() {
-        keep(syncing);
-        syncing = 0;
-        if (line.isNextDue() && line.begin()) {
-            syncing = written.size();
-        }
-        disk.onVoteSynced(image);
-    }
-
-    private void keep(final int count) {
-        for (int i = 0; i < count; i++) {
-            image = written.remove();
-        }
-    }
-
-    public void crash(final int survivors) {
-        line.close();
-        keep(survivors);
-    }
-
-    int unsynced() {
-        return written.size();
-    }
-
-    /** The term and vote that would surely survive a crash. */
-    public HardState image() {
-        return image;
+        return cache.unsynced().isEmpty();
     }
 
     @Override
     public void close() {
-        line.close();
-        keep(written.size());
+        cache.close();
     }
 }

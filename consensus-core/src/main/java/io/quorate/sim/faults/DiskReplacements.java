@@ -11,6 +11,7 @@ import io.quorate.sim.Fault;
 import io.quorate.sim.checks.NaiveQuorum;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.sim.disk.DiskContent;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
 import java.util.ArrayList;
@@ -196,7 +197,7 @@ public final class DiskReplacements {
         if (member == null) {
             ask(leader, change -> change.add(id, MemberRole.VOTER, sim.network.addresses.of(id)));
             speakLate(absence, leader);
-        } else if (member.identity() != 0 && member.identity() != absence.node.disk().identity()) {
+        } else if (member.identity() != 0 && member.identity() != absence.node.stored().identity) {
             ask(leader, change -> change.remove(id));    // somebody else has added the old one
         } else if (member.after() != MemberRole.VOTER) {
             ask(leader, change -> change.role(id, MemberRole.VOTER));
@@ -255,9 +256,9 @@ public final class DiskReplacements {
             if (!node.isAway()) {
                 lose(node);
             }
-            absence.lostIdentity = node.disk().identity();
+            absence.lostIdentity = node.stored().identity;
             absence.heldUp = sim.network.newestReply(node.id());
-            node.disk().replace(random.seed() | 1);
+            node.disk().replace(new DiskContent(random.seed() | 1));
             sim.settings.join(node.id());
         } else {
             sim.struck(Fault.LATE_FOUNDER, node);

@@ -75,7 +75,7 @@ public final class FoundingFaults {
 
     private void silence() {
         final long empty = sim.nodes.stream()
-                .filter(node -> node.disk().image().lastIndex() == 0).count();
+                .filter(node -> node.stored().log.lastIndex() == 0).count();
         if (sim.isHealed || empty <= sim.nodes.size() / 2) {
             return;
         }

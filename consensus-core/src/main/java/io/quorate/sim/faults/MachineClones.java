@@ -54,8 +54,8 @@ final class MachineClones {
         final Raft raft = node.raft();
         final long index = raft.configurationIndex();
         return index > 0 && index <= raft.commitIndex()
-                && node.disk().image().lastIndex() == raft.lastIndex()
-                && node.disk().image().termAt(raft.lastIndex())
+                && node.stored().log.lastIndex() == raft.lastIndex()
+                && node.stored().log.termAt(raft.lastIndex())
                         == raft.compaction().termAt(raft.lastIndex())
                 && !NaiveQuorum.areReached(raft.configuration(), id -> id == node.id());
     }

@@ -8,16 +8,14 @@ import io.quorate.sim.checks.CommittedHistory;
 import io.quorate.sim.checks.NaiveQuorum;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.sim.disk.DiskContent;
 import io.quorate.sim.disk.EntryList;
-import io.quorate.sim.disk.SimulatedDisk;
 import io.quorate.sim.disk.SimulatedEntry;
-import io.quorate.sim.disk.SimulatedVoteStore;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
 import io.quorate.wire.EntryType;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Puts members' disks back to older copies of themselves, as an operator does who restores a backup
@@ -25,8 +23,7 @@ import java.util.function.Consumer;
  * all others follow one leader in one term, and a quorum without this member has its newest entry.
  */
 public final class RestoredDisks {
-    private record Copy(SimulatedNode node, long identity, SimulatedVoteStore.HardState hardState,
-            int lives, long lastIndex, Consumer<SimulatedDisk> content) {
+    private record Copy(SimulatedNode node, DiskContent content) {
     }
 
     private final SimulationContext sim;
@@ -60,8 +57,7 @@ public final class RestoredDisks {
         final SimulatedNode any = sim.nodes.get(random.below(sim.nodes.size()));
         if (any.isUp() && random.chance(0.2) && hasOthers(any)) {
             copies.removeIf(copy -> copy.node == any);
-            copies.add(new Copy(any, any.disk().identity(), any.disk().hardState(),
-                    any.disk().openings(), any.disk().image().lastIndex(), any.disk().copy()));
+            copies.add(new Copy(any, any.stored().copy()));
         } else if (random.chance(0.5)) {
             copies.removeIf(copy -> copy.node == any && tryToRestore(copy));
         }
@@ -71,7 +67,7 @@ public final class RestoredDisks {
     private static boolean hasOthers(final SimulatedNode node) {
         final Raft raft = node.raft();
         return raft.configurationIndex()
-                <= Math.min(raft.commitIndex(), node.disk().image().lastIndex())
+                <= Math.min(raft.commitIndex(), node.stored().log.lastIndex())
                 && !isAlone(raft.configuration(), node.id());
     }
 
@@ -83,7 +79,7 @@ public final class RestoredDisks {
     /** Whether the member is a quorum by itself in any configuration since the copy was made. */
     private boolean wasAloneSince(final Copy copy) {
         final CommittedHistory commitment = sim.checks.commitment();
-        for (long i = copy.lastIndex + 1; i <= commitment.lastIndex(); i++) {
+        for (long i = copy.content.log.lastIndex() + 1; i <= commitment.lastIndex(); i++) {
             final SimulatedEntry entry = commitment.get(i);
             if (entry.type() == EntryType.CONFIGURATION
                     && isAlone(entry.configuration(), copy.node.id())) {
@@ -96,15 +92,15 @@ public final class RestoredDisks {
     private boolean tryToRestore(final Copy copy) {
         final SimulatedNode node = copy.node;
         final boolean isWhole = node.isUp() && losses.isNobodyAway()
-                && copy.identity == node.disk().identity() && !wasAloneSince(copy)
-                && copy.hardState.promiseNs() == node.disk().hardState().promiseNs()
+                && copy.content.identity == node.stored().identity && !wasAloneSince(copy)
+                && copy.content.hardState.promiseNs() == node.stored().hardState.promiseNs()
                 && isExpendable(node);
         if (isWhole) {
             sim.struck(Fault.RESTORED_DISK, node);
             sim.trace.note(Event.WEATHER, node.id(), "has its disk put back to its life",
-                    copy.lives);
+                    copy.content.openings);
             node.crash(true);
-            node.disk().putBack(copy.content);
+            node.disk().replace(copy.content);
             node.start();
         }
         return isWhole;
@@ -117,7 +113,7 @@ public final class RestoredDisks {
         final int leader = victim.raft().leaderId();
         for (final SimulatedNode node : sim.nodes) {
             if (!node.isUp() || node.raft().term() != term || node.raft().leaderId() != leader
-                    || node.disk().hardState().term() != term
+                    || node.stored().hardState.term() != term
                     || !node.raft().configuration().equals(members)) {
                 return false;
             }
@@ -134,6 +130,6 @@ public final class RestoredDisks {
     private boolean isHeldByOthers(final SimulatedNode victim, final Configuration members,
             final SimulatedEntry entry) {
         return NaiveQuorum.areReached(members,
-                id -> id != victim.id() && sim.node(id).disk().holds(entry));
+                id -> id != victim.id() && sim.node(id).stored().holds(entry));
     }
 }

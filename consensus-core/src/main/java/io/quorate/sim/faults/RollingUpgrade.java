@@ -66,7 +66,7 @@ public final class RollingUpgrade {
     private void restart(final SimulatedNode node, final boolean asOld) {
         sim.builds.install(node, asOld);
         if (node.isUp() && sim.builds.isOld(node) != asOld
-                && !node.disk().hardState().isUpgraded()) {
+                && !node.stored().hardState.isUpgraded()) {
             sim.trace.note(Event.WEATHER, node.id(),
                     asOld ? "goes back to the old build" : "gets the new build", 0);
             node.crash(false);

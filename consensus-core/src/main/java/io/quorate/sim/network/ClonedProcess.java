@@ -37,7 +37,7 @@ public final class ClonedProcess {
         final SimulatedAddresses addresses = sim.network.addresses;
         final int host = addresses.newHost();
         sim.network.forbid(host);
-        final Storage copy = DiskCopier.of(original.disk());
+        final Storage copy = DiskCopier.of(original.stored());
         agent = new NodeAgent(withoutMembers(sim.settings.raft(original.id(), seed)), sim.ingress,
                 copy, new Wire(), new Idle(),
                 new Clocks(sim.time::nowNs, () -> sim.time.nowNs() / RunParameters.MILLIS),
