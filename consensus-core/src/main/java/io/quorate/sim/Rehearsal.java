@@ -78,11 +78,8 @@ public final class Rehearsal {
      * @throws SimulationFailure if a rule was seen broken
      */
     public void passUntil(final long untilNs) {
-        boolean goesOn = true;
         try {
-            while (goesOn) {
-                goesOn = sim.time.next(untilNs);
-            }
+            sim.time.runUntil(untilNs);
         } catch (final RuleViolation violation) {
             throw failure(violation.getMessage(), null);
         } catch (final RuntimeException e) {

@@ -7,7 +7,6 @@ import io.quorate.sim.checks.RuleViolation;
 import io.quorate.sim.cluster.PlantedBug;
 import io.quorate.sim.settings.FaultSwitches;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -160,7 +159,7 @@ public final class Simulation {
      * @throws IllegalArgumentException if one of them has no switch, see {@link Fault#hasSwitch}
      */
     public Simulation with(final Fault... wanted) {
-        faults.add(List.of(wanted));
+        faults.set(true, wanted);
         return this;
     }
 
@@ -170,7 +169,7 @@ public final class Simulation {
      * @throws IllegalArgumentException if one of them has no switch, see {@link Fault#hasSwitch}
      */
     public Simulation without(final Fault... unwanted) {
-        faults.remove(List.of(unwanted));
+        faults.set(false, unwanted);
         return this;
     }
 

@@ -59,11 +59,7 @@ final class SimulationRun {
     private final ReadClients readers;
     private final SessionClients sessions;
     private final SimulatedClient clients;
-    private final MixedSizeLoad traffic;
-    private final WallClockSteps clockSteps;
     private final DiskReplacements losses;
-    private final RestoredDisks copies;
-    private final AddressChanges moves;
     private final RollingUpgrade upgrade;
     private final SeededRandom healing;
     private final Workload workload;
@@ -83,7 +79,7 @@ final class SimulationRun {
         final SeededRandom ofNemesis = random.fork();
         final SeededRandom ofLoad = random.fork();
         workload = workload(ofLoad);
-        final int longest = sim.faults.has(Fault.MIXED_TRAFFIC) ? MixedSizeLoad.LONGEST : 2048;
+        final int longest = sim.has(Fault.MIXED_TRAFFIC) ? MixedSizeLoad.LONGEST : 2048;
         sim.ingress = new IngressConfig(longest, simulation.maxReply, 1 << 15)
                 .withStaleness(ReadClients.stalenessNs(conditions.cluster()))
                 .with(sim.unkeptReplies.limit(SessionClients.limits(sim.faults)))
@@ -96,15 +92,15 @@ final class SimulationRun {
                 : new SimulatedDiskProbes(sim, randomOf(PROBES), simulation.probeNs);
         sim.churn = new MembershipChurn(sim, new SeededRandom(~simulation.seed),
                 simulation.isChurning == null ? new SeededRandom(~simulation.seed).chance(0.3)
-                        || sim.faults.has(Fault.EMPTY_BESIDE_OLD) : simulation.isChurning);
+                        || sim.has(Fault.EMPTY_BESIDE_OLD) : simulation.isChurning);
         final Configuration founders = Configuration.ofVoters(
                 IntStream.rangeClosed(1, sim.churn.voters()).boxed().toList());
-        sim.founders = !sim.faults.has(Fault.PRIORITIES) ? founders
+        sim.founders = !sim.has(Fault.PRIORITIES) ? founders
                 : MemberSettings.withPriorities(founders, sim.faults.random(Fault.PRIORITIES));
         pauses = new ProcessPauses(sim, randomOf(PAUSES), simulation.isAmbushed);
         nemesis = new Nemesis(sim, ofNemesis);
         sim.jointConfigTrigger =
-                new JointConfigTrigger(sim, randomOf(AMBUSHES), nemesis, pauses.isOn());
+                pauses.isOn() ? new JointConfigTrigger(sim, randomOf(AMBUSHES), nemesis) : null;
         load = new CommandClients(sim, ofLoad, workload, answers, simulation.plant);
         healing = random.fork();
         readers = new ReadClients(sim, random.fork(), answers, simulation.plant);
@@ -113,15 +109,11 @@ final class SimulationRun {
         sim.sessions = sessions;
         clients = new SimulatedClient(sim, workload);
         sim.clients = clients.isOn() ? clients : null;
-        traffic = new MixedSizeLoad(sim, workload, load, sessions);
-        clockSteps = new WallClockSteps(sim);
         final AgentFactory agents = new AgentFactory(sim, workload, simulation.plant);
         for (int id = 1; id <= conditions.cluster().nodes(); id++) {
             sim.nodes.add(new SimulatedNode(sim, id, random.fork(), agents, answers, readers));
         }
         losses = new DiskReplacements(sim);
-        copies = new RestoredDisks(sim, losses);
-        moves = new AddressChanges(sim);
         upgrade = new RollingUpgrade(sim);
     }
 
@@ -160,14 +152,12 @@ final class SimulationRun {
     }
 
     private Function<SplittableRandom, byte[]> anyCommands() {
-        return sim.faults.has(Fault.MIXED_TRAFFIC) ? OpaqueWorkload.anyLength()
+        return sim.has(Fault.MIXED_TRAFFIC) ? OpaqueWorkload.anyLength()
                 : OpaqueWorkload.anyBytes(sim.conditions.load().payloadBytes());
     }
 
     SimulationReport toTheEnd() {
-        for (final SimulatedNode node : sim.nodes) {
-            node.start();
-        }
+        sim.nodes.forEach(SimulatedNode::start);
         nemesis.begin();
         pauses.begin();
         sim.churn.begin();
@@ -175,29 +165,17 @@ final class SimulationRun {
         readers.begin();
         sessions.begin();
         clients.begin();
-        traffic.begin();
-        clockSteps.begin();
+        new MixedSizeLoad(sim, workload, load, sessions).begin();
+        new WallClockSteps(sim).begin();
         sim.outages.begin();
         new FoundingFaults(sim).begin();
         losses.begin();
-        copies.begin();
+        new RestoredDisks(sim, losses).begin();
+        final AddressChanges moves = new AddressChanges(sim);
         moves.begin();
         upgrade.begin();
-        final long endNs = simulation.minutes * 60L * RunParameters.SECONDS;
-        boolean goesOn = true;
-        while (goesOn) {
-            goesOn = sim.time.next(endNs);
-        }
-        nemesis.end();
-        sim.jointConfigTrigger.end();
-        pauses.end();
-        load.end();
-        readers.end();
-        sessions.end();
-        clients.end();
-        traffic.end();
-        clockSteps.end();
-        copies.end();
+        sim.time.runUntil(simulation.minutes * 60L * RunParameters.SECONDS);
+
         moves.end();
         upgrade.end();
         new LivenessChecker(sim, healing, load, answers, losses, sessions).run(moves);

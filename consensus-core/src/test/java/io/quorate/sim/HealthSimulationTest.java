@@ -70,7 +70,7 @@ class HealthSimulationTest {
                             final int offset, final int length, final MutableDirectBuffer reply) {
                         if (spell.isStruck(node)) {
                             node.clock().spend(
-                                    node.sim().conditions.cluster().heartbeatNs() / 4);
+                                    node.sim().cluster.heartbeatNs() / 4);
                         }
                         return super.apply(index, command, offset, length, reply);
                     }

@@ -209,23 +209,12 @@ public final class VirtualCluster implements ExactTiming {
 
     /** Runs the simulation for {@code durationNs} of virtual time. */
     public void pass(final long durationNs) {
-        final long untilNs = nowNs() + durationNs;
-        boolean goesOn = true;
-        while (goesOn) {
-            goesOn = sim.time.next(untilNs);
-        }
+        sim.time.runUntil(nowNs() + durationNs);
     }
 
     /** The leader of the highest term; null while there is none. */
     public SimulatedNode leader() {
-        SimulatedNode leader = null;
-        for (final SimulatedNode node : sim.nodes) {
-            if (node.role() == Role.LEADER
-                    && (leader == null || node.raft().term() > leader.raft().term())) {
-                leader = node;
-            }
-        }
-        return leader;
+        return sim.leader();
     }
 
     /** Returns whether there is a leader, and every running member has committed its whole log. */

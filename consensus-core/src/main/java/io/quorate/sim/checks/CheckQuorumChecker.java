@@ -1,6 +1,5 @@
 package io.quorate.sim.checks;
 
-import io.quorate.raft.Role;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.settings.RunParameters;
@@ -17,7 +16,7 @@ final class CheckQuorumChecker {
 
     CheckQuorumChecker(final SimulationContext sim, final InvariantChecker checks) {
         this.checks = checks;
-        final RunParameters.Cluster cluster = sim.conditions.cluster();
+        final RunParameters.Cluster cluster = sim.cluster;
         boundNs = cluster.electionNsMin();
         heardNs = new long[cluster.nodes() + 1][cluster.nodes() + 1];
     }
@@ -35,7 +34,7 @@ final class CheckQuorumChecker {
     }
 
     public void afterCycle(final SimulatedNode node) {
-        if (node.role() != Role.LEADER) {
+        if (!node.isLeader()) {
             return;
         }
         final long nowNs = node.cycleBeganNs();

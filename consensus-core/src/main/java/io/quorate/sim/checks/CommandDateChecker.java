@@ -1,6 +1,5 @@
 package io.quorate.sim.checks;
 
-import io.quorate.raft.Role;
 import io.quorate.sim.Fault;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
@@ -32,7 +31,7 @@ public final class CommandDateChecker {
 
     CommandDateChecker(final SimulationContext sim) {
         this.sim = sim;
-        isOn = sim.faults.has(Fault.LONG_OUTAGE) || sim.faults.has(Fault.QUIET_HOURS);
+        isOn = sim.has(Fault.LONG_OUTAGE) || sim.has(Fault.QUIET_HOURS);
     }
 
     /** Whether the state machines of this run are told the date. */
@@ -79,7 +78,7 @@ public final class CommandDateChecker {
         }
         beginSynchronizing();
         liveness.goesOn(sim.nodes);
-        if (sim.faults.has(Fault.QUIET_HOURS)) {
+        if (sim.has(Fault.QUIET_HOURS)) {
             outages.passQuietHours();
             restartInTurn(liveness);
             check(liveness, "quiet hours");
@@ -93,12 +92,12 @@ public final class CommandDateChecker {
 
     private void restartInTurn(final LivenessChecker liveness) {
         for (final SimulatedNode node : sim.nodes) {
-            if (sim.outages.canRestart()) {
+            if (sim.cluster.canRestart()) {
                 node.stop();
                 node.start();
             }
             liveness.await("a leader that has committed", () -> sim.nodes.stream().anyMatch(
-                    any -> any.role() == Role.LEADER && any.id() == node.raft().leaderId()
+                    any -> any.isLeader() && any.id() == node.raft().leaderId()
                             && node.agent().appliedIndex() == any.raft().lastIndex()));
         }
     }
@@ -111,7 +110,7 @@ public final class CommandDateChecker {
     private void check(final LivenessChecker liveness, final String what) {
         if (sim.network.addresses.isOn()) {
             liveness.awaitLeader(sim.nodes);
-            liveness.pass(LivenessChecker.TIMEOUTS * sim.conditions.cluster().electionNsMax());
+            liveness.pass(LivenessChecker.TIMEOUTS * sim.cluster.electionNsMax());
         }
         after = what;
         liveness.goesOn(sim.nodes);

@@ -1,6 +1,5 @@
 package io.quorate.sim.checks;
 
-import io.quorate.raft.Role;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.disk.EntryList;
@@ -23,7 +22,7 @@ public final class CommittedHistory {
     CommittedHistory(final SimulationContext sim, final InvariantChecker checks) {
         this.sim = sim;
         this.checks = checks;
-        final int nodes = sim.conditions.cluster().nodes();
+        final int nodes = sim.cluster.nodes();
         commitIndexes = new long[nodes + 1];
     }
 
@@ -93,13 +92,13 @@ public final class CommittedHistory {
     private boolean isQuorum(final SimulatedNode node, final long index, final int holders) {
         return NaiveQuorum.areReached(node.raft().configuration(), holders)
                 || NaiveQuorum.areReached(node.raft().membership().asOf(index), holders)
-                || sim.churn.isOn() && node.role() != Role.LEADER;
+                || sim.churn.isOn() && !node.isLeader();
     }
 
     /** Requires that a leader commits by counting only entries of its own term (§5.4.2). */
     private void requireOwnTerm(final SimulatedNode node) {
         final SimulatedEntry newest = get(lastIndex());
-        if (node.role() == Role.LEADER && newest.term() != node.raft().term()) {
+        if (node.isLeader() && newest.term() != node.raft().term()) {
             checks.fail("I6 committed by counting (§5.4.2): node {} leads in term {} and committed "
                     + "index {} of term {}", node.id(), node.raft().term(), newest.index(),
                     newest.term());

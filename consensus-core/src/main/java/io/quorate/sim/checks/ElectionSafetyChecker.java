@@ -1,6 +1,5 @@
 package io.quorate.sim.checks;
 
-import io.quorate.raft.Role;
 import io.quorate.sim.cluster.SimulatedNode;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,7 +27,7 @@ final class ElectionSafetyChecker {
     }
 
     public void onTruncate(final SimulatedNode node, final long index) {
-        if (node.role() == Role.LEADER) {
+        if (node.isLeader()) {
             checks.fail("I2 leader append-only: node {} leads and removes entries from {} on",
                     node.id(), index);
         }

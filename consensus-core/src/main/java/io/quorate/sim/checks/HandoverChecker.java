@@ -22,7 +22,7 @@ public final class HandoverChecker {
     HandoverChecker(final SimulationContext sim, final InvariantChecker checks) {
         this.sim = sim;
         this.checks = checks;
-        counted = new long[sim.conditions.cluster().nodes() + 1];
+        counted = new long[sim.cluster.nodes() + 1];
         newestNs = new long[counted.length];
     }
 

@@ -24,7 +24,7 @@ final class HardStateChecker {
 
     HardStateChecker(final SimulationContext sim, final InvariantChecker checks) {
         this.checks = checks;
-        final int ids = sim.conditions.cluster().nodes() + 1;
+        final int ids = sim.cluster.nodes() + 1;
         sentTerms = new long[ids];
         votedTerms = new long[ids];
         votes = new int[ids];

@@ -1,6 +1,5 @@
 package io.quorate.sim.checks;
 
-import io.quorate.raft.Role;
 import io.quorate.sim.Event;
 import io.quorate.sim.clients.SimulatedClient;
 import io.quorate.sim.cluster.SimulatedNode;
@@ -155,7 +154,7 @@ public final class InvariantChecker {
 
     /** Checks what a node has done so far, when it is paused within a duty cycle. */
     public void withinCycle(final SimulatedNode node) {
-        if (node.role() == Role.LEADER) {
+        if (node.isLeader()) {
             onLeader(node, node.raft().term());
         }
         commitment.afterCycle(node);
@@ -164,7 +163,7 @@ public final class InvariantChecker {
     /** Checks a node's invariants after each of its duty cycles. */
     public void afterCycle(final SimulatedNode node) {
         progression.afterCycle(node);
-        if (node.role() == Role.LEADER) {
+        if (node.isLeader()) {
             onLeader(node, node.raft().term());
         }
         commitment.afterCycle(node);

@@ -2,7 +2,6 @@ package io.quorate.sim.checks;
 
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
-import io.quorate.raft.Role;
 import io.quorate.raft.TransferOutcome;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
@@ -26,15 +25,15 @@ final class LeadershipTransferChecker {
 
     LeadershipTransferChecker(final SimulationContext sim, final InvariantChecker checks) {
         this.checks = checks;
-        boundNs = sim.conditions.cluster().electionNsMin();
-        terms = new long[sim.conditions.cluster().nodes() + 1];
+        boundNs = sim.cluster.electionNsMin();
+        terms = new long[sim.cluster.nodes() + 1];
         numbers = new long[terms.length];
         beganNs = new long[terms.length];
         targets = new int[terms.length];
         askedFor = new long[terms.length];
         hasLeft = new boolean[terms.length];
         leftNs = new long[terms.length];
-        heartbeatNs = sim.conditions.cluster().heartbeatNs();
+        heartbeatNs = sim.cluster.heartbeatNs();
     }
 
     /**
@@ -86,7 +85,7 @@ final class LeadershipTransferChecker {
      * as it may retry at once after a failure.
      */
     private static boolean isUnderWay(final SimulatedNode node) {
-        return node.role() == Role.LEADER
+        return node.isLeader()
                 && node.raft().transferOutcome() == TransferOutcome.UNDER_WAY
                 && NaiveQuorum.isVoter(node.raft().configuration(), node.id());
     }

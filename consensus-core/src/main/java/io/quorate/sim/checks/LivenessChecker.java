@@ -1,9 +1,6 @@
 package io.quorate.sim.checks;
 
-import io.quorate.port.Durability;
 import io.quorate.raft.Raft;
-import io.quorate.raft.Role;
-import io.quorate.sim.Event;
 import io.quorate.sim.Fault;
 import io.quorate.sim.clients.CommandClients;
 import io.quorate.sim.clients.SessionClients;
@@ -50,12 +47,12 @@ public final class LivenessChecker {
         this.random = random;
         this.load = load;
         this.answers = answers;
-        timeoutNs = sim.conditions.cluster().electionNsMax();
+        timeoutNs = sim.cluster.electionNsMax();
     }
 
     public void run(final AddressChanges moves) {
         sim.isHealed = true;
-        final boolean isMajorityFirst = random.chance(0.5) || sim.faults.has(Fault.HALF_MENDED);
+        final boolean isMajorityFirst = random.chance(0.5) || sim.has(Fault.HALF_MENDED);
         if (isMajorityFirst && !sim.churn.isOn() && losses.isNobodyAway()) {
             final List<SimulatedNode> core = someMajority();
             heal(core);
@@ -69,7 +66,7 @@ public final class LivenessChecker {
             awaitCatchUp("every replaced member to be back", GRACE_TIMEOUTS, losses::hasEnded);
         }
         if (sim.churn.isOn()) {
-            await("a leader", () -> sim.nodes.stream().anyMatch(n -> n.role() == Role.LEADER));
+            await("a leader", () -> sim.leader() != null);
             sim.churn.end();
             awaitCatchUp("every node to be a voter", GRACE_TIMEOUTS, sim.churn::hasEnded);
         }
@@ -79,7 +76,7 @@ public final class LivenessChecker {
                     () -> moves.areRecorded() && isLevel(sim.nodes));
         }
         awaitCatchUp("an answer to every command", TIMEOUTS, () -> answers.open() == 0);
-        if (sim.faults.has(Fault.WALL_CLOCK_STEP)) {
+        if (sim.has(Fault.WALL_CLOCK_STEP)) {
             sessions.comeAnew();
             await("a session for a new client", TIMEOUTS + (int) (2 * RunParameters.MILLIS
                     * SessionClients.LIMITS.timeoutMs() / timeoutNs), sessions::isNewServed);
@@ -100,8 +97,8 @@ public final class LivenessChecker {
     private List<SimulatedNode> someMajority() {
         final List<SimulatedNode> core = new ArrayList<>(sim.nodes);
         final int majority = core.size() / 2 + 1;
-        if (sim.faults.has(Fault.HALF_MENDED) && core.size() > majority + 1) {
-            core.remove(core.stream().filter(node -> node.role() == Role.LEADER).findFirst()
+        if (sim.has(Fault.HALF_MENDED) && core.size() > majority + 1) {
+            core.remove(core.stream().filter(node -> node.isLeader()).findFirst()
                     .orElse(core.get(0)));
             core.remove(0);
         }
@@ -112,7 +109,7 @@ public final class LivenessChecker {
     }
 
     private void heal(final List<SimulatedNode> members) {
-        sim.trace.note(Event.WEATHER, 0, "all trouble is over, for nodes", members.size());
+        sim.announce(0, "all trouble is over, for nodes", members.size());
         sim.network.heal();
         for (final SimulatedNode member : members) {
             member.heal();
@@ -125,9 +122,9 @@ public final class LivenessChecker {
      */
     private void endLeaderOutside(final List<SimulatedNode> core) {
         for (final SimulatedNode node : sim.nodes) {
-            if (node.role() == Role.LEADER && !core.contains(node)
-                    && sim.faults.has(Fault.HALF_MENDED)
-                    && sim.conditions.cluster().durability() != Durability.MEMORY) {
+            if (node.isLeader() && !core.contains(node)
+                    && sim.has(Fault.HALF_MENDED)
+                    && sim.cluster.canRestart()) {
                 node.crash(false);
             }
         }
@@ -148,7 +145,7 @@ public final class LivenessChecker {
      * disturb the others.
      */
     private void cutOff(final SimulatedNode other, final SimulatedNode member) {
-        final int ways = sim.faults.has(Fault.HALF_MENDED)
+        final int ways = sim.has(Fault.HALF_MENDED)
                 ? new SeededRandom(sim.faults.random(Fault.HALF_MENDED).seed()
                         + other.id()).below(3) : 2;
         if (ways != 0) {
@@ -201,7 +198,7 @@ public final class LivenessChecker {
             }
         }
         final int id = first.leaderId();
-        return id > 0 && sim.node(id).role() == Role.LEADER ? sim.node(id) : null;
+        return id > 0 && sim.node(id).isLeader() ? sim.node(id) : null;
     }
 
     private boolean isLevel(final List<SimulatedNode> members) {
@@ -218,10 +215,7 @@ public final class LivenessChecker {
     }
 
     void pass(final long durationNs) {
-        final long untilNs = sim.time.nowNs() + durationNs;
-        while (sim.time.next(untilNs)) {
-            // until then, whatever happens
-        }
+        sim.time.runUntil(sim.time.nowNs() + durationNs);
     }
 
     /** Waits for a condition, and restarts the timeout whenever a log grows. */

@@ -23,7 +23,7 @@ final class MonotonicityChecker {
     MonotonicityChecker(final SimulationContext sim, final InvariantChecker checks) {
         this.sim = sim;
         this.checks = checks;
-        positions = new Positions[sim.conditions.cluster().nodes() + 1];
+        positions = new Positions[sim.cluster.nodes() + 1];
     }
 
     public void onStart(final SimulatedNode node) {

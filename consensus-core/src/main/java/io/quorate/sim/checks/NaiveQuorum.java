@@ -36,6 +36,11 @@ public final class NaiveQuorum {
         return areReached(configuration, id -> (bits >> id & 1) != 0);
     }
 
+    /** Whether member {@code id} is a quorum by itself. */
+    public static boolean isAlone(final Configuration configuration, final int id) {
+        return areReached(configuration, 1 << id);
+    }
+
     /** Whether member {@code id} is a voter before or after a change of members. */
     public static boolean isVoter(final Configuration configuration, final int id) {
         final Configuration.Member member = configuration.member(id);

@@ -20,7 +20,7 @@ final class PreVoteChecker {
 
     PreVoteChecker(final SimulationContext sim, final InvariantChecker checks) {
         this.checks = checks;
-        final int ids = sim.conditions.cluster().nodes() + 1;
+        final int ids = sim.cluster.nodes() + 1;
         elections = new long[ids];
         granted = new int[ids];
         terms = new long[ids];

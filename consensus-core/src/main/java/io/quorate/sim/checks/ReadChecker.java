@@ -25,7 +25,7 @@ public final class ReadChecker {
 
     public ReadChecker(final SimulationContext sim) {
         this.sim = sim;
-        shown = new long[sim.conditions.cluster().nodes() + 1];
+        shown = new long[sim.cluster.nodes() + 1];
         lives = new int[shown.length];
     }
 

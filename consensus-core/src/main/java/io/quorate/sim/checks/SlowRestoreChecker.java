@@ -28,12 +28,12 @@ final class SlowRestoreChecker {
     SlowRestoreChecker(final SimulationContext sim, final LivenessChecker liveness) {
         this.sim = sim;
         this.liveness = liveness;
-        timeoutNs = sim.conditions.cluster().electionNsMax();
+        timeoutNs = sim.cluster.electionNsMax();
     }
 
     /** Checks a slow restore, except in runs whose members change all the time. */
     void run() {
-        if (!sim.faults.has(Fault.SLOW_RESTORE) || sim.nodes.size() == 1 || sim.churn.isOn()) {
+        if (!sim.has(Fault.SLOW_RESTORE) || sim.nodes.size() == 1 || sim.churn.isOn()) {
             return;
         }
         final Configuration all = sim.node(1).raft().configuration();
@@ -56,9 +56,8 @@ final class SlowRestoreChecker {
             final MembershipChange wanted) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             final SimulatedNode leader = liveness.awaitLeader(members);
-            final CompletableFuture<ChangeAnswer> answer = leader.agent().change(
+            final CompletableFuture<ChangeAnswer> answer = leader.change(
                     new MembershipChange(leader.agent().membership().index(), wanted.members()));
-            leader.wakeSoon();
             liveness.await("the end of a change of members",
                     GRACE_TIMEOUTS + (int) (SlowRestores.RESTORE_NS_MAX / timeoutNs),
                     answer::isDone);

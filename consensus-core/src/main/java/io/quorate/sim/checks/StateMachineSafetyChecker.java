@@ -25,7 +25,7 @@ final class StateMachineSafetyChecker {
     StateMachineSafetyChecker(final SimulationContext sim, final InvariantChecker checks) {
         this.sim = sim;
         this.checks = checks;
-        positions = new int[sim.conditions.cluster().nodes() + 1];
+        positions = new int[sim.cluster.nodes() + 1];
     }
 
     public void onStart(final SimulatedNode node) {

@@ -23,7 +23,6 @@ public final class CommandClients {
     private final ReplyChecker answers;
     private final PlantedBug plant;
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[4096]);
-    private boolean isOver;
 
     public CommandClients(final SimulationContext sim, final SeededRandom random,
             final Workload workload, final ReplyChecker answers, final PlantedBug plant) {
@@ -35,17 +34,10 @@ public final class CommandClients {
     }
 
     public void begin() {
-        sim.time.after(random.exponential(sim.conditions.load().meanNs()), this::come);
-    }
-
-    public void end() {
-        isOver = true;
+        sim.repeat(random, sim.conditions.load().meanNs(), this::come);
     }
 
     private void come() {
-        if (isOver) {
-            return;
-        }
         final SimulatedNode node = target();
         if (node.isUp()) {
             int left = 1 + random.below(sim.conditions.load().burst() * 2);
@@ -53,13 +45,12 @@ public final class CommandClients {
                 act(node);
             }
         }
-        begin();
     }
 
     private SimulatedNode target() {
         final int hint = answers.leaderHint();
         return hint > 0 && random.chance(0.9) ? sim.node(hint)
-                : sim.nodes.get(random.below(sim.nodes.size()));
+                : sim.anyNode(random);
     }
 
     /** Submits a read to one of those nodes at random; returns the read's number, or 0 for none. */
@@ -75,7 +66,7 @@ public final class CommandClients {
             submit(leader);
             return;
         }
-        final SimulatedNode any = sim.nodes.get(random.below(sim.nodes.size()));
+        final SimulatedNode any = sim.anyNode(random);
         ask(any.isUp() ? any : leader, read);
     }
 

@@ -112,7 +112,7 @@ public final class KeyValueWorkload implements Workload {
     /** Returns bytes that the key-value store does not recognize as a command. */
     @Override
     public byte[] harmless(final SeededRandom ofSessions) {
-        if (sim.faults.has(Fault.MIXED_TRAFFIC)) {
+        if (sim.has(Fault.MIXED_TRAFFIC)) {
             return new byte[MixedSizeLoad.length(new SplittableRandom(ofSessions.seed()))];
         }
         return new byte[ofSessions.below(5)];

@@ -1,39 +1,32 @@
 package io.quorate.sim.clients;
 
-import io.quorate.raft.Role;
 import io.quorate.sim.Fault;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.cluster.StateMachineFactory;
-import io.quorate.sim.settings.SeededRandom;
+import io.quorate.sim.faults.SwitchedFault;
 import java.util.SplittableRandom;
 
 /**
  * Has clients with and without sessions submit to one member at one moment, in any order, commands
  * of all sizes: short ones, some about as long as what a leader writes as one entry, and long ones.
  */
-public final class MixedSizeLoad {
+public final class MixedSizeLoad extends SwitchedFault {
     /** The longest command of such a run, its number included, in bytes. */
     public static final int LONGEST = 4_000;
     private static final int[] BOUNDS = {8, 200, 1_000, 2_200, LONGEST
             - StateMachineFactory.PREFIX_LENGTH};
 
-    private final SimulationContext sim;
-    private final SeededRandom random;
     private final Workload workload;
     private final CommandClients load;
     private final SessionClients sessions;
-    private final boolean isOn;
-    private boolean isOver;
 
     public MixedSizeLoad(final SimulationContext sim, final Workload workload,
             final CommandClients load, final SessionClients sessions) {
-        this.sim = sim;
+        super(sim, Fault.MIXED_TRAFFIC);
         this.workload = workload;
         this.load = load;
         this.sessions = sessions;
-        random = sim.faults.random(Fault.MIXED_TRAFFIC);
-        isOn = sim.faults.has(Fault.MIXED_TRAFFIC);
     }
 
     /** Draws the length of a command; each order of magnitude is equally likely. */
@@ -43,30 +36,19 @@ public final class MixedSizeLoad {
     }
 
     public void begin() {
-        if (isOn) {
-            sim.time.after(random.exponential(2 * sim.conditions.load().meanNs()), this::come);
-        }
-    }
-
-    public void end() {
-        isOver = true;
+        repeat(2 * sim.conditions.load().meanNs(), this::come);
     }
 
     private void come() {
-        if (isOver) {
-            return;
-        }
-        final SimulatedNode node = sim.nodes.stream()
-                .filter(any -> any.role() == Role.LEADER && random.chance(0.8)).findFirst()
-                .orElse(sim.nodes.get(random.below(sim.nodes.size())));
+        final SimulatedNode node = sim.leaders().filter(any -> random.chance(0.8)).findFirst()
+                .orElse(sim.anyNode(random));
         if (node.isUp()) {
-            sim.struck(Fault.MIXED_TRAFFIC, node);
+            struck(node);
             for (int left = 2 + random.below(7); left > 0; left--) {
                 submit(node);
             }
             node.wakeSoon();
         }
-        begin();
     }
 
     private void submit(final SimulatedNode node) {

@@ -4,6 +4,7 @@ import io.quorate.node.Outcome;
 import io.quorate.sim.Fault;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.sim.faults.SwitchedFault;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -12,22 +13,18 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Gives some commands and queries an answer above the limit. Such a command counts as executed and
  * every attempt gets {@code ANSWER_TOO_LONG}; such a query is refused; no member stops.
  */
-public final class OversizedReplies {
+public final class OversizedReplies extends SwitchedFault {
     private static final int ONE_IN = 61;
     /** The whole of such a query; no workload has one as short. */
     private static final DirectBuffer QUERY = new UnsafeBuffer(new byte[1]);
 
-    private final SimulationContext sim;
-    private final boolean isOn;
-
     public OversizedReplies(final SimulationContext sim) {
-        this.sim = sim;
-        isOn = sim.faults.has(Fault.LONG_ANSWER);
+        super(sim, Fault.LONG_ANSWER);
     }
 
     /** Whether the command of that number has an oversized reply; the same on every member. */
     public boolean isOf(final long number) {
-        return isOn && number % ONE_IN == 0;
+        return isOn() && number % ONE_IN == 0;
     }
 
     /** Writes an oversized reply, and returns its length. */
@@ -52,7 +49,7 @@ public final class OversizedReplies {
     /** Checks that a command's reply is missing if and only if it was too long. */
     public void check(final SimulatedNode node, final long number, final Outcome outcome) {
         if (outcome == Outcome.ANSWER_TOO_LONG) {
-            sim.struck(Fault.LONG_ANSWER, node);
+            struck(node);
         }
         if (outcome == (isOf(number) ? Outcome.COMMITTED : Outcome.ANSWER_TOO_LONG)) {
             sim.checks.fail("answers: command {} was answered {}", number, outcome);

@@ -48,7 +48,6 @@ public final class ReadClients {
     private long newestSeen;
     private long number;
     private long checked;
-    private boolean isOver;
 
     public ReadClients(final SimulationContext sim, final SeededRandom random,
             final ReplyChecker answers, final PlantedBug plant) {
@@ -56,7 +55,7 @@ public final class ReadClients {
         this.plant = plant;
         this.random = random;
         this.answers = answers;
-        final RunParameters.Cluster cluster = sim.conditions.cluster();
+        final RunParameters.Cluster cluster = sim.cluster;
         boundNs = (long) (stalenessNs(cluster) * CLOCKS_DIFFER) + cluster.electionNsMin();
         seenLocally = new long[cluster.nodes() + 1];
         lives = new int[cluster.nodes() + 1];
@@ -68,25 +67,17 @@ public final class ReadClients {
     }
 
     public void begin() {
-        sim.time.after(random.exponential(sim.conditions.load().meanNs()), this::come);
-    }
-
-    public void end() {
-        isOver = true;
+        sim.repeat(random, sim.conditions.load().meanNs(), this::come);
     }
 
     private void come() {
-        if (isOver) {
-            return;
-        }
-        final SimulatedNode node = sim.nodes.get(random.below(sim.nodes.size()));
+        final SimulatedNode node = sim.anyNode(random);
         if (node.isUp()) {
             for (int i = random.below(4); i >= 0; i--) {
                 read(node, LEVELS[random.below(LEVELS.length)]);
             }
             node.wakeSoon();
         }
-        begin();
     }
 
     private void read(final SimulatedNode node, final ReadLevel level) {

@@ -3,7 +3,6 @@ package io.quorate.sim.clients;
 import io.quorate.node.Answer;
 import io.quorate.node.AnswerHandler;
 import io.quorate.node.Outcome;
-import io.quorate.raft.Role;
 import io.quorate.session.SessionLimits;
 import io.quorate.session.SessionTable;
 import io.quorate.sim.Event;
@@ -75,7 +74,6 @@ public final class SessionClients implements SessionReplyListener {
     private final long[] silentUntilNs = new long[CLIENTS];
     private long executed;
     private long repeated;
-    private boolean isOver;
 
     public SessionClients(final SimulationContext sim, final SeededRandom random,
             final Workload workload, final PlantedBug plant) {
@@ -89,24 +87,16 @@ public final class SessionClients implements SessionReplyListener {
     }
 
     public void begin() {
-        sim.time.after(random.exponential(MEAN_NS / CLIENTS), this::come);
-    }
-
-    public void end() {
-        isOver = true;
+        sim.repeat(random, MEAN_NS / CLIENTS, this::come);
     }
 
     private void come() {
-        if (isOver) {
-            return;
-        }
         final int client = random.below(CLIENTS);
-        final SimulatedNode node = sim.nodes.get(random.below(sim.nodes.size()));
+        final SimulatedNode node = sim.anyNode(random);
         if (node.isUp() && sim.time.nowNs() >= silentUntilNs[client]) {
             act(client, node);
             node.wakeSoon();
         }
-        begin();
     }
 
     private void act(final int client, final SimulatedNode node) {
@@ -132,13 +122,11 @@ public final class SessionClients implements SessionReplyListener {
     /** Starts one more client after the faults have ended. It retries until it has a session. */
     public void comeAnew() {
         if (!isNewServed()) {
-            for (final SimulatedNode node : sim.nodes) {
-                if (node.role() == Role.LEADER) {
-                    open(CLIENTS, node);
-                    node.wakeSoon();
-                }
-            }
-            sim.time.after(sim.conditions.cluster().electionNsMax(), this::comeAnew);
+            sim.leaders().forEach(leader -> {
+                open(CLIENTS, leader);
+                leader.wakeSoon();
+            });
+            sim.time.after(sim.cluster.electionNsMax(), this::comeAnew);
         }
     }
 
@@ -289,7 +277,7 @@ public final class SessionClients implements SessionReplyListener {
                         + "remember different sessions", first.id(), node.id());
             }
         }
-        sim.trace.note(Event.WEATHER, 0, "commands of sessions executed", executed);
+        sim.announce(0, "commands of sessions executed", executed);
     }
 
     /**

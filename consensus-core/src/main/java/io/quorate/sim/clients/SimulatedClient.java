@@ -41,22 +41,21 @@ public final class SimulatedClient extends SimulatedClientChannel {
     private long silentUntilNs;
     private boolean isDeaf;                              // what arrives while it is silent is lost
     private int open;
-    private boolean isOver;
     private RuleViolation violation;                     // seen in a callback; null for none
 
     public SimulatedClient(final SimulationContext sim, final Workload workload) {
         super(sim);
         this.workload = workload;
         random = sim.faults.random(Fault.CLIENT);
-        isOn = sim.faults.has(Fault.CLIENT);
+        isOn = sim.has(Fault.CLIENT);
         client = isOn ? connect() : null;
     }
 
     private QuorateClient connect() {
         final var builder = QuorateClient.builder(SimulatedNetwork.CLUSTER_ID).window(WINDOW)
                 .callTimeout(Duration.ofSeconds(random.logUniform(2, 60)))
-                .responseTimeout(Duration.ofNanos(2 * sim.conditions.cluster().electionNsMax()));
-        for (int id = 1; id <= sim.conditions.cluster().nodes(); id++) {
+                .responseTimeout(Duration.ofNanos(2 * sim.cluster.electionNsMax()));
+        for (int id = 1; id <= sim.cluster.nodes(); id++) {
             builder.member(id, "");
         }
         return builder.connect(this, sim.time::nowNs);
@@ -72,12 +71,8 @@ public final class SimulatedClient extends SimulatedClientChannel {
         }
     }
 
-    public void end() {
-        isOver = true;
-    }
-
     private void work() {
-        if (isOver) {
+        if (sim.isHealed) {
             return;
         }
         final boolean isSubmitting = open < WINDOW && random.chance(0.05);

@@ -101,10 +101,7 @@ public final class CrashPoints {
         sim.struck(Fault.PAUSE_WITHIN_CYCLE, node);
         node.stand(standsNs, false);
         watcher.onAsleep(node, standsNs);
-        boolean goesOn = true;
-        while (goesOn) {
-            goesOn = sim.time.next(untilNs);
-        }
+        sim.time.runUntil(untilNs);
         if (node.agent() != life) {                      // it was ended as it stood
             throw new SimulatedCrash();
         }

@@ -59,6 +59,13 @@ public final class EventQueue {
         return true;
     }
 
+    /** Runs all events that are due by {@code untilNs}, and advances the time to it. */
+    public void runUntil(final long untilNs) {
+        while (next(untilNs)) {
+            // each event may plan more
+        }
+    }
+
     /**
      * Inserts an event into the heap at position {@code from}, and moves it up past later events.
      */

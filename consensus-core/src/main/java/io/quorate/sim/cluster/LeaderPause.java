@@ -1,7 +1,5 @@
 package io.quorate.sim.cluster;
 
-import io.quorate.raft.Role;
-
 /** Pauses a leader as soon as one of its duty cycles has sent something. */
 public final class LeaderPause {
     /** Is told that it stands, and for how long. */
@@ -21,7 +19,7 @@ public final class LeaderPause {
 
     /** Returns whether the leader's planned pause begins now. Called after each duty cycle. */
     boolean begins(final SimulatedNode node, final long sent) {
-        if (durationNs == 0 || node.sim().isHealed || node.role() != Role.LEADER) {
+        if (durationNs == 0 || node.sim().isHealed || !node.isLeader()) {
             durationNs = 0;
             return false;
         }

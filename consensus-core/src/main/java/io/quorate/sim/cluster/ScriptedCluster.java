@@ -92,7 +92,7 @@ public final class ScriptedCluster {
         sim.checks.answers(replies);
         final ReadClients readers = new ReadClients(sim, random.fork(), replies, PlantedBug.NONE);
         final AgentFactory agents = new AgentFactory(sim, workload, between);
-        for (int id = 1; id <= sim.conditions.cluster().nodes(); id++) {
+        for (int id = 1; id <= sim.cluster.nodes(); id++) {
             sim.nodes.add(new SimulatedNode(sim, id, random.fork(), agents, replies, readers));
         }
     }

@@ -1,9 +1,11 @@
 package io.quorate.sim.cluster;
 
+import io.quorate.node.ChangeAnswer;
 import io.quorate.node.NodeAgent;
 import io.quorate.node.NodeCounters;
 import io.quorate.port.Storage;
 import io.quorate.port.StorageException;
+import io.quorate.raft.MembershipChange;
 import io.quorate.raft.Raft;
 import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Role;
@@ -17,6 +19,7 @@ import io.quorate.sim.disk.SimulatedDisk;
 import io.quorate.sim.network.SimulatedTransport;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
+import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.AgentTerminationException;
 
 /**
@@ -59,8 +62,8 @@ public final class SimulatedNode {
         clock = new SimulatedClock(sim.time, random.fork(), sim.conditions.driftPpmMax());
         alarm = new WakeUpTimer(sim.time, this::onWake);
         runner = new RandomDutyCycleRunner(this, random, alarm, leaderPause);
-        sim.has(Fault.CLOCK_DRIFT, clock.drifts());
-        sim.has(Fault.CLOCK_WRAP, clock.wraps());
+        sim.countIf(Fault.CLOCK_DRIFT, clock.drifts());
+        sim.countIf(Fault.CLOCK_WRAP, clock.wraps());
     }
 
     public void start() {
@@ -131,6 +134,14 @@ public final class SimulatedNode {
         ended(false);
     }
 
+    /** Kills a process that runs, also a paused one or one whose disk has failed, and starts it. */
+    public void restart() {
+        if (agent != null) {
+            crash(false);
+            start();
+        }
+    }
+
     private void ended(final boolean isHostDown) {
         sim.links.ended(this, isHostDown);
         while (submitters.poll() > 0) {
@@ -186,8 +197,7 @@ public final class SimulatedNode {
         if (agent == null) {
             start();
         } else if (disk.isPoisoned()) {
-            crash(false);
-            start();
+            restart();
         }
         wakeSoon();
     }
@@ -204,6 +214,13 @@ public final class SimulatedNode {
         if (agent != null) {
             alarm.after(sim.exact != null ? 0 : random.between(1, 20 * RunParameters.MICROS));
         }
+    }
+
+    /** Asks this leader for a change of members. */
+    public CompletableFuture<ChangeAnswer> change(final MembershipChange change) {
+        final CompletableFuture<ChangeAnswer> answer = agent.change(change);
+        wakeSoon();
+        return answer;
     }
 
     private void onWake() {
@@ -255,7 +272,7 @@ public final class SimulatedNode {
     }
 
     private void startLater() {
-        sim.time.after(random.exponential(2 * sim.conditions.cluster().electionNsMax()),
+        sim.time.after(random.exponential(2 * sim.cluster.electionNsMax()),
                 this::startIfDown);
     }
 
@@ -288,6 +305,10 @@ public final class SimulatedNode {
     /** The role; a node that is down counts as a follower. */
     public Role role() {
         return agent == null ? Role.FOLLOWER : agent.raft().role();
+    }
+
+    public boolean isLeader() {
+        return role() == Role.LEADER;
     }
 
     public SimulatedClock clock() {

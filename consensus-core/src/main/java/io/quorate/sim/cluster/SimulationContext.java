@@ -29,10 +29,12 @@ import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Holds the parts of one simulation, which all of them use. */
 public final class SimulationContext {
     public final RunParameters conditions;
+    public final RunParameters.Cluster cluster;
     /** Which of the faults with a switch the run has. */
     public final FaultSwitches faults;
     public final Detection detection;
@@ -92,6 +94,7 @@ public final class SimulationContext {
             final HealthLimits health, final EventQueue time, final Trace trace,
             final SeededRandom random) {
         this.conditions = conditions;
+        cluster = conditions.cluster();
         this.faults = faults;
         this.detection = detection;
         this.health = health;
@@ -113,8 +116,43 @@ public final class SimulationContext {
         return nodes.get(id - 1);
     }
 
-    /** Counts a fault that lasts for the whole run, if {@code isThere} says that the run has it. */
-    public void has(final Fault fault, final boolean isThere) {
+    public SimulatedNode anyNode(final SeededRandom random) {
+        return nodes.get(random.below(nodes.size()));
+    }
+
+    /** The nodes that take themselves for leaders, by id. */
+    public Stream<SimulatedNode> leaders() {
+        return nodes.stream().filter(SimulatedNode::isLeader);
+    }
+
+    /** The leader of the highest term; null while there is none. */
+    public SimulatedNode leader() {
+        SimulatedNode newest = null;
+        for (final SimulatedNode node : nodes) {
+            if (node.isLeader() && (newest == null || node.raft().term() > newest.raft().term())) {
+                newest = node;
+            }
+        }
+        return newest;
+    }
+
+    /** Whether the run has that fault, of those with a switch. */
+    public boolean has(final Fault fault) {
+        return faults.has(fault);
+    }
+
+    /** Runs an action at random times, {@code meanNs} apart on average, until all is healed. */
+    public void repeat(final SeededRandom random, final long meanNs, final Runnable action) {
+        time.after(random.exponential(meanNs), () -> {
+            if (!isHealed) {
+                action.run();
+                repeat(random, meanNs, action);
+            }
+        });
+    }
+
+    /** Counts a fault that strikes no single node, if {@code isThere} says that it took effect. */
+    public void countIf(final Fault fault, final boolean isThere) {
         if (isThere) {
             coverage.count(fault);
         }
@@ -135,7 +173,7 @@ public final class SimulationContext {
     /**
      * Counts a fault by the role of the node that it struck; a node that is down is not counted.
      */
-    public void count(final Fault fault, final SimulatedNode node) {
+    private void count(final Fault fault, final SimulatedNode node) {
         if (node.isUp()) {
             coverage.count(fault, partOf(node), node.raft().configuration().isJoint());
         }
@@ -179,6 +217,11 @@ public final class SimulationContext {
 
     public void note(final Event event, final SimulatedNode node, final long a, final long b) {
         note(event, node, null, a, b, 0, 0);
+    }
+
+    /** Writes to the trace what is done to the node of that id, or to the cluster if it is 0. */
+    public void announce(final int id, final String what, final long detail) {
+        trace.note(Event.WEATHER, id, what, detail, 0, 0, 0);
     }
 
     /** Describes the state and log positions of every node. */

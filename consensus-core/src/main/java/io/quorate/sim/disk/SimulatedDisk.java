@@ -188,7 +188,7 @@ public final class SimulatedDisk {
 
     /** Whether a write is durable only after a sync. */
     boolean needsSync() {
-        return sim.conditions.cluster().durability() == Durability.FSYNC;
+        return sim.cluster.durability() == Durability.FSYNC;
     }
 
     /** The database of the member's state machine. */

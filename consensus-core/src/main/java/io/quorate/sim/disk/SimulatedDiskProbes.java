@@ -27,7 +27,7 @@ public final class SimulatedDiskProbes {
      * Draws how often members probe their disks: never in most runs, often or rarely in the others.
      */
     public static SimulatedDiskProbes draw(final SimulationContext sim, final SeededRandom random) {
-        final RunParameters.Cluster cluster = sim.conditions.cluster();
+        final RunParameters.Cluster cluster = sim.cluster;
         return new SimulatedDiskProbes(sim, random, random.chance(0.75) ? 0
                 : random.logUniform(cluster.heartbeatNs(), 10 * cluster.electionNsMax()));
     }

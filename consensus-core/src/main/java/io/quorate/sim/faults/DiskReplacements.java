@@ -5,8 +5,6 @@ import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.Raft;
-import io.quorate.raft.Role;
-import io.quorate.sim.Event;
 import io.quorate.sim.Fault;
 import io.quorate.sim.checks.NaiveQuorum;
 import io.quorate.sim.cluster.SimulatedNode;
@@ -26,7 +24,7 @@ import java.util.function.UnaryOperator;
  *
  * <p>Never is more than one disk lost whose member is still counted.
  */
-public final class DiskReplacements {
+public final class DiskReplacements extends SwitchedFault {
     private static final int LATE_MESSAGES = 10;
 
     /** One member on its way out and back in. */
@@ -45,18 +43,14 @@ public final class DiskReplacements {
         }
     }
 
-    private final SimulationContext sim;
-    private final SeededRandom random;
-    private final boolean isReplacing;
     private final List<Absence> absences = new ArrayList<>();
     private CompletableFuture<ChangeAnswer> asked;       // the newest change; null before
     private boolean isEnding;
 
     public DiskReplacements(final SimulationContext sim) {
-        this.sim = sim;
-        random = sim.faults.random(Fault.REPLACED_DISK);
-        isReplacing = sim.faults.has(Fault.REPLACED_DISK) && sim.nodes.size() > 1;
-        if (sim.faults.has(Fault.LATE_FOUNDER)) {
+        super(sim, Fault.REPLACED_DISK);
+
+        if (sim.has(Fault.LATE_FOUNDER)) {
             drawLate(sim.faults.random(Fault.LATE_FOUNDER));
         }
     }
@@ -88,7 +82,7 @@ public final class DiskReplacements {
 
     public void begin() {
         planStrike();
-        sim.time.after(sim.conditions.cluster().electionNsMax(), this::goOn);
+        sim.time.after(sim.cluster.electionNsMax(), this::goOn);
     }
 
     /** Ends the faults: every absent member comes back as soon as possible. */
@@ -115,14 +109,14 @@ public final class DiskReplacements {
     // ---- lost disks -----------------------------------------------------------------------------
 
     private void planStrike() {
-        if (isReplacing && !isEnding) {
+        if (isOn() && sim.nodes.size() > 1 && !isEnding) {
             sim.time.after(random.exponential(15 * RunParameters.SECONDS), this::strike);
         }
     }
 
     private void strike() {
-        final SimulatedNode victim = sim.nodes.get(random.below(sim.nodes.size()));
-        final SimulatedNode leader = leader();
+        final SimulatedNode victim = sim.anyNode(random);
+        final SimulatedNode leader = sim.leader();
         if (!sim.isHealed && leader != null && !victim.isAway()
                 && absences.stream().allMatch(absence -> absence.isLate)) {
             final Configuration now = leader.raft().configuration();
@@ -143,33 +137,21 @@ public final class DiskReplacements {
     }
 
     private void lose(final SimulatedNode victim) {
-        sim.struck(Fault.REPLACED_DISK, victim);
-        sim.trace.note(Event.WEATHER, victim.id(), "loses its disk", 0);
+        struck(victim, "loses its disk", 0);
         victim.stayAway();
     }
 
     // ---- out and back in ------------------------------------------------------------------------
 
     private void goOn() {
-        final SimulatedNode leader = leader();
+        final SimulatedNode leader = sim.leader();
         if (leader != null) {
             absences.removeIf(absence -> sim.time.nowNs() >= absence.notBeforeNs
                     && isOver(absence, leader));
         }
         if (!isEnding || !hasEnded()) {
-            sim.time.after(sim.conditions.cluster().electionNsMax(), this::goOn);
+            sim.time.after(sim.cluster.electionNsMax(), this::goOn);
         }
-    }
-
-    private SimulatedNode leader() {
-        SimulatedNode newest = null;
-        for (final SimulatedNode node : sim.nodes) {
-            if (node.role() == Role.LEADER
-                    && (newest == null || node.raft().term() > newest.raft().term())) {
-                newest = node;
-            }
-        }
-        return newest;
     }
 
     /** Takes the next step of replacing a member's disk, and returns whether the member is back. */
@@ -182,8 +164,7 @@ public final class DiskReplacements {
         }
         requireNotBoundAgain(absence, raft);
         if (!absence.isBack) {
-            if (!absence.node.isAway() && NaiveQuorum.areReached(raft.configuration(),
-                    voter -> voter == id)) {
+            if (!absence.node.isAway() && NaiveQuorum.isAlone(raft.configuration(), id)) {
                 return true;                             // all others have left: it has to stay
             }
             if (member == null) {
@@ -243,9 +224,8 @@ public final class DiskReplacements {
             final UnaryOperator<MembershipChange> difference) {
         if (asked == null || asked.isDone()) {
             final Raft raft = leader.raft();
-            asked = leader.agent().change(difference.apply(
+            asked = leader.change(difference.apply(
                     MembershipChange.of(raft.configuration(), raft.configurationIndex())));
-            leader.wakeSoon();
         }
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.sim.faults;
 
-import io.quorate.sim.Event;
 import io.quorate.sim.Fault;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
@@ -12,21 +11,18 @@ import java.util.List;
  * members are missing or it takes too long. Where a standalone member is grown, it pauses or stops
  * while a majority of the members that the others list is still empty.
  */
-public final class FoundingFaults {
+public final class FoundingFaults extends SwitchedFault {
     /** After so many election timeouts the operator founds the cluster though nobody is away. */
     private static final int TIMEOUTS_MAX = 8;
     private static final int OLD_MEMBER = 1;
 
-    private final SimulationContext sim;
     private final SeededRandom operator;
-    private final SeededRandom random;
     private final long timeoutNs;
 
     public FoundingFaults(final SimulationContext sim) {
-        this.sim = sim;
+        super(sim, Fault.EMPTY_BESIDE_OLD);
         operator = sim.faults.random(Fault.LATE_FOUNDER).fork();
-        random = sim.faults.random(Fault.EMPTY_BESIDE_OLD);
-        timeoutNs = sim.conditions.cluster().electionNsMax();
+        timeoutNs = sim.cluster.electionNsMax();
     }
 
     public void begin() {
@@ -60,7 +56,7 @@ public final class FoundingFaults {
         if (!voters.isEmpty() && (sim.time.nowNs() > TIMEOUTS_MAX * timeoutNs
                 || sim.nodes.stream().anyMatch(SimulatedNode::isAway))) {
             final SimulatedNode asked = voters.get(operator.below(voters.size()));
-            sim.trace.note(Event.WEATHER, asked.id(), "is ordered to found the cluster", 0);
+            sim.announce(asked.id(), "is ordered to found the cluster", 0);
             final var unused = asked.agent().found();    // a refusal is followed by the next order
             asked.wakeSoon();
         }
@@ -85,7 +81,7 @@ public final class FoundingFaults {
             return;
         }
         final long durationNs = random.between(timeoutNs, 6 * timeoutNs);
-        sim.struck(Fault.EMPTY_BESIDE_OLD, old);
+        struck(old);
         if (random.chance(0.6)) {
             old.stand(durationNs, false);
         } else {

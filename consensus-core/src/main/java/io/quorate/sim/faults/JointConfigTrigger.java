@@ -13,21 +13,14 @@ public final class JointConfigTrigger {
     private final SimulationContext sim;
     private final SeededRandom random;
     private final Nemesis nemesis;
-    private final boolean isOn;
     private final boolean[] wasJoint;                    // by id
-    private boolean isOver;
 
     public JointConfigTrigger(final SimulationContext sim, final SeededRandom random,
-            final Nemesis nemesis, final boolean isOn) {
+            final Nemesis nemesis) {
         this.sim = sim;
         this.random = random;
         this.nemesis = nemesis;
-        this.isOn = isOn;
-        wasJoint = new boolean[sim.conditions.cluster().nodes() + 1];
-    }
-
-    public void end() {
-        isOver = true;
+        wasJoint = new boolean[sim.cluster.nodes() + 1];
     }
 
     /**
@@ -38,10 +31,10 @@ public final class JointConfigTrigger {
         final boolean isJoint = node.raft().configuration().isJoint();
         final boolean isNews = isJoint && !wasJoint[node.id()];
         wasJoint[node.id()] = isJoint;
-        if (isOn && isNews && !isOver && random.chance(0.5)) {
+        if (isNews && !sim.isHealed && random.chance(0.5)) {
             final RunParameters.Network wires = sim.conditions.network();
             final SimulatedNode victim = random.chance(0.7) ? node
-                    : sim.nodes.get(random.below(sim.nodes.size()));
+                    : sim.anyNode(random);
             sim.time.after(random.between(0, wires.delayNs() + wires.jitterNs()),
                     () -> nemesis.strikeNow(random, victim));
         }

@@ -2,11 +2,9 @@ package io.quorate.sim.faults;
 
 import io.quorate.raft.LastResort;
 import io.quorate.raft.RaftConfig;
-import io.quorate.sim.Event;
 import io.quorate.sim.Fault;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.settings.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -17,18 +15,14 @@ import java.util.stream.Collectors;
  * a cluster as {@code quorate recover} does. All had the same log, so nothing is lost, and the
  * survivors go on by themselves.
  */
-public final class MajorityLoss {
-    private final SimulationContext sim;
-    private final SeededRandom random;
-
+public final class MajorityLoss extends SwitchedFault {
     public MajorityLoss(final SimulationContext sim) {
-        this.sim = sim;
-        random = sim.faults.random(Fault.RECOVERY);
+        super(sim, Fault.RECOVERY);
     }
 
     /** Whether this run includes the loss of a majority, and has more than one node. */
     public boolean isDue() {
-        return sim.faults.has(Fault.RECOVERY) && sim.nodes.size() > 1;
+        return isOn() && sim.nodes.size() > 1;
     }
 
     /**
@@ -50,8 +44,7 @@ public final class MajorityLoss {
             }
         }
         final SimulatedNode first = survivors.get(random.below(survivors.size()));
-        sim.struck(Fault.RECOVERY, first);
-        sim.trace.note(Event.WEATHER, first.id(), "is recovered; survivors", survivors.size());
+        struck(first, "is recovered; survivors", survivors.size());
         final Set<Integer> ids =
                 survivors.stream().map(SimulatedNode::id).collect(Collectors.toSet());
         final RaftConfig config = first.config();

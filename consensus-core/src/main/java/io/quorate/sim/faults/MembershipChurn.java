@@ -6,8 +6,6 @@ import io.quorate.raft.ChangeState;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
-import io.quorate.raft.Role;
-import io.quorate.sim.Event;
 import io.quorate.sim.Fault;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
@@ -36,9 +34,9 @@ public final class MembershipChurn {
         this.sim = sim;
         this.random = random;
         transfers = sim.faults.random(Fault.TRANSFER);
-        priorities = sim.faults.has(Fault.PRIORITIES)
+        priorities = sim.has(Fault.PRIORITIES)
                 ? sim.faults.random(Fault.PRIORITIES).fork() : null;
-        final int nodes = sim.conditions.cluster().nodes();
+        final int nodes = sim.cluster.nodes();
         this.isOn = isOn && nodes > 1;
         voters = !this.isOn ? nodes : growsStandalone() ? 1 : 1 + random.below(nodes);
     }
@@ -48,7 +46,7 @@ public final class MembershipChurn {
      * members.
      */
     public boolean growsStandalone() {
-        return isOn && sim.faults.has(Fault.EMPTY_BESIDE_OLD);
+        return isOn && sim.has(Fault.EMPTY_BESIDE_OLD);
     }
 
     public boolean isOn() {
@@ -62,20 +60,16 @@ public final class MembershipChurn {
 
     public void begin() {
         if (isOn) {
-            sim.time.after(random.exponential(8 * sim.conditions.cluster().electionNsMax()),
+            sim.time.after(random.exponential(8 * sim.cluster.electionNsMax()),
                     this::strike);
         }
     }
 
     private void strike() {
-        asked.removeIf(answer -> answer.isDone() && count(answer.join()));
-        for (final SimulatedNode node : sim.nodes) {
-            if (node.role() == Role.LEADER) {
-                ask(node);
-            }
-        }
+        asked.removeIf(this::countIfDone);
+        sim.leaders().forEach(this::ask);
         if (isEnding) {
-            sim.time.after(sim.conditions.cluster().electionNsMin(), this::strike);
+            sim.time.after(sim.cluster.electionNsMin(), this::strike);
         } else {
             begin();
         }
@@ -84,18 +78,17 @@ public final class MembershipChurn {
     private void ask(final SimulatedNode leader) {
         final MembershipView view = leader.agent().membership();
         final MembershipChange change = new MembershipChange(view.index(), wanted());
-        sim.trace.note(Event.WEATHER, leader.id(), "is to change members", view.index());
-        asked.add(leader.agent().change(change));
-        leader.wakeSoon();
+        sim.announce(leader.id(), "is to change members", view.index());
+        asked.add(leader.change(change));
         if (transfers.chance(0.3)) {
             sim.time.after(transfers.logUniform(RunParameters.MICROS,
-                    sim.conditions.cluster().electionNsMin()), () -> handOver(leader, change));
+                    sim.cluster.electionNsMin()), () -> handOver(leader, change));
         }
     }
 
     /** Transfers leadership to a voter that the change removes, while new members catch up. */
     private void handOver(final SimulatedNode leader, final MembershipChange change) {
-        if (leader.role() != Role.LEADER
+        if (!leader.isLeader()
                 || leader.raft().changeState() != ChangeState.CATCHING_UP) {
             return;
         }
@@ -108,13 +101,13 @@ public final class MembershipChurn {
         }
     }
 
-    private boolean count(final ChangeAnswer answer) {
-        if (answer.state() == ChangeState.DONE) {
-            sim.coverage.count(Fault.MEMBERSHIP_CHANGE);
-        } else if (answer.state() == ChangeState.LOST) {
-            sim.coverage.count(Fault.CHANGE_INTERRUPTED);
+    /** Counts a change that has been answered; returns whether it was. */
+    private boolean countIfDone(final CompletableFuture<ChangeAnswer> answer) {
+        if (answer.isDone()) {
+            sim.countIf(Fault.MEMBERSHIP_CHANGE, answer.join().state() == ChangeState.DONE);
+            sim.countIf(Fault.CHANGE_INTERRUPTED, answer.join().state() == ChangeState.LOST);
         }
-        return true;
+        return answer.isDone();
     }
 
     private List<MembershipChange.Wanted> wanted() {
@@ -147,9 +140,7 @@ public final class MembershipChurn {
     /** Ends the random changes: one last change makes every node a voter. */
     public void end() {
         isEnding = true;
-        if (isOn) {
-            strike();
-        }
+        strike();
     }
 
     /** Whether every node is a voter, and all nodes know that this configuration is committed. */

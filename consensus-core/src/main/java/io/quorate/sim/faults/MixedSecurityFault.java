@@ -12,7 +12,6 @@ import io.quorate.security.TrustedKey;
 import io.quorate.sim.Fault;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.settings.SeededRandom;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -22,29 +21,20 @@ import java.util.Map;
  * session may exist through one member and not through another. Each command must have the same
  * sender on all members, after each replay and each snapshot.
  */
-public final class MixedSecurityFault {
+public final class MixedSecurityFault extends SwitchedFault {
     private static final OwnKey KEY = OwnKey.of(new byte[32]);           // no handshake uses it
     private static final double SHARE_WITH_KEYS = 0.8;
 
-    private final SimulationContext sim;
-    private final boolean isOn;
-    private final SeededRandom random;
     private final Map<Long, String> senders = new HashMap<>();           // by index
 
     public MixedSecurityFault(final SimulationContext sim) {
-        this.sim = sim;
-        isOn = sim.faults.has(Fault.SESSION_OWNERS);
-        random = sim.faults.random(Fault.SESSION_OWNERS);
-    }
-
-    public boolean isOn() {
-        return isOn;
+        super(sim, Fault.SESSION_OWNERS);
     }
 
     /** Turns security on in a random share of the starting processes. */
     public void secure(final SimulatedNode node, final NodeAgent agent, final Transport transport,
             final NodeCounters counters) {
-        if (isOn && !sim.builds.isOld(node) && random.chance(SHARE_WITH_KEYS)) {
+        if (isOn() && !sim.builds.isOld(node) && random.chance(SHARE_WITH_KEYS)) {
             final Keyring keys = Keyring.of(SecurityMode.ACCEPTED, KEY,
                     KeyList.of(TrustedKey.member(KEY.publicKey(), "member", node.id())));
             agent.secure(new MemberSecurity(keys, node.id(), agent.raft(), transport,
@@ -55,7 +45,7 @@ public final class MixedSecurityFault {
     /** Checks the sender that a state machine was given for the command of that number. */
     public void onApply(final SimulatedNode node, final long index, final long number,
             final String sender) {
-        if (!isOn) {
+        if (!isOn()) {
             return;
         }
         final String first = senders.putIfAbsent(index, sender);
@@ -64,7 +54,7 @@ public final class MixedSecurityFault {
                     + " for one of '{}'", node.id(), index, sender, first);
         }
         if (first == null && number < 0 && !sender.isEmpty()) {
-            sim.struck(Fault.SESSION_OWNERS, node);
+            struck(node);
         }
     }
 }

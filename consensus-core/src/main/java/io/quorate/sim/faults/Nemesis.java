@@ -1,7 +1,5 @@
 package io.quorate.sim.faults;
 
-import io.quorate.raft.Role;
-import io.quorate.sim.Event;
 import io.quorate.sim.Fault;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
@@ -17,14 +15,13 @@ public final class Nemesis {
     private final List<Fault> troubles;
     private final long longestNs;
     private boolean isQuiet;
-    private boolean isOver;
 
     public Nemesis(final SimulationContext sim, final SeededRandom random) {
         this.sim = sim;
         this.random = random;
         partitions = new Partitions(sim, random.fork());
         troubles = sim.conditions.troubles();
-        longestNs = 6 * sim.conditions.cluster().electionNsMax();
+        longestNs = 6 * sim.cluster.electionNsMax();
     }
 
     public void begin() {
@@ -32,14 +29,9 @@ public final class Nemesis {
         planStrike();
     }
 
-    public void end() {
-        isOver = true;
-        partitions.end();
-    }
-
     private void storm() {
         isQuiet = false;
-        sim.network.isCalm(isOver);
+        sim.network.isCalm(sim.isHealed);
         sim.time.after(random.logUniform(5 * RunParameters.SECONDS, 60 * RunParameters.SECONDS),
                 this::quiet);
     }
@@ -47,7 +39,7 @@ public final class Nemesis {
     private void quiet() {
         isQuiet = true;
         sim.network.isCalm(true);
-        sim.trace.note(Event.WEATHER, 0, "quiet", 0);
+        sim.announce(0, "quiet", 0);
         sim.time.after(random.logUniform(RunParameters.SECONDS, 15 * RunParameters.SECONDS),
                 this::storm);
     }
@@ -57,14 +49,14 @@ public final class Nemesis {
     }
 
     private void strike() {
-        if (isOver || troubles.isEmpty()) {
+        if (sim.isHealed || troubles.isEmpty()) {
             return;
         }
         if (!isQuiet) {
             final Fault kind = troubles.get(random.below(troubles.size()));
             final SimulatedNode victim = victim();
             final long durationNs = random.logUniform(5 * RunParameters.MILLIS, longestNs);
-            sim.trace.note(Event.WEATHER, victim.id(), kind.name(), durationNs / 1000);
+            sim.announce(victim.id(), kind.name(), durationNs / 1000);
             strike(kind, victim, durationNs);
         }
         planStrike();
@@ -72,19 +64,13 @@ public final class Nemesis {
 
     /** Picks the node for a fault, the leader more often than others. */
     private SimulatedNode victim() {
-        if (random.chance(0.4)) {
-            for (final SimulatedNode node : sim.nodes) {
-                if (node.role() == Role.LEADER) {
-                    return node;
-                }
-            }
-        }
-        return sim.nodes.get(random.below(sim.nodes.size()));
+        return random.chance(0.4) && sim.leader() != null ? sim.leaders().findFirst().orElseThrow()
+                : sim.anyNode(random);
     }
 
     /** Injects a fault at {@code victim} now, of a random kind among those that this run has. */
     void strikeNow(final SeededRandom which, final SimulatedNode victim) {
-        if (!isOver && !isQuiet && !troubles.isEmpty()) {
+        if (!sim.isHealed && !isQuiet && !troubles.isEmpty()) {
             strike(troubles.get(which.below(troubles.size())), victim,
                     which.logUniform(5 * RunParameters.MILLIS, longestNs));
         }
@@ -138,10 +124,9 @@ public final class Nemesis {
     }
 
     private void crashAll(final long durationNs) {
-        sim.coverage.count(Fault.CRASH_OF_ALL);
+        sim.struck(Fault.CRASH_OF_ALL, sim.nodes);
         for (final SimulatedNode node : sim.nodes) {
             if (node.isUp()) {
-                sim.count(Fault.CRASH_OF_ALL, node);
                 node.crash(true);
                 sim.time.after(random.between(1, durationNs), node::startIfDown);
             }
@@ -153,12 +138,12 @@ public final class Nemesis {
      * the suspension.
      */
     private void sendToSleep(final SimulatedNode leader, final long durationNs) {
-        final long electionNs = sim.conditions.cluster().electionNsMin();
-        if (leader.role() == Role.LEADER && !isOver) {
+        final long electionNs = sim.cluster.electionNsMin();
+        if (leader.isLeader()) {
             sim.struck(Fault.SLEEPING_LEADER, leader);
             partitions.strike(Fault.ISOLATION, leader, electionNs);
             sim.time.after(random.between(0, electionNs), () -> {
-                if (leader.isUp() && !isOver) {
+                if (leader.isUp() && !sim.isHealed) {
                     leader.stand(electionNs + durationNs, false);
                 }
             });

@@ -3,48 +3,46 @@ package io.quorate.sim.faults;
 import io.quorate.sim.Fault;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Partitions the network in various shapes, and heals each cut after a random time. */
 final class Partitions {
     private static final int FLAPS = 8;
 
+    /** One direction between two members. */
     private record Cut(int from, int to) {
+        boolean touches(final int id) {
+            return from == id || to == id;
+        }
     }
 
     private final SimulationContext sim;
     private final SeededRandom random;
     private final int nodes;
     private final SeededRandom ofHalves;
-    private final boolean isMendedByHalves;
-    private boolean isOver;
 
     Partitions(final SimulationContext sim, final SeededRandom random) {
         this.sim = sim;
         this.random = random;
-        nodes = sim.conditions.cluster().nodes();
+        nodes = sim.cluster.nodes();
         ofHalves = sim.faults.random(Fault.HALF_MENDED);
-        isMendedByHalves = sim.faults.has(Fault.HALF_MENDED);
-    }
-
-    /** Stops making cuts. The caller heals those that exist. */
-    public void end() {
-        isOver = true;
     }
 
     public void strike(final Fault kind, final SimulatedNode victim, final long durationNs) {
         final int id = victim.id();
         final List<SimulatedNode> one = List.of(victim);
         switch (kind) {
-            case PARTITION -> cut(kind, sim.nodes, halves(halfOf(0)), durationNs);
-            case ONE_WAY_PARTITION -> cut(kind, one, oneWay(id, random.chance(0.5)), durationNs);
-            case ISOLATION -> cut(kind, one, halves(1 << id), durationNs);
-            case BRIDGE -> cut(kind, one, without(id, halves(halfOf(id))), durationNs);
-            case RING -> cut(kind, sim.nodes, ring(), durationNs);
-            default -> flap(victim, halves(random.chance(0.5) ? 1 << id : halfOf(0)), FLAPS);
+            case PARTITION -> cut(kind, sim.nodes, cuts(between(halfOf(0))), durationNs);
+            case ONE_WAY_PARTITION -> cut(kind, one,
+                    cuts(random.chance(0.5) ? cut -> cut.to == id : cut -> cut.from == id),
+                    durationNs);
+            case ISOLATION -> cut(kind, one, cuts(cut -> cut.touches(id)), durationNs);
+            case BRIDGE -> cut(kind, one, cuts(between(halfOf(id)).and(cut -> !cut.touches(id))),
+                    durationNs);
+            case RING -> cut(kind, sim.nodes, cuts(this::crossesRing), durationNs);
+            default -> flap(victim, cuts(between(random.chance(0.5) ? 1 << id : halfOf(0))), FLAPS);
         }
     }
 
@@ -57,83 +55,49 @@ final class Partitions {
         return half;
     }
 
-    private List<Cut> halves(final int half) {
-        final List<Cut> cuts = new ArrayList<>();
-        for (int from = 1; from <= nodes; from++) {
-            for (int to = 1; to <= nodes; to++) {
-                if ((half >> from & 1) != (half >> to & 1)) {
-                    cuts.add(new Cut(from, to));
-                }
-            }
-        }
-        return cuts;
+    private static Predicate<Cut> between(final int half) {
+        return cut -> (half >> cut.from & 1) != (half >> cut.to & 1);
     }
 
-    private static List<Cut> without(final int bridge, final List<Cut> cuts) {
-        cuts.removeIf(cut -> cut.from == bridge || cut.to == bridge);
-        return cuts;
+    private boolean crossesRing(final Cut cut) {
+        final int apart = Math.floorMod(cut.from - cut.to, nodes);
+        return apart > 1 && apart < nodes - 1;
     }
 
-    private List<Cut> oneWay(final int id, final boolean isDeaf) {
-        final List<Cut> cuts = new ArrayList<>();
-        for (int other = 1; other <= nodes; other++) {
-            if (other != id) {
-                cuts.add(isDeaf ? new Cut(other, id) : new Cut(id, other));
-            }
-        }
-        return cuts;
-    }
-
-    private List<Cut> ring() {
-        final List<Cut> cuts = new ArrayList<>();
-        for (int from = 1; from <= nodes; from++) {
-            for (int to = 1; to <= nodes; to++) {
-                final int apart = Math.floorMod(from - to, nodes);
-                if (apart > 1 && apart < nodes - 1) {
-                    cuts.add(new Cut(from, to));
-                }
-            }
-        }
-        return cuts;
+    /** All directions between two members that belong to a shape. */
+    private List<Cut> cuts(final Predicate<Cut> shape) {
+        return sim.nodes.stream()
+                .flatMap(from -> sim.nodes.stream().map(to -> new Cut(from.id(), to.id())))
+                .filter(cut -> cut.from != cut.to).filter(shape).toList();
     }
 
     private void cut(final Fault kind, final List<SimulatedNode> struck, final List<Cut> cuts,
             final long durationNs) {
-        if (isOver || cuts.isEmpty()) {
+        if (sim.isHealed || cuts.isEmpty()) {
             return;
         }
         sim.struck(kind, struck);
-        for (final Cut cut : cuts) {
-            sim.network.cut(cut.from, cut.to);
+        cuts.forEach(cut -> sim.network.cut(cut.from, cut.to));
+        sim.time.after(durationNs, () -> mendAllOrHalf(cuts));
+    }
+
+    private void mendAllOrHalf(final List<Cut> cuts) {
+        if (sim.isHealed) {
+            return;
         }
-        sim.time.after(durationNs, () -> mend(cuts));
+        final List<Cut> stay = sim.has(Fault.HALF_MENDED) && ofHalves.chance(0.5)
+                ? oneDirection(cuts)
+                : List.of();
+        mend(cuts.stream().filter(cut -> !stay.contains(cut)).toList());
+        if (!stay.isEmpty()) {
+            sim.coverage.count(Fault.HALF_MENDED);
+            sim.time.after(ofHalves.logUniform(sim.cluster.electionNsMin(),
+                    20 * sim.cluster.electionNsMax()), () -> mend(sim.isHealed ? List.of() : stay));
+        }
     }
 
     private void mend(final List<Cut> cuts) {
-        if (isOver) {
-            return;
-        }
-        final List<Cut> stay = isMendedByHalves && ofHalves.chance(0.5) ? oneDirection(cuts)
-                : List.of();
-        for (final Cut cut : cuts) {
-            if (!stay.contains(cut)) {
-                sim.network.mend(cut.from, cut.to);
-            }
-        }
-        if (!stay.isEmpty()) {
-            sim.coverage.count(Fault.HALF_MENDED);
-            final RunParameters.Cluster cluster = sim.conditions.cluster();
-            sim.time.after(ofHalves.logUniform(cluster.electionNsMin(),
-                    20 * cluster.electionNsMax()), () -> mendRest(stay));
-        }
-    }
-
-    private void mendRest(final List<Cut> rest) {
-        for (final Cut cut : rest) {
-            if (!isOver) {
-                sim.network.mend(cut.from, cut.to);
-            }
-        }
+        cuts.forEach(cut -> sim.network.mend(cut.from, cut.to));
     }
 
     /** Returns the direction of a two-way cut that is healed later; empty for a one-way cut. */
@@ -148,7 +112,7 @@ final class Partitions {
      * Makes and heals the cuts {@code times} times, at the pace of the shortest election timeout.
      */
     private void flap(final SimulatedNode victim, final List<Cut> cuts, final int times) {
-        final long periodNs = sim.conditions.cluster().electionNsMin();
+        final long periodNs = sim.cluster.electionNsMin();
         if (times > 0) {
             cut(Fault.FLAPPING, List.of(victim), cuts, periodNs);
             sim.time.after(periodNs + random.exponential(periodNs),

@@ -1,6 +1,5 @@
 package io.quorate.sim.faults;
 
-import io.quorate.raft.Role;
 import io.quorate.sim.Fault;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
@@ -18,7 +17,6 @@ public final class ProcessPauses {
     private final SeededRandom random;
     private final boolean isOn;
     private final long calmNs;
-    private boolean isOver;
 
     public ProcessPauses(final SimulationContext sim, final SeededRandom random,
             final Boolean isWanted) {
@@ -36,42 +34,32 @@ public final class ProcessPauses {
 
     public void begin() {
         if (isOn) {
-            sim.time.after(random.exponential(calmNs), this::strike);
+            sim.repeat(random, calmNs, this::strike);
         }
-    }
-
-    public void end() {
-        isOver = true;
     }
 
     private void strike() {
-        if (isOver) {
-            return;
-        }
         final SimulatedNode victim = victim();
-        final boolean isLeader = victim.role() == Role.LEADER;
         if (victim.isUp() && random.chance(0.7)) {
-            final boolean isCutOff = isLeader && random.chance(0.5);
+            final boolean isCutOff = victim.isLeader() && random.chance(0.5);
             victim.crashPoints().pauseWithinCycle(1 + random.below(STEPS_MAX), duration(),
                     isCutOff ? this::cutOff : (node, durationNs) -> {});
             victim.wakeSoon();
-        } else if (isLeader) {
+        } else if (victim.isLeader()) {
             victim.pauseAfterSending(duration(), this::cutOffWithAnswers);
         }
-        begin();
     }
 
     /** Draws the length of a pause, often just long enough for another member to be elected. */
     private long duration() {
-        final long electionNs = sim.conditions.cluster().electionNsMax();
+        final long electionNs = sim.cluster.electionNsMax();
         return random.chance(0.5) ? random.between(electionNs, 3 * electionNs)
                 : random.logUniform(5 * RunParameters.MILLIS, 4 * electionNs);
     }
 
     private SimulatedNode victim() {
-        final SimulatedNode any = sim.nodes.get(random.below(sim.nodes.size()));
-        return random.chance(0.6) ? sim.nodes.stream().filter(n -> n.role() == Role.LEADER)
-                .findFirst().orElse(any) : any;
+        final SimulatedNode any = sim.anyNode(random);
+        return random.chance(0.6) ? sim.leaders().findFirst().orElse(any) : any;
     }
 
     /** Cuts a node off once its last messages are answered, until some time after its pause. */
@@ -83,13 +71,13 @@ public final class ProcessPauses {
     private void cutOff(final SimulatedNode sleeper, final long sleepsNs) {
         final RunParameters.Network wires = sim.conditions.network();
         final long afterNs = 4 * (wires.delayNs() + wires.jitterNs());
-        final long awakeNs = sim.conditions.cluster().electionNsMin();
+        final long awakeNs = sim.cluster.electionNsMin();
         sim.time.after(afterNs, () -> cut(sleeper.id(), Math.max(1, sleepsNs - afterNs)
                 + random.between(0, awakeNs)));
     }
 
     private void cut(final int id, final long durationNs) {
-        if (!isOver) {
+        if (!sim.isHealed) {
             for (final SimulatedNode other : sim.nodes) {
                 sim.network.cut(id, other.id());
                 sim.network.cut(other.id(), id);
@@ -99,7 +87,7 @@ public final class ProcessPauses {
     }
 
     private void mend(final int id) {
-        for (int other = 1; !isOver && other <= sim.nodes.size(); other++) {
+        for (int other = 1; !sim.isHealed && other <= sim.nodes.size(); other++) {
             sim.network.mend(id, other);
             sim.network.mend(other, id);
         }

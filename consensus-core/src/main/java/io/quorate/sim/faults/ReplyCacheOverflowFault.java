@@ -13,29 +13,25 @@ import org.agrona.MutableDirectBuffer;
  * repetition may then go without its reply, but is never executed again, and all members must keep
  * the same replies, also those that began with a snapshot.
  */
-public final class ReplyCacheOverflowFault {
+public final class ReplyCacheOverflowFault extends SwitchedFault {
     private static final int LENGTH_MIN = 33;            // shorter ones are always kept
     private static final int LENGTHS = 24;
     private static final int KEPT_BYTES = 100;
 
-    private final SimulationContext sim;
-    private final boolean isOn;
-
     public ReplyCacheOverflowFault(final SimulationContext sim) {
-        this.sim = sim;
-        isOn = sim.faults.has(Fault.UNKEPT_REPLY);
+        super(sim, Fault.UNKEPT_REPLY);
     }
 
     /** Returns the limits {@code usual} with this run's {@code session.replies}. */
     public SessionLimits limit(final SessionLimits usual) {
-        return !isOn ? usual : new SessionLimits(usual.maxSessions(), usual.window(),
+        return !isOn() ? usual : new SessionLimits(usual.maxSessions(), usual.window(),
                 usual.timeoutMs(), KEPT_BYTES);
     }
 
     /** Pads the reply to a command of a session, whose number is below 0; returns its length. */
     public int pad(final long number, final MutableDirectBuffer reply, final int length) {
         final int padded = LENGTH_MIN + Math.floorMod(number, LENGTHS);
-        if (!isOn || number >= 0 || padded <= length || padded > sim.ingress.maxReplyLength()) {
+        if (!isOn() || number >= 0 || padded <= length || padded > sim.ingress.maxReplyLength()) {
             return length;
         }
         reply.setMemory(length, padded - length, (byte) 0);
@@ -47,7 +43,7 @@ public final class ReplyCacheOverflowFault {
      * was sent once.
      */
     public boolean isUnkept(final SimulatedNode node, final Answer answer, final int attempts) {
-        if (!isOn || answer.outcome() != Outcome.ANSWER_TOO_LONG
+        if (!isOn() || answer.outcome() != Outcome.ANSWER_TOO_LONG
                 || answer.reply().capacity() == 0) {
             return false;
         }
@@ -55,7 +51,7 @@ public final class ReplyCacheOverflowFault {
             sim.checks.fail("answers: the command at {} was sent once, and its reply was lost",
                     answer.index());
         }
-        sim.struck(Fault.UNKEPT_REPLY, node);
+        struck(node);
         return true;
     }
 }

@@ -2,7 +2,6 @@ package io.quorate.sim.faults;
 
 import io.quorate.raft.Configuration;
 import io.quorate.raft.Raft;
-import io.quorate.sim.Event;
 import io.quorate.sim.Fault;
 import io.quorate.sim.checks.CommittedHistory;
 import io.quorate.sim.checks.NaiveQuorum;
@@ -12,7 +11,6 @@ import io.quorate.sim.disk.DiskContent;
 import io.quorate.sim.disk.EntryList;
 import io.quorate.sim.disk.SimulatedEntry;
 import io.quorate.sim.settings.RunParameters;
-import io.quorate.sim.settings.SeededRandom;
 import io.quorate.wire.EntryType;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,58 +20,39 @@ import java.util.List;
  * or a virtual machine. It happens only while nothing that the copy lacks depends on that disk:
  * all others follow one leader in one term, and a quorum without this member has its newest entry.
  */
-public final class RestoredDisks {
+public final class RestoredDisks extends SwitchedFault {
     private record Copy(SimulatedNode node, DiskContent content) {
     }
 
-    private final SimulationContext sim;
-    private final SeededRandom random;
     private final DiskReplacements losses;
-    private final boolean isOn;
     private final List<Copy> copies = new ArrayList<>();
-    private boolean isOver;
 
     public RestoredDisks(final SimulationContext sim, final DiskReplacements losses) {
-        this.sim = sim;
+        super(sim, Fault.RESTORED_DISK);
         this.losses = losses;
-        random = sim.faults.random(Fault.RESTORED_DISK);
-        isOn = sim.faults.has(Fault.RESTORED_DISK) && sim.nodes.size() > 2;
     }
 
     public void begin() {
-        if (isOn) {
-            sim.time.after(random.exponential(2 * RunParameters.SECONDS), this::strike);
+        if (sim.nodes.size() > 2) {
+            repeat(2 * RunParameters.SECONDS, this::strike);
         }
-    }
-
-    public void end() {
-        isOver = true;
     }
 
     private void strike() {
-        if (isOver) {
-            return;
-        }
-        final SimulatedNode any = sim.nodes.get(random.below(sim.nodes.size()));
+        final SimulatedNode any = sim.anyNode(random);
         if (any.isUp() && random.chance(0.2) && hasOthers(any)) {
             copies.removeIf(copy -> copy.node == any);
             copies.add(new Copy(any, any.stored().copy()));
         } else if (random.chance(0.5)) {
             copies.removeIf(copy -> copy.node == any && tryToRestore(copy));
         }
-        begin();
     }
 
     private static boolean hasOthers(final SimulatedNode node) {
         final Raft raft = node.raft();
         return raft.configurationIndex()
                 <= Math.min(raft.commitIndex(), node.stored().log.lastIndex())
-                && !isAlone(raft.configuration(), node.id());
-    }
-
-    /** Whether member {@code self} alone is a quorum of the configuration {@code members}. */
-    private static boolean isAlone(final Configuration members, final int self) {
-        return NaiveQuorum.areReached(members, id -> id == self);
+                && !NaiveQuorum.isAlone(raft.configuration(), node.id());
     }
 
     /** Whether the member is a quorum by itself in any configuration since the copy was made. */
@@ -82,7 +61,7 @@ public final class RestoredDisks {
         for (long i = copy.content.log.lastIndex() + 1; i <= commitment.lastIndex(); i++) {
             final SimulatedEntry entry = commitment.get(i);
             if (entry.type() == EntryType.CONFIGURATION
-                    && isAlone(entry.configuration(), copy.node.id())) {
+                    && NaiveQuorum.isAlone(entry.configuration(), copy.node.id())) {
                 return true;
             }
         }
@@ -96,8 +75,7 @@ public final class RestoredDisks {
                 && copy.content.hardState.promiseNs() == node.stored().hardState.promiseNs()
                 && isExpendable(node);
         if (isWhole) {
-            sim.struck(Fault.RESTORED_DISK, node);
-            sim.trace.note(Event.WEATHER, node.id(), "has its disk put back to its life",
+            struck(node, "has its disk put back to its life",
                     copy.content.openings);
             node.crash(true);
             node.disk().replace(copy.content);

@@ -4,27 +4,21 @@ import io.quorate.sim.Fault;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.settings.RunParameters;
-import io.quorate.sim.settings.SeededRandom;
 
 /**
  * Lets state machines take seconds to restore a snapshot, as one that fills a database does. Some
  * records take longer than an election timeout, and the process does nothing else meanwhile.
  */
-public final class SlowRestores {
+public final class SlowRestores extends SwitchedFault {
     /** The longest that a restore takes. */
     public static final long RESTORE_NS_MAX = 6 * RunParameters.SECONDS;
 
-    private final SimulationContext sim;
-    private final SeededRandom random;
-    private final boolean isOn;
     private final long[] leftNs;                         // of each node's restore, by id
     private SimulatedNode chosen;                        // it is slow even with trouble over
 
     public SlowRestores(final SimulationContext sim) {
-        this.sim = sim;
-        random = sim.faults.random(Fault.SLOW_RESTORE);
-        isOn = sim.faults.has(Fault.SLOW_RESTORE);
-        leftNs = new long[sim.conditions.cluster().nodes() + 1];
+        super(sim, Fault.SLOW_RESTORE);
+        leftNs = new long[sim.cluster.nodes() + 1];
     }
 
     /** Makes every snapshot restore of {@code node} slow; null selects no node. */
@@ -34,7 +28,7 @@ public final class SlowRestores {
 
     /** Draws how long the snapshot restore takes that a node now begins. */
     public void onBegin(final SimulatedNode node) {
-        if (isOn) {
+        if (isOn()) {
             leftNs[node.id()] = node == chosen || random.chance(0.3)
                     ? random.between(RunParameters.SECONDS, RESTORE_NS_MAX) : 0;
         }
@@ -42,13 +36,13 @@ public final class SlowRestores {
 
     /** Spends part of a slow restore's time when a node's state machine restores a record. */
     public void onRecord(final SimulatedNode node) {
-        if (!isOn || leftNs[node.id()] == 0 || sim.isHealed && node != chosen) {
+        if (leftNs[node.id()] == 0 || sim.isHealed && node != chosen) {
             return;
         }
         final long recordNs = Math.min(leftNs[node.id()], random.logUniform(
-                50 * RunParameters.MILLIS, 4 * sim.conditions.cluster().electionNsMin()));
+                50 * RunParameters.MILLIS, 4 * sim.cluster.electionNsMin()));
         leftNs[node.id()] -= recordNs;
-        sim.struck(Fault.SLOW_RESTORE, node);
+        struck(node);
         node.block(recordNs);
     }
 }

@@ -17,29 +17,22 @@ import org.agrona.DirectBuffer;
  * add some bytes, and each eighth halves the size. Whatever leaders come and go, no command after
  * the upgrade may take the size beyond the limit.
  */
-public final class StateLimitFault {
+public final class StateLimitFault extends SwitchedFault {
     private static final int HALVES_ONE_IN = 8;
     private static final int ADDED_MAX = 16;
 
-    private final SimulationContext sim;
-    private final boolean isOn;
     private final long limitBytes;
     private final NavigableMap<Long, Long> sizes = new TreeMap<>(Map.of(0L, 0L));     // by index
     private final Map<Long, Long> added = new HashMap<>();                            // by number
 
     public StateLimitFault(final SimulationContext sim) {
-        this.sim = sim;
-        isOn = sim.faults.has(Fault.FULL_STATE);
-        limitBytes = sim.faults.random(Fault.FULL_STATE).logUniform(ADDED_MAX, 8 * ADDED_MAX);
-    }
-
-    public boolean isOn() {
-        return isOn;
+        super(sim, Fault.FULL_STATE);
+        limitBytes = random.logUniform(ADDED_MAX, 8 * ADDED_MAX);
     }
 
     /** Sets the state size limit of a starting process. */
     public void limit(final NodeAgent agent) {
-        if (isOn) {
+        if (isOn()) {
             agent.limitState(limitBytes);
         }
     }
@@ -78,7 +71,7 @@ public final class StateLimitFault {
 
     /** Updates and checks the state's size when the first member applies command {@code number}. */
     public void onApply(final SimulatedNode node, final long index, final long number) {
-        if (!isOn || sizes.containsKey(index)) {
+        if (!isOn() || sizes.containsKey(index)) {
             return;
         }
         final long before = sizes.floorEntry(index).getValue();
@@ -97,8 +90,8 @@ public final class StateLimitFault {
      */
     public void onAnswer(final SimulatedNode node, final Outcome outcome,
             final DirectBuffer reply) {
-        if (isOn && outcome == Outcome.TOO_LARGE && reply.capacity() > 0) {
-            sim.struck(Fault.FULL_STATE, node);
+        if (isOn() && outcome == Outcome.TOO_LARGE && reply.capacity() > 0) {
+            struck(node);
         }
     }
 }

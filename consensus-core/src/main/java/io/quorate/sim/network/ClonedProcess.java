@@ -58,7 +58,7 @@ public final class ClonedProcess {
     private void run() {
         if (!isEnded) {
             agent.doWork();
-            sim.time.after(sim.conditions.cluster().heartbeatNs() / 2, this::run);
+            sim.time.after(sim.cluster.heartbeatNs() / 2, this::run);
         }
     }
 

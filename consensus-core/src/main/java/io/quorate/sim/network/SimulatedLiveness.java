@@ -30,7 +30,7 @@ public final class SimulatedLiveness {
      * partitions.
      */
     public static SimulatedLiveness draw(final SimulationContext sim, final SeededRandom random) {
-        return new SimulatedLiveness(sim, random, sim.faults.has(Fault.HALF_MENDED) ? 1 : 0.5);
+        return new SimulatedLiveness(sim, random, sim.has(Fault.HALF_MENDED) ? 1 : 0.5);
     }
 
     /** Links that are there with that chance. */
@@ -39,7 +39,7 @@ public final class SimulatedLiveness {
         this.sim = sim;
         this.random = random;
         isThere = random.chance(share);
-        for (int id = 0; id <= sim.conditions.cluster().nodes(); id++) {
+        for (int id = 0; id <= sim.cluster.nodes(); id++) {
             links.add(new Link());
         }
     }

@@ -59,7 +59,7 @@ public final class SimulatedNetwork {
         bad = sim.conditions.network();
         calm = bad.calm();
         now = bad;
-        final int ids = sim.conditions.cluster().nodes() + 1;
+        final int ids = sim.cluster.nodes() + 1;
         addresses = new SimulatedAddresses(sim.faults, ids - 1);
         cuts = new int[ids][ids];
         refusesUntilNs = new long[ids][ids];
@@ -101,7 +101,7 @@ public final class SimulatedNetwork {
      * longer wait behind a delayed one, which would block an ordered link for many timeouts.
      */
     public void heal() {
-        final long blockedAfterNs = sim.time.nowNs() + sim.conditions.cluster().electionNsMax();
+        final long blockedAfterNs = sim.time.nowNs() + sim.cluster.electionNsMax();
         isCalm(true);
         for (int from = 0; from < cuts.length; from++) {
             Arrays.fill(cuts[from], 0);
@@ -247,7 +247,7 @@ public final class SimulatedNetwork {
         long delayNs = now.delayNs() + random.exponential(now.jitterNs());
         if (random.chance(now.delayed())) {
             sim.struck(Fault.DELAY, sim.node(from));
-            delayNs += random.between(0, 10 * sim.conditions.cluster().electionNsMax());
+            delayNs += random.between(0, 10 * sim.cluster.electionNsMax());
         }
         final int lane = isBulk ? 1 : 0;
         long arrivalNs = sim.time.nowNs() + delayNs;

@@ -1,11 +1,9 @@
 package io.quorate.sim.settings;
 
 import io.quorate.sim.Fault;
-import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -13,49 +11,45 @@ import java.util.stream.Stream;
  * run without one of them is the same as if that fault did not exist.
  */
 public final class FaultSwitches {
+    private static final List<Fault> SWITCHABLE =
+            Stream.of(Fault.values()).filter(Fault::hasSwitch).toList();
+
     private final long seed;
-    private final Set<Fault> wanted = EnumSet.noneOf(Fault.class);
-    private final Set<Fault> unwanted = EnumSet.noneOf(Fault.class);
+    private final Set<Fault> on = EnumSet.noneOf(Fault.class);
+    private final Set<Fault> chosen = EnumSet.noneOf(Fault.class);       // instead of drawn
 
     public FaultSwitches(final long seed) {
         this.seed = seed;
+        SWITCHABLE.stream().filter(fault -> new SeededRandom(~seedOf(fault)).chance(fault.share()))
+                .forEach(on::add);
     }
 
     /** Switches with all faults off. */
     public static FaultSwitches none() {
         final FaultSwitches none = new FaultSwitches(0);
-        none.remove(switchable());
+        none.on.clear();
         return none;
     }
 
-    private static List<Fault> switchable() {
-        return Stream.of(Fault.values()).filter(Fault::hasSwitch).toList();
-    }
-
-    public void add(final Collection<Fault> faults) {
-        faults.forEach(FaultSwitches::requireSwitch);
-        wanted.addAll(faults);
-        unwanted.removeAll(faults);
-    }
-
-    public void remove(final Collection<Fault> faults) {
-        faults.forEach(FaultSwitches::requireSwitch);
-        unwanted.addAll(faults);
-        wanted.removeAll(faults);
-    }
-
-    private static void requireSwitch(final Fault fault) {
-        if (!fault.hasSwitch()) {
-            throw new IllegalArgumentException(fault + " cannot be switched on or off; these can: "
-                    + switchable());
+    /** Turns faults on or off, whatever the seed has drawn. */
+    public void set(final boolean isOn, final Fault... faults) {
+        for (final Fault fault : faults) {
+            if (!fault.hasSwitch()) {
+                throw new IllegalArgumentException(fault + " cannot be switched on or off; these"
+                        + " can: " + SWITCHABLE);
+            }
+        }
+        chosen.addAll(List.of(faults));
+        if (isOn) {
+            on.addAll(List.of(faults));
+        } else {
+            on.removeAll(List.of(faults));
         }
     }
 
     /** Whether the run has that fault. */
     public boolean has(final Fault fault) {
-        return wanted.contains(fault)
-                || !unwanted.contains(fault)
-                        && new SeededRandom(~seedOf(fault)).chance(fault.share());
+        return on.contains(fault);
     }
 
     /** The random generator of that fault. */
@@ -69,17 +63,18 @@ public final class FaultSwitches {
 
     /** The Java calls that set these switches, for a replay. */
     public String calls() {
-        return call("with", wanted) + call("without", unwanted);
+        return call("with", true) + call("without", false);
     }
 
-    private static String call(final String name, final Set<Fault> faults) {
-        return faults.isEmpty() ? "" : faults.stream().map(fault -> "Fault." + fault)
-                .collect(Collectors.joining(", ", "." + name + "(", ")"));
+    private String call(final String name, final boolean isOn) {
+        return chosen.stream().filter(fault -> has(fault) == isOn).map(fault -> "Fault." + fault)
+                .reduce((some, next) -> some + ", " + next)
+                .map(faults -> "." + name + "(" + faults + ")").orElse("");
     }
 
     /** The faults that the run has, in words. */
     @Override
     public String toString() {
-        return switchable().stream().filter(this::has).toList().toString();
+        return on.toString();
     }
 }

@@ -25,7 +25,7 @@ public final class MemberLimits {
 
     public MemberLimits(final SimulationContext sim) {
         this.sim = sim;
-        isMixed = sim.faults.has(Fault.MIXED_LIMITS);
+        isMixed = sim.has(Fault.MIXED_LIMITS);
         random = sim.faults.random(Fault.MIXED_LIMITS);
     }
 

@@ -27,12 +27,12 @@ public final class MemberSettings {
 
     public MemberSettings(final SimulationContext sim) {
         this.sim = sim;
-        isMixed = sim.faults.has(Fault.MIXED_SETTINGS);
-        hasPriorities = sim.faults.has(Fault.PRIORITIES);
+        isMixed = sim.has(Fault.MIXED_SETTINGS);
+        hasPriorities = sim.has(Fault.PRIORITIES);
         seed = sim.faults.random(Fault.MIXED_SETTINGS).seed();
-        sim.has(Fault.MIXED_SETTINGS, isMixed);
-        sim.has(Fault.PRIORITIES, hasPriorities);
-        sim.has(Fault.LONG_ROUND_TRIP, sim.faults.has(Fault.LONG_ROUND_TRIP));
+        sim.countIf(Fault.MIXED_SETTINGS, isMixed);
+        sim.countIf(Fault.PRIORITIES, hasPriorities);
+        sim.countIf(Fault.LONG_ROUND_TRIP, sim.has(Fault.LONG_ROUND_TRIP));
     }
 
     /** A copy with random priorities, if the run uses them; at least one voter's is above 0. */
@@ -48,7 +48,7 @@ public final class MemberSettings {
     /** The Raft settings of a node that starts. */
     public RaftConfig raft(final int id, final long chanceSeed) {
         final Configuration listed = sim.network.addresses.asInFile(id, listed(id));
-        final RunParameters.Cluster cluster = sim.conditions.cluster();
+        final RunParameters.Cluster cluster = sim.cluster;
         if (!isMixed) {
             final RaftConfig same = RaftConfig.of(SimulatedNetwork.CLUSTER_ID, id, listed,
                     cluster.heartbeatNs(), cluster.electionNsMin(), cluster.electionNsMax(),
@@ -91,7 +91,7 @@ public final class MemberSettings {
     private Configuration listed(final int id) {
         final boolean listsAll = sim.churn.growsStandalone() && sim.founders.member(id) == null;
         return !joining.get(id) && !listsAll ? sim.founders : Configuration.ofVoters(
-                IntStream.rangeClosed(1, sim.conditions.cluster().nodes())
+                IntStream.rangeClosed(1, sim.cluster.nodes())
                         .filter(other -> other != id || !joining.get(id)).boxed().toList());
     }
 

@@ -37,6 +37,10 @@ public record RunParameters(Cluster cluster, Network network, Disk disk, Load lo
     public record Cluster(int nodes, Durability durability, long heartbeatNs, long electionNsMin,
             long electionNsMax, long promiseNs, int windowMessages, int windowBytes,
             int maxUncommitted) {
+        /** Whether members keep their logs when their processes end. */
+        public boolean canRestart() {
+            return durability != Durability.MEMORY;
+        }
     }
 
     /** Loss and delay of frames: probabilities of each frame, and times. */
@@ -74,10 +78,9 @@ public record RunParameters(Cluster cluster, Network network, Disk disk, Load lo
         final Load load = new Load(random.logUniform(50 * MILLIS, 1000 * MILLIS),
                 (int) random.logUniform(1, 12), (int) random.logUniform(16, 1000),
                 random.chance(0.3) ? random.logUniform(MICROS, 50 * MICROS) : 0);
-        final boolean mayCrash = cluster.durability() != Durability.MEMORY;
         final List<Fault> troubles = new ArrayList<>();
         for (final Fault kind : KINDS) {
-            if (random.chance(0.5) && (mayCrash || !endsAProcess(kind))) {
+            if (random.chance(0.5) && (cluster.canRestart() || !endsAProcess(kind))) {
                 troubles.add(kind);
             }
         }
