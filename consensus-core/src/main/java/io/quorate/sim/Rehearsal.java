@@ -6,7 +6,6 @@ import io.quorate.node.NodeCounters;
 import io.quorate.port.StateMachine;
 import io.quorate.sim.checks.RuleViolation;
 import io.quorate.sim.clients.RehearsalClientChannel;
-import io.quorate.sim.cluster.PlantedBug;
 import io.quorate.sim.cluster.ScriptedCluster;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
@@ -53,8 +52,7 @@ public final class Rehearsal {
                 config.wire().hasLinks() ? 1 : 0);
         sim.probes = new SimulatedDiskProbes(sim, new SeededRandom(~seed),
                 config.isDiskAsked() ? config.disk().probeNs() : 0);
-        way = new RehearsalClientChannel(sim, DELAY_NS);
-        cluster.create(machines, way, PlantedBug.NONE);
+        way = cluster.create(machines);
         sim.nodes.forEach(SimulatedNode::start);
     }
 

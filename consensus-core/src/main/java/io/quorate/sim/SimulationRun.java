@@ -2,9 +2,7 @@ package io.quorate.sim;
 
 import io.quorate.node.IngressConfig;
 import io.quorate.raft.Configuration;
-import io.quorate.sim.checks.HandoverChecker;
 import io.quorate.sim.checks.LivenessChecker;
-import io.quorate.sim.checks.ReplyChecker;
 import io.quorate.sim.clients.CommandClients;
 import io.quorate.sim.clients.KeyValueWorkload;
 import io.quorate.sim.clients.MixedSizeLoad;
@@ -13,7 +11,6 @@ import io.quorate.sim.clients.ReadClients;
 import io.quorate.sim.clients.SessionClients;
 import io.quorate.sim.clients.SimulatedClient;
 import io.quorate.sim.clients.Workload;
-import io.quorate.sim.cluster.AgentFactory;
 import io.quorate.sim.cluster.EventQueue;
 import io.quorate.sim.cluster.HashChainMachine;
 import io.quorate.sim.cluster.SimulatedNode;
@@ -32,12 +29,10 @@ import io.quorate.sim.faults.RollingUpgrade;
 import io.quorate.sim.faults.WallClockSteps;
 import io.quorate.sim.network.SimulatedLiveness;
 import io.quorate.sim.settings.MemberSettings;
-import io.quorate.sim.settings.RandomAdmissionLimits;
-import io.quorate.sim.settings.RandomDetection;
+import io.quorate.sim.settings.RandomSettings;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
-import java.util.SplittableRandom;
-import java.util.function.Function;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /** One simulation from its first event to its good end: puts the parts together. */
@@ -52,13 +47,12 @@ final class SimulationRun {
 
     private final Simulation simulation;
     private final SimulationContext sim;
-    private final ReplyChecker answers;
     private final Nemesis nemesis;
     private final ProcessPauses pauses;
     private final CommandClients load;
     private final ReadClients readers;
     private final SessionClients sessions;
-    private final SimulatedClient clients;
+    private final SimulatedClient client;                // null unless the run has it
     private final DiskReplacements losses;
     private final RollingUpgrade upgrade;
     private final SeededRandom healing;
@@ -71,9 +65,9 @@ final class SimulationRun {
         final RunParameters conditions = parameters(random.fork());
         final EventQueue time = new EventQueue();
         sim = new SimulationContext(conditions, simulation.faults,
-                RandomDetection.draw(new SeededRandom(~simulation.seed), conditions.cluster()),
+                RandomSettings.detection(new SeededRandom(~simulation.seed), conditions.cluster()),
                 simulation.health != null ? simulation.health
-                        : HandoverChecker.draw(randomOf(HEALTH),
+                        : RandomSettings.health(randomOf(HEALTH),
                                 conditions.cluster()),
                 time, new Trace(time, simulation.traceListener), random.fork());
         final SeededRandom ofNemesis = random.fork();
@@ -81,11 +75,10 @@ final class SimulationRun {
         workload = workload(ofLoad);
         final int longest = sim.has(Fault.MIXED_TRAFFIC) ? MixedSizeLoad.LONGEST : 2048;
         sim.ingress = new IngressConfig(longest, simulation.maxReply, 1 << 15)
-                .withStaleness(ReadClients.stalenessNs(conditions.cluster()))
+                .withStaleness(sim.cluster.electionNsMax())
                 .with(sim.unkeptReplies.limit(SessionClients.limits(sim.faults)))
-                .with(RandomAdmissionLimits.draw(randomOf(OVERLOADS), longest));
-        answers = new ReplyChecker(sim, workload);
-        sim.checks.answers(answers);
+                .with(RandomSettings.admission(randomOf(OVERLOADS), longest));
+        sim.plant = simulation.plant;
         sim.links = SimulatedLiveness.draw(sim, randomOf(LINKS));
         sim.probes = simulation.probeNs == null
                 ? SimulatedDiskProbes.draw(sim, randomOf(PROBES))
@@ -101,18 +94,17 @@ final class SimulationRun {
         nemesis = new Nemesis(sim, ofNemesis);
         sim.jointConfigTrigger =
                 pauses.isOn() ? new JointConfigTrigger(sim, randomOf(AMBUSHES), nemesis) : null;
-        load = new CommandClients(sim, ofLoad, workload, answers, simulation.plant);
+        load = new CommandClients(sim, ofLoad, workload);
         healing = random.fork();
-        readers = new ReadClients(sim, random.fork(), answers, simulation.plant);
+        readers = new ReadClients(sim, random.fork());
         sessions = new SessionClients(sim, randomOf(SESSIONS),
-                workload, simulation.plant);
-        sim.sessions = sessions;
-        clients = new SimulatedClient(sim, workload);
-        sim.clients = clients.isOn() ? clients : null;
-        final AgentFactory agents = new AgentFactory(sim, workload, simulation.plant);
-        for (int id = 1; id <= conditions.cluster().nodes(); id++) {
-            sim.nodes.add(new SimulatedNode(sim, id, random.fork(), agents, answers, readers));
+                workload);
+        sim.clients.addAll(List.of(load, readers, sessions));
+        client = sim.has(Fault.CLIENT) ? new SimulatedClient(sim, workload) : null;
+        if (client != null) {
+            sim.clients.add(client);
         }
+        sim.createNodes(random);
         losses = new DiskReplacements(sim);
         upgrade = new RollingUpgrade(sim);
     }
@@ -141,19 +133,14 @@ final class SimulationRun {
     private Workload workload(final SeededRandom random) {
         final boolean isOnesOwn = simulation.stateMachine != null || simulation.commands != null;
         if (!isOnesOwn && random.chance(0.5)) {
+            sim.machines = database -> KeyValueWorkload.machine();
             return new KeyValueWorkload(sim, random.fork());
         }
+        sim.machines = simulation.stateMachine == null ? database -> new HashChainMachine()
+                : simulation.stateMachine;
         return new OpaqueWorkload(
-                simulation.stateMachine == null ? database -> new HashChainMachine()
-                        : simulation.stateMachine,
-                simulation.commands == null
-                        ? anyCommands() : simulation.commands,
+                simulation.commands == null ? OpaqueWorkload.anyBytes(sim) : simulation.commands,
                 random.seed());
-    }
-
-    private Function<SplittableRandom, byte[]> anyCommands() {
-        return sim.has(Fault.MIXED_TRAFFIC) ? OpaqueWorkload.anyLength()
-                : OpaqueWorkload.anyBytes(sim.conditions.load().payloadBytes());
     }
 
     SimulationReport toTheEnd() {
@@ -164,7 +151,9 @@ final class SimulationRun {
         load.begin();
         readers.begin();
         sessions.begin();
-        clients.begin();
+        if (client != null) {
+            client.begin();
+        }
         new MixedSizeLoad(sim, workload, load, sessions).begin();
         new WallClockSteps(sim).begin();
         sim.outages.begin();
@@ -178,19 +167,19 @@ final class SimulationRun {
 
         moves.end();
         upgrade.end();
-        new LivenessChecker(sim, healing, load, answers, losses, sessions).run(moves);
+        new LivenessChecker(sim, healing, load, losses, sessions).run(moves);
         sessions.check();
         final long beganNs = System.nanoTime();
-        workload.check(sim.checks, answers);
+        workload.check();
         checkNs = System.nanoTime() - beganNs;
         return report();
     }
 
     private SimulationReport report() {
         return new SimulationReport(simulation.seed, sim.nodes.size(), sim.time.nowNs(),
-                sim.time.happened(), new SimulationReport.Served(answers.submitted(),
-                        answers.committed(), workload.checked(), checkNs),
-                sim.checks.leaders(), sim.checks.commitment().lastIndex(), sim.coverage,
+                sim.time.happened(), new SimulationReport.Served(sim.replies.submitted(),
+                        sim.replies.committed(), workload.checked(), checkNs),
+                sim.checks.leaders(), sim.checks.commitment.lastIndex(), sim.coverage,
                 sim.trace.hash(), describe());
     }
 

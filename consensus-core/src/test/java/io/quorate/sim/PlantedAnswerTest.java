@@ -3,9 +3,9 @@ package io.quorate.sim;
 import io.quorate.kv.KeyValue;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.StateMachine;
+import io.quorate.sim.cluster.ObservedStateMachine;
 import io.quorate.sim.cluster.PlantedBug;
 import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.sim.cluster.StateMachineFactory;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.TestInfo;
 
 /** Bugs that all members share, so that only what clients see can tell. */
 class PlantedAnswerTest {
-    private static final int OP = StateMachineFactory.PREFIX_LENGTH;
+    private static final int OP = ObservedStateMachine.PREFIX_LENGTH;
     private static final int EXPECTED_LENGTH = 8;
     private static final byte GET = KeyValue.get("k")[0];
     private static final byte PUT = KeyValue.put("k", "v")[0];

@@ -24,7 +24,8 @@ class PlantedClientTest {
                     @Override
                     void onCycle(final SimulatedNode node) {
                         final Object talk =
-                                PlantedFields.get(node.sim().clients, "client.agent.connection");
+                                PlantedFields.get(node.sim().clients.get(node.sim()
+                                .clients.size() - 1), "client.agent.connection");
                         if ((boolean) PlantedFields.get(talk, "session.isEnded")) {
                             trustSilence((Object[]) PlantedFields.get(talk, "window.calls"));
                         }

@@ -87,8 +87,7 @@ public final class VirtualCluster implements ExactTiming {
         sim = cluster.sim;
         sim.exact = this;
         sim.submitterWindow = WINDOW;
-        clients = new RehearsalClientChannel(sim, delayNs);
-        cluster.create(machines, clients);
+        clients = cluster.create(machines);
         for (final SimulatedNode node : sim.nodes) {
             node.clock().drift(driftPpm(node.id()));
             node.start();

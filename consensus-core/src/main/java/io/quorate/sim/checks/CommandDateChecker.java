@@ -50,19 +50,20 @@ public final class CommandDateChecker {
         if (firstMs == null) {
             onFirstApply(index, dateMs);
         } else if (firstMs != dateMs) {
-            sim.checks.fail("date: node {} applied the entry at {} at the date {}, and another at"
-                    + " {}", node.id(), index, dateMs, firstMs);
+            throw new RuleViolation("date: node {} applied the entry at {} at the date {}, and"
+                    + " another at {}", node.id(), index, dateMs, firstMs);
         }
     }
 
     private void onFirstApply(final long index, final long dateMs) {
         if (dateMs < newestMs) {
-            sim.checks.fail("date: it runs back by {} ms at entry {}", newestMs - dateMs, index);
+            throw new RuleViolation("date: it runs back by {} ms at entry {}", newestMs - dateMs,
+                    index);
         }
         newestMs = dateMs;
         if (after != null && Math.abs(dateMs - rightMs()) > TOLERANCE_MS) {
-            sim.checks.fail("date: after {}, the command at {} is {} ms behind the clocks of a"
-                    + " majority", after, index, rightMs() - dateMs);
+            throw new RuleViolation("date: after {}, the command at {} is {} ms behind the clocks"
+                    + " of a majority", after, index, rightMs() - dateMs);
         }
     }
 

@@ -14,14 +14,12 @@ import java.util.List;
  */
 public final class CommittedHistory {
     private final SimulationContext sim;
-    private final InvariantChecker checks;
     private final List<SimulatedEntry> committed = new ArrayList<>();     // index 1 is the first
     private final List<Long> terms = new ArrayList<>();          // of who first called it so
     private final long[] commitIndexes;                          // looked at so far, by id
 
-    CommittedHistory(final SimulationContext sim, final InvariantChecker checks) {
+    CommittedHistory(final SimulationContext sim) {
         this.sim = sim;
-        this.checks = checks;
         final int nodes = sim.cluster.nodes();
         commitIndexes = new long[nodes + 1];
     }
@@ -50,8 +48,9 @@ public final class CommittedHistory {
 
     private void commit(final SimulatedNode node, final SimulatedEntry entry) {
         if (entry.index() > lastIndex() + 1) {
-            checks.fail("I7 committed entries never change: node {} committed index {} and nobody "
-                    + "has committed those from {} on", node.id(), entry.index(), lastIndex() + 1);
+            throw new RuleViolation("I7 committed entries never change: node {} committed index {}"
+                    + " and nobody has committed those from {} on", node.id(), entry.index(),
+                    lastIndex() + 1);
         }
         if (entry.index() > lastIndex()) {
             committed.add(entry);
@@ -60,9 +59,9 @@ public final class CommittedHistory {
         }
         final SimulatedEntry before = get(entry.index());
         if (!before.isSame(entry)) {
-            checks.fail("I7 committed entries never change: at index {} node {} committed one of "
-                    + "term {}, and before it one of term {} was", entry.index(), node.id(),
-                    entry.term(), before.term());
+            throw new RuleViolation("I7 committed entries never change: at index {} node {}"
+                    + " committed one of term {}, and before it one of term {} was", entry.index(),
+                    node.id(), entry.term(), before.term());
         }
     }
 
@@ -77,8 +76,8 @@ public final class CommittedHistory {
             holders |= holder.stored().holds(newest) ? 1 << holder.id() : 0;
         }
         if (!isQuorum(node, newest.index(), holders)) {
-            checks.fail("I6 committed on a quorum: node {} committed index {} of term {}, which "
-                    + "is durable on only {} nodes, and {} are members", node.id(),
+            throw new RuleViolation("I6 committed on a quorum: node {} committed index {} of term"
+                    + " {}, which is durable on only {} nodes, and {} are members", node.id(),
                     newest.index(), newest.term(), Integer.bitCount(holders),
                     node.raft().configuration());
         }
@@ -99,9 +98,9 @@ public final class CommittedHistory {
     private void requireOwnTerm(final SimulatedNode node) {
         final SimulatedEntry newest = get(lastIndex());
         if (node.isLeader() && newest.term() != node.raft().term()) {
-            checks.fail("I6 committed by counting (§5.4.2): node {} leads in term {} and committed "
-                    + "index {} of term {}", node.id(), node.raft().term(), newest.index(),
-                    newest.term());
+            throw new RuleViolation("I6 committed by counting (§5.4.2): node {} leads in term {}"
+                    + " and committed index {} of term {}", node.id(), node.raft().term(),
+                    newest.index(), newest.term());
         }
     }
 
@@ -113,8 +112,8 @@ public final class CommittedHistory {
         }
         final EntryList log = node.disk().log().live();
         if (index > 0 && index >= log.firstIndex() - 1 && log.termAt(index) != get(index).term()) {
-            checks.fail("I4 leader completeness: node {} was elected in term {} and lacks the "
-                    + "entry at {}, committed in term {}", node.id(), term, index,
+            throw new RuleViolation("I4 leader completeness: node {} was elected in term {} and"
+                    + " lacks the entry at {}, committed in term {}", node.id(), term, index,
                     terms.get((int) index - 1));
         }
     }
@@ -123,8 +122,8 @@ public final class CommittedHistory {
         final boolean isCommitted = index <= lastIndex()
                 && node.disk().log().live().termAt(index) == get(index).term();
         if (isCommitted) {
-            checks.fail("I7 committed entries never change: node {} removes the one at {}",
-                    node.id(), index);
+            throw new RuleViolation("I7 committed entries never change: node {} removes the one at"
+                    + " {}", node.id(), index);
         }
     }
 

@@ -6,12 +6,7 @@ import java.util.Map;
 
 /** I1: at most one leader in a term. I2: a leader never removes entries from its log (§5.2). */
 final class ElectionSafetyChecker {
-    private final InvariantChecker checks;
     private final Map<Long, Integer> leaders = new HashMap<>();   // asked by term, never walked
-
-    ElectionSafetyChecker(final InvariantChecker checks) {
-        this.checks = checks;
-    }
 
     /**
      * Records that a node leads a term, as its role or a message shows; returns whether that is
@@ -20,16 +15,16 @@ final class ElectionSafetyChecker {
     boolean isNewLeader(final SimulatedNode node, final long term) {
         final Integer leader = leaders.putIfAbsent(term, node.id());
         if (leader != null && leader != node.id()) {
-            checks.fail("I1 election safety: node {} and node {} both lead in term {}", leader,
-                    node.id(), term);
+            throw new RuleViolation("I1 election safety: node {} and node {} both lead in term {}",
+                    leader, node.id(), term);
         }
         return leader == null;
     }
 
     public void onTruncate(final SimulatedNode node, final long index) {
         if (node.isLeader()) {
-            checks.fail("I2 leader append-only: node {} leads and removes entries from {} on",
-                    node.id(), index);
+            throw new RuleViolation("I2 leader append-only: node {} leads and removes entries from"
+                    + " {} on", node.id(), index);
         }
     }
 

@@ -16,14 +16,12 @@ import java.util.Map;
  * keeps to them after a restart: one vote in a term, and no lower term (I8).
  */
 final class HardStateChecker {
-    private final InvariantChecker checks;
     private final long[] sentTerms;                            // by id, over all lives
     private final long[] votedTerms;
     private final int[] votes;
     private final Map<Long, int[]> voters = new HashMap<>();     // by term, by candidate: as bits
 
-    HardStateChecker(final SimulationContext sim, final InvariantChecker checks) {
-        this.checks = checks;
+    HardStateChecker(final SimulationContext sim) {
         final int ids = sim.cluster.nodes() + 1;
         sentTerms = new long[ids];
         votedTerms = new long[ids];
@@ -33,8 +31,8 @@ final class HardStateChecker {
     public void onStart(final SimulatedNode node) {
         final SimulatedVoteStore.HardState hardState = node.stored().hardState;
         if (hardState.term() < sentTerms[node.id()]) {
-            checks.fail("I8 terms never fall: node {} begins a life in term {} and has spoken of "
-                    + "{}", node.id(), hardState.term(), sentTerms[node.id()]);
+            throw new RuleViolation("I8 terms never fall: node {} begins a life in term {} and has"
+                    + " spoken of {}", node.id(), hardState.term(), sentTerms[node.id()]);
         }
     }
 
@@ -49,12 +47,12 @@ final class HardStateChecker {
         final long term = isPreVote ? message.term() - 1 : message.term();
         final SimulatedVoteStore.HardState hardState = node.stored().hardState;
         if (term > hardState.term()) {
-            checks.fail("I10 nothing before it is durable: node {} speaks of term {} while its "
-                    + "disk has {}", node.id(), term, hardState.term());
+            throw new RuleViolation("I10 nothing before it is durable: node {} speaks of term {}"
+                    + " while its disk has {}", node.id(), term, hardState.term());
         }
         if (term < sentTerms[node.id()]) {
-            checks.fail("I8 terms never fall: node {} speaks in term {} after it spoke in {}",
-                    node.id(), term, sentTerms[node.id()]);
+            throw new RuleViolation("I8 terms never fall: node {} speaks in term {} after it spoke"
+                    + " in {}", node.id(), term, sentTerms[node.id()]);
         }
         sentTerms[node.id()] = term;
         if (message instanceof AppendReply reply) {
@@ -73,8 +71,8 @@ final class HardStateChecker {
         final int bits = (ofTerm == null ? 0 : ofTerm[node.id()]) | 1 << node.id();
         final SimulatedVoteStore.HardState hardState = node.stored().hardState;
         if (!NaiveQuorum.areReached(node.raft().configuration(), bits) || hardState.term() < term) {
-            checks.fail("I1 elected by a quorum (§5.2): node {} leads in term {} with {} votes, "
-                    + "which are none of {}", node.id(), term, Integer.bitCount(bits),
+            throw new RuleViolation("I1 elected by a quorum (§5.2): node {} leads in term {} with"
+                    + " {} votes, which are none of {}", node.id(), term, Integer.bitCount(bits),
                     node.raft().configuration());
         }
     }
@@ -82,8 +80,9 @@ final class HardStateChecker {
     private void acknowledged(final SimulatedNode node, final AppendReply reply) {
         final long durable = node.disk().log().trueDurableIndex();
         if (reply.matchIndex() > durable) {
-            checks.fail("I10 nothing before it is durable: node {} acknowledges entries up to {} "
-                    + "while its disk has them up to {}", node.id(), reply.matchIndex(), durable);
+            throw new RuleViolation("I10 nothing before it is durable: node {} acknowledges"
+                    + " entries up to {} while its disk has them up to {}", node.id(),
+                    reply.matchIndex(), durable);
         }
     }
 
@@ -91,8 +90,8 @@ final class HardStateChecker {
             final SimulatedVoteStore.HardState hardState) {
         final int id = node.id();
         if (votedTerms[id] == term && votes[id] != candidate) {
-            checks.fail("I1 one vote in a term (§5.2): node {} voted for {} and for {} in term {}",
-                    id, votes[id], candidate, term);
+            throw new RuleViolation("I1 one vote in a term (§5.2): node {} voted for {} and for {}"
+                    + " in term {}", id, votes[id], candidate, term);
         }
         if (votedTerms[id] != term) {
             voters.computeIfAbsent(term, any -> new int[votes.length])[candidate] |= 1 << id;
@@ -100,9 +99,9 @@ final class HardStateChecker {
         votedTerms[id] = term;
         votes[id] = candidate;
         if (hardState.term() != term || hardState.votedFor() != candidate) {
-            checks.fail("I10 nothing before it is durable: node {} tells its vote for {} in term "
-                    + "{} while its disk has one for {} in term {}", id, candidate, term,
-                    hardState.votedFor(), hardState.term());
+            throw new RuleViolation("I10 nothing before it is durable: node {} tells its vote for"
+                    + " {} in term {} while its disk has one for {} in term {}", id, candidate,
+                    term, hardState.votedFor(), hardState.term());
         }
     }
 }

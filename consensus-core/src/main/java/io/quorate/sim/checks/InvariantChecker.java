@@ -1,7 +1,6 @@
 package io.quorate.sim.checks;
 
 import io.quorate.sim.Event;
-import io.quorate.sim.clients.SimulatedClient;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.disk.SimulatedEntry;
@@ -14,57 +13,39 @@ import io.quorate.wire.Message;
  * they can run after every event.
  */
 public final class InvariantChecker {
+    /** The checkers whose memory ends with a process. */
+    private record OfProcess(MonotonicityChecker positions, CheckQuorumChecker contact,
+            HandoverChecker handOvers, LeadershipTransferChecker transfers) {
+    }
+
+    public final CommittedHistory commitment;
+    public final CommandDateChecker dates;
+    final StateMachineSafetyChecker states;
     private final SimulationContext sim;
-    private final ElectionSafetyChecker elections;
-    private final LogMatchingChecker logs;
-    private final CommittedHistory commitment;
-    private final StateMachineSafetyChecker states;
+    private final ElectionSafetyChecker elections = new ElectionSafetyChecker();
+    private final LogMatchingChecker logs = new LogMatchingChecker();
     private final HardStateChecker hardStates;
-    private final MonotonicityChecker progression;
     private final PreVoteChecker preVotes;
-    private final CheckQuorumChecker contact;
-    private final HandoverChecker handOvers;
-    private final LeadershipTransferChecker transfers;
-    private final CommandDateChecker dates;
     private final UpgradeChecker upgrades;
-    private ReplyChecker answers;
+    private final OfProcess[] processes;                 // by id
 
     public InvariantChecker(final SimulationContext sim) {
         this.sim = sim;
-        elections = new ElectionSafetyChecker(this);
-        logs = new LogMatchingChecker(this);
-        commitment = new CommittedHistory(sim, this);
-        states = new StateMachineSafetyChecker(sim, this);
-        hardStates = new HardStateChecker(sim, this);
-        preVotes = new PreVoteChecker(sim, this);
-        contact = new CheckQuorumChecker(sim, this);
-        handOvers = new HandoverChecker(sim, this);
-        transfers = new LeadershipTransferChecker(sim, this);
+        commitment = new CommittedHistory(sim);
         dates = new CommandDateChecker(sim);
-        upgrades = new UpgradeChecker(sim, this);
-        progression = new MonotonicityChecker(sim, this);
-    }
-
-    public void answers(final ReplyChecker answers) {
-        this.answers = answers;
-    }
-
-    /** Ends the simulation with a broken rule. Each {} in the sentence is replaced by a detail. */
-    public void fail(final String sentence, final Object... details) {
-        String told = sentence;
-        for (final Object detail : details) {
-            final int at = told.indexOf("{}");
-            told = told.substring(0, at) + detail + told.substring(at + 2);
-        }
-        throw new RuleViolation(told);
+        states = new StateMachineSafetyChecker(sim);
+        hardStates = new HardStateChecker(sim);
+        preVotes = new PreVoteChecker(sim);
+        upgrades = new UpgradeChecker(sim);
+        processes = new OfProcess[sim.cluster.nodes() + 1];
     }
 
     /** Called when a node starts, after its storage is opened and before its agent is created. */
     public void onStart(final SimulatedNode node) {
         hardStates.onStart(node);
-        handOvers.onStart(node);
-        transfers.onStart(node);
-        progression.onStart(node);
+        processes[node.id()] = new OfProcess(new MonotonicityChecker(),
+                new CheckQuorumChecker(sim.cluster.nodes()), new HandoverChecker(),
+                new LeadershipTransferChecker());
         states.onStart(node);
         commitment.onStart(node);
     }
@@ -82,7 +63,7 @@ public final class InvariantChecker {
         logs.onAppend(node, entry, termBefore);
         upgrades.onAppend(node, entry);
         if (entry.type() == EntryType.COMMAND) {
-            answers.onAppend(entry.chunk().getLong(entry.commandOffset()));
+            sim.replies.onAppend(entry.chunk().getLong(entry.commandOffset()));
         }
     }
 
@@ -109,7 +90,7 @@ public final class InvariantChecker {
         if (elections.isNewLeader(node, term)) {
             commitment.onLeader(node, term);
             hardStates.onLeader(node, term);
-            contact.onLeader(node);
+            processes[node.id()].contact.onLeader(node);
         }
     }
 
@@ -118,7 +99,7 @@ public final class InvariantChecker {
             final int reply) {
         sim.note(Event.APPLY, node, index, command);
         if (states.onApply(node, index, reply)) {
-            onFirstApply(index, command, reply);
+            sim.replies.onFirstApply(command, index, reply);
         }
     }
 
@@ -138,21 +119,7 @@ public final class InvariantChecker {
         states.onContinue(node, appliedIndex);
     }
 
-    /**
-     * Reports the first execution of a command to the part that tracks it. Commands of sessions
-     * have numbers below 0.
-     */
-    private void onFirstApply(final long index, final long command, final int reply) {
-        if (command <= -SimulatedClient.FIRST_NUMBER && sim.clients != null) {
-            sim.clients.onFirstApply(-command, index, reply);
-        } else if (command < 0) {
-            sim.sessions.onFirstApply(-command, index, reply);
-        } else {
-            answers.onFirstApply(command, index, reply);
-        }
-    }
-
-    /** Checks what a node has done so far, when it is paused within a duty cycle. */
+    /** Checks the rules that also hold while a node is paused within a duty cycle. */
     public void withinCycle(final SimulatedNode node) {
         if (node.isLeader()) {
             onLeader(node, node.raft().term());
@@ -162,15 +129,13 @@ public final class InvariantChecker {
 
     /** Checks a node's invariants after each of its duty cycles. */
     public void afterCycle(final SimulatedNode node) {
-        progression.afterCycle(node);
-        if (node.isLeader()) {
-            onLeader(node, node.raft().term());
-        }
-        commitment.afterCycle(node);
+        final OfProcess process = processes[node.id()];
+        process.positions.afterCycle(node);
+        withinCycle(node);
         upgrades.afterCycle(node);
-        contact.afterCycle(node);
-        handOvers.afterCycle(node);
-        transfers.afterCycle(node);
+        process.contact.afterCycle(node);
+        process.handOvers.afterCycle(node);
+        process.transfers.afterCycle(node);
     }
 
     /**
@@ -178,7 +143,7 @@ public final class InvariantChecker {
      * 0.
      */
     public void onTransfer(final SimulatedNode node, final int to) {
-        transfers.onBegin(node, to);
+        processes[node.id()].transfers.onBegin(node, to);
     }
 
     /**
@@ -186,22 +151,9 @@ public final class InvariantChecker {
      * sender.
      */
     public void onReceived(final SimulatedNode node, final Message message) {
-        if (!message.isOfRaft()) {
-            return;
+        if (message.isOfRaft()) {
+            processes[node.id()].contact.onReceived(node, message.from());
         }
-        contact.onReceived(node, message.from());
-    }
-
-    public CommittedHistory commitment() {
-        return commitment;
-    }
-
-    public CommandDateChecker dates() {
-        return dates;
-    }
-
-    StateMachineSafetyChecker states() {
-        return states;
     }
 
     public long leaders() {

@@ -33,20 +33,18 @@ public final class LivenessChecker {
     private final SimulationContext sim;
     private final SeededRandom random;
     private final CommandClients load;
-    private final ReplyChecker answers;
     private final DiskReplacements losses;
     private final SessionClients sessions;
     private final long timeoutNs;
 
     public LivenessChecker(final SimulationContext sim, final SeededRandom random,
-            final CommandClients load, final ReplyChecker answers,
+            final CommandClients load,
             final DiskReplacements losses, final SessionClients sessions) {
         this.sessions = sessions;
         this.losses = losses;
         this.sim = sim;
         this.random = random;
         this.load = load;
-        this.answers = answers;
         timeoutNs = sim.cluster.electionNsMax();
     }
 
@@ -75,14 +73,15 @@ public final class LivenessChecker {
             awaitCatchUp("every member's address into every log", TIMEOUTS,
                     () -> moves.areRecorded() && isLevel(sim.nodes));
         }
-        awaitCatchUp("an answer to every command", TIMEOUTS, () -> answers.open() == 0);
+        awaitCatchUp("an answer to every command", TIMEOUTS,
+                () -> sim.replies.areAllAnswered() && load.openReads().isEmpty());
         if (sim.has(Fault.WALL_CLOCK_STEP)) {
             sessions.comeAnew();
             await("a session for a new client", TIMEOUTS + (int) (2 * RunParameters.MILLIS
                     * SessionClients.LIMITS.timeoutMs() / timeoutNs), sessions::isNewServed);
         }
         new SlowRestoreChecker(sim, this).run();
-        sim.checks.dates().run(this);
+        sim.checks.dates.run(this);
         final MajorityLoss loss = new MajorityLoss(sim);
         if (loss.isDue()) {
             awaitCatchUp("the same log and state", TIMEOUTS, () -> isLevel(sim.nodes));
@@ -159,7 +158,7 @@ public final class LivenessChecker {
     void goesOn(final List<SimulatedNode> members) {
         for (int i = 0; i < COMMANDS; i++) {
             final int id = load.submit(awaitLeader(members));
-            awaitCatchUp("an answer", TIMEOUTS, () -> answers.isAnswered(id));
+            awaitCatchUp("an answer", TIMEOUTS, () -> sim.replies.isAnswered(id));
             read(members);
         }
         awaitCatchUp("the same log and state", TIMEOUTS, () -> isLevel(members));
@@ -173,14 +172,14 @@ public final class LivenessChecker {
             if (read == 0) {
                 return;                                  // of nothing that can be read
             }
-            awaitCatchUp("an answer to a reader", TIMEOUTS, () -> answers.isReadAnswered(read));
-            if (answers.isReadServed(read)) {
+            awaitCatchUp("an answer to a reader", TIMEOUTS, () -> !load.openReads().get(read));
+            if (load.isReadServed(read)) {
                 return;
             }
             pass(timeoutNs / ATTEMPTS);
         }
-        sim.checks.fail("I13 liveness: with trouble over, {} attempts to read were refused: {}",
-                ATTEMPTS, sim.describe());
+        throw new RuleViolation("I13 liveness: with trouble over, {} attempts to read were"
+                + " refused: {}", ATTEMPTS, sim.describe());
     }
 
     SimulatedNode awaitLeader(final List<SimulatedNode> members) {
@@ -207,7 +206,7 @@ public final class LivenessChecker {
             if (member.raft().lastIndex() != lastIndex
                     || member.raft().commitIndex() != lastIndex
                     || member.agent().appliedIndex() != lastIndex
-                    || sim.checks.states().applied(member) != sim.checks.states().applied()) {
+                    || !sim.checks.states.hasAppliedAll(member)) {
                 return false;
             }
         }
@@ -228,8 +227,8 @@ public final class LivenessChecker {
                 return;
             }
         }
-        sim.checks.fail("I13 liveness: with trouble over, logs grow and grow, and do not "
-                + "bring {}", what);
+        throw new RuleViolation("I13 liveness: with trouble over, logs grow and grow, and do not"
+                + " bring {}", what);
     }
 
     private long heldByAll() {
@@ -248,8 +247,8 @@ public final class LivenessChecker {
         final long deadlineNs = sim.time.nowNs() + timeouts * timeoutNs;
         while (!isThere.getAsBoolean()) {
             if (!sim.time.next(deadlineNs)) {
-                sim.checks.fail("I13 liveness: with trouble over, {} election timeouts have not "
-                        + "brought {}: {}", timeouts, what, sim.describe());
+                throw new RuleViolation("I13 liveness: with trouble over, {} election timeouts"
+                        + " have not brought {}: {}", timeouts, what, sim.describe());
             }
         }
     }

@@ -12,25 +12,17 @@ final class LogMatchingChecker {
     private record Seen(int crc, long termBefore, int node) {
     }
 
-    private final InvariantChecker checks;
     private final Long2ObjectHashMap<Seen> seen = new Long2ObjectHashMap<>();
-
-    LogMatchingChecker(final InvariantChecker checks) {
-        this.checks = checks;
-    }
 
     public void onAppend(final SimulatedNode node, final SimulatedEntry entry,
             final long termBefore) {
         final long key = entry.term() << 32 | entry.index();
-        final Seen before = seen.get(key);
-        if (before == null) {
-            seen.put(key, new Seen(entry.crc(), termBefore, node.id()));
-            return;
-        }
+        final Seen before =
+                seen.computeIfAbsent(key, absent -> new Seen(entry.crc(), termBefore, node.id()));
         if (before.crc != entry.crc() || before.termBefore != termBefore) {
-            checks.fail("I3 log matching: node {} and node {} hold different entries, or what is "
-                    + "before them differs, at index {} in term {}", before.node, node.id(),
-                    entry.index(), entry.term());
+            throw new RuleViolation("I3 log matching: node {} and node {} hold different entries,"
+                    + " or what is before them differs, at index {} in term {}", before.node,
+                    node.id(), entry.index(), entry.term());
         }
     }
 }

@@ -12,14 +12,12 @@ import io.quorate.wire.VoteReply;
  * the leader has asked it to (§3.10).
  */
 final class PreVoteChecker {
-    private final InvariantChecker checks;
     private final long[] elections;                              // the newest, by who stands
     private final int[] granted;                                 // by whom, as bits
     private final long[] terms;                                  // stood in, in earnest
     private final long[] asked;                                  // to stand in, by a leader
 
-    PreVoteChecker(final SimulationContext sim, final InvariantChecker checks) {
-        this.checks = checks;
+    PreVoteChecker(final SimulationContext sim) {
         final int ids = sim.cluster.nodes() + 1;
         elections = new long[ids];
         granted = new int[ids];
@@ -54,13 +52,13 @@ final class PreVoteChecker {
         final long term = request.term();
         terms[id] = term;
         if (request.isTransfer() && asked[id] != term) {
-            checks.fail("transfer: node {} stands in term {} as if a leader had asked it to", id,
-                    term);
+            throw new RuleViolation("transfer: node {} stands in term {} as if a leader had asked"
+                    + " it to", id, term);
         }
         if (!request.isTransfer()
                 && !NaiveQuorum.areReached(node.raft().configuration(), granted[id])) {
-            checks.fail("pre-vote: node {} stands in term {} with {} words, which are no "
-                    + "quorum of {}", id, term, Integer.bitCount(granted[id]),
+            throw new RuleViolation("pre-vote: node {} stands in term {} with {} words, which are"
+                    + " no quorum of {}", id, term, Integer.bitCount(granted[id]),
                     node.raft().configuration());
         }
     }

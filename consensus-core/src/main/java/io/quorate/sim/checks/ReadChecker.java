@@ -2,8 +2,8 @@ package io.quorate.sim.checks;
 
 import io.quorate.node.ReadLevel;
 import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.sim.cluster.SimulationContext;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -18,42 +18,32 @@ public final class ReadChecker {
             long value) {
     }
 
-    private final SimulationContext sim;
     private final List<Seen> all = new ArrayList<>();
-    private final long[] shown;                              // the highest index, by node
-    private final int[] lives;
-
-    public ReadChecker(final SimulationContext sim) {
-        this.sim = sim;
-        shown = new long[sim.cluster.nodes() + 1];
-        lives = new int[shown.length];
-    }
+    private final Map<Integer, Long> shown = new HashMap<>();    // the newest index, by process
 
     public void onRead(final int number, final SimulatedNode node, final String key,
             final ReadLevel level, final long index, final long value) {
-        final int life = node.lives();
-        if (lives[node.id()] == life && index < shown[node.id()]) {
-            sim.checks.fail("I8 reads: node {} answered read {} from index {}, after one from {}",
-                    node.id(), number, index, shown[node.id()]);
+        final Long before = shown.put(node.processId(), index);
+        if (before != null && index < before) {
+            throw new RuleViolation("I8 reads: node {} answered read {} from index {}, after one"
+                    + " from {}", node.id(), number, index, before);
         }
-        lives[node.id()] = life;
-        shown[node.id()] = index;
         all.add(new Seen(number, node.id(), key, level, index, value));
     }
 
     /**
      * Checks all reads against {@code states}, each key's value after each index that changed it.
      */
-    public void check(final InvariantChecker checks, final Map<String, NavigableMap<Long,
+    public void check(final Map<String, NavigableMap<Long,
             Long>> states, final long absent) {
         for (final Seen seen : all) {
             final Map.Entry<Long, Long> state =
                     states.getOrDefault(seen.key, new TreeMap<>()).floorEntry(seen.index);
             final long expected = state == null ? absent : state.getValue();
             if (seen.value != expected) {
-                checks.fail("I11 reads: {} read {} of {} at node {} gave {} at index {}, where the "
-                        + "state is {}", seen.level, seen.number, seen.key, seen.node, seen.value,
-                        seen.index, expected);
+                throw new RuleViolation("I11 reads: {} read {} of {} at node {} gave {} at index"
+                        + " {}, where the state is {}", seen.level, seen.number, seen.key,
+                        seen.node, seen.value, seen.index, expected);
             }
         }
     }

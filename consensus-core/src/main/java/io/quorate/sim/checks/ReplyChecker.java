@@ -1,209 +1,152 @@
 package io.quorate.sim.checks;
 
 import io.quorate.node.Answer;
-import io.quorate.node.AnswerHandler;
 import io.quorate.node.Outcome;
-import io.quorate.sim.Event;
-import io.quorate.sim.Fault;
-import io.quorate.sim.clients.Workload;
-import io.quorate.sim.cluster.ObservedStateMachine;
-import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.sim.cluster.SimulationContext;
-import java.util.Arrays;
-import java.util.BitSet;
+import io.quorate.wire.Crc32c;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2LongHashMap;
+import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Checks each command's answer against the log: a committed one is at the index of its answer, with
- * the same reply on all members; a refused one never appears; none is applied twice; and a command
- * submitted after an answer comes after it. Together that is linearizability (I11).
+ * Follows each command by the number in front of it. None is executed twice, each answer names the
+ * index and the reply of that execution, a refused command never appears, and one that is submitted
+ * after an answer comes after it: together that is linearizability (I11). Commands of sessions have
+ * numbers below 0, may be answered many times, and are executed in the order of their session
+ * (I12).
  */
 public final class ReplyChecker {
-    private enum Fate {
-        OPEN,
-        COMMITTED,
-        REFUSED,
-        INDETERMINATE
+    private enum Fate { OPEN, ACCEPTED, REFUSED }
+
+    private static final class Command {
+        private Fate fate = Fate.OPEN;
+        private long notBefore;                          // answered before it was submitted
+        private long session;                            // 0 if its order is not checked
+        private long seq;
+        private boolean isAppended;
+        private long appliedAt;
+        private int reply;
     }
 
-    private final SimulationContext sim;
-    private final Workload workload;
-    private Fate[] fates = new Fate[1 << 10];
-    private boolean[] isAppended = new boolean[1 << 10];
-    private long[] appliedAt = new long[1 << 10];
-    private long[] notBefore = new long[1 << 10];        // answered before it was submitted
-    private int[] replies = new int[1 << 10];
+    private final Long2ObjectHashMap<Command> commands = new Long2ObjectHashMap<>();
+    private final Long2LongHashMap executedSeqs = new Long2LongHashMap(0);       // by session
     private int submitted;
     private int open;
     private int committed;
     private long newestAnswered;
-    private final BitSet openReads = new BitSet();
-    private int reads;
-    private final BitSet servedReads = new BitSet();
-    private int leaderHint;
 
-    public ReplyChecker(final SimulationContext sim, final Workload workload) {
-        this.sim = sim;
-        this.workload = workload;
+    private Command command(final long number) {
+        return commands.computeIfAbsent(number, absent -> new Command());
     }
 
-    /** Returns the number for a new command, which counts as open until it is answered. */
+    private static String rule(final long number) {
+        return number < 0 ? "I12 exactly once" : "answers";
+    }
+
+    /** Returns the number for a new command without a session; it is open until it is answered. */
     public int nextCommandNumber() {
-        submitted++;
-        if (submitted == fates.length) {
-            fates = Arrays.copyOf(fates, submitted * 2);
-            isAppended = Arrays.copyOf(isAppended, submitted * 2);
-            appliedAt = Arrays.copyOf(appliedAt, submitted * 2);
-            notBefore = Arrays.copyOf(notBefore, submitted * 2);
-            replies = Arrays.copyOf(replies, submitted * 2);
-        }
-        notBefore[submitted] = newestAnswered;
-        fates[submitted] = Fate.OPEN;
+        command(++submitted).notBefore = newestAnswered;
         open++;
         return submitted;
     }
 
-    public AnswerHandler of(final SimulatedNode node) {
-        return answer -> onAnswer(node, answer);
-    }
-
-    private void onAnswer(final SimulatedNode node, final Answer answer) {
-        if (answer.correlationId() < 0) {
-            closeRead(node, (int) -answer.correlationId(), answer.outcome(), answer.index(),
-                    answer.reply());
-            return;
-        }
-        final int id = (int) answer.correlationId();
-        if (answer.outcome() == Outcome.NOT_LEADER) {
-            leaderHint = answer.leaderId();
-        }
-        if (answer.outcome() == Outcome.COMMITTED) {
-            committed(id, answer);
-        }
-        sim.longAnswers.check(node, id, answer.outcome());
-        close(node, id, answer.outcome(), answer.reply());
-    }
-
-    private void committed(final int id, final Answer answer) {
-        if (appliedAt[id] != answer.index()) {
-            sim.checks.fail("answers: command {} was answered as committed at {}, and was "
-                    + "applied at {}", id, answer.index(), appliedAt[id]);
-        }
-        if (replies[id] != ObservedStateMachine.hash(answer.reply(), answer.reply().capacity())) {
-            sim.checks.fail("answers: command {} was not given the state machine's reply", id);
-        }
-        newestAnswered = Math.max(newestAnswered, answer.index());
-        committed++;
-    }
-
-    /** Checks the answer to a command, which must be its only one. */
-    public void close(final SimulatedNode node, final int id, final Outcome outcome,
-            final DirectBuffer reply) {
-        if (fates[id] != Fate.OPEN) {
-            sim.checks.fail("answers: command {} was answered twice", id);
-        }
-        fates[id] = switch (outcome) {
-            case COMMITTED, ANSWER_TOO_LONG -> Fate.COMMITTED;
-            case INDETERMINATE -> Fate.INDETERMINATE;
-            default -> Fate.REFUSED;
-        };
-        if (fates[id] == Fate.REFUSED && isAppended[id]) {
-            sim.checks.fail("answers: command {} was refused although it is in a log", id);
-        }
-        open--;
-        countOverload(outcome);
-        sim.fullState.onAnswer(node, outcome, reply);
-        workload.onAnswer(id, outcome, reply);
-        sim.note(Event.ANSWER, node, outcome.name(), id, appliedAt[id], 0, 0);
-    }
-
-    private void countOverload(final Outcome outcome) {
-        if (outcome == Outcome.OVERLOADED) {
-            sim.coverage.count(Fault.OVERLOAD);
-        }
-    }
-
-    /** Returns the number for a new read, which counts as open until it is answered. */
-    public int nextReadNumber() {
-        openReads.set(++reads);
-        return reads;
-    }
-
-    public int reads() {
-        return reads;
-    }
-
-    /** Checks the answer to a read, which must be its only one. */
-    public void closeRead(final SimulatedNode node, final int number, final Outcome outcome,
-            final long index, final DirectBuffer reply) {
-        if (!openReads.get(number)) {
-            sim.checks.fail("answers: read {} was answered twice", number);
-        }
-        openReads.clear(number);
-        if (outcome == Outcome.ANSWERED) {
-            servedReads.set(number);
-        }
-        countOverload(outcome);
-        sim.note(Event.READ_ANSWER, node, outcome.name(), number, index, 0, 0);
-        workload.onRead(number, node, outcome, index, reply);
-    }
-
-    boolean isReadAnswered(final int number) {
-        return !openReads.get(number);
-    }
-
-    /** Whether a state machine has answered the read with that {@code number}. */
-    boolean isReadServed(final int number) {
-        return servedReads.get(number);
-    }
-
-    /** Returns how many reads a state machine has answered. */
-    int servedReads() {
-        return servedReads.cardinality();
+    /** Records the place of a command in its session. */
+    public void inSession(final long number, final long session, final long seq) {
+        command(number).session = session;
+        command(number).seq = seq;
     }
 
     /** Checks that a command which a leader appends was submitted and not refused. */
-    public void onAppend(final long id) {
-        if (id < 1 || id > submitted) {
-            sim.checks.fail("answers: command {} was never submitted", id);
+    void onAppend(final long number) {
+        if (number < 1 || number > submitted) {
+            throw new RuleViolation("answers: command {} was never submitted", number);
         }
-        if (fates[(int) id] == Fate.REFUSED) {
-            sim.checks.fail("answers: command {} is in a log although it was refused", id);
+        if (command(number).fate == Fate.REFUSED) {
+            throw new RuleViolation("answers: command {} is in a log although it was refused",
+                    number);
         }
-        isAppended[(int) id] = true;
+        command(number).isAppended = true;
     }
 
-    /** Checks and records the first time that any node applies command {@code id}. */
-    void onFirstApply(final long id, final long index, final int reply) {
-        if (appliedAt[(int) id] != 0) {
-            sim.checks.fail("answers: command {} was applied at {} and again at {}", id,
-                    appliedAt[(int) id], index);
+    /** Checks and records a command at an index that no node has applied before. */
+    void onFirstApply(final long number, final long index, final int reply) {
+        final Command command = command(number);
+        if (command.appliedAt != 0) {
+            throw new RuleViolation("{}: command {} was executed at {} and again at {}",
+                    rule(number), number, command.appliedAt, index);
         }
-        if (index <= notBefore[(int) id]) {
-            sim.checks.fail("I11 real time: command {} was applied at {}, and one at {} was "
-                    + "answered before it was submitted", id, index, notBefore[(int) id]);
+        if (index <= command.notBefore) {
+            throw new RuleViolation("I11 real time: command {} was applied at {}, and one at {}"
+                    + " was answered before it was submitted", number, index, command.notBefore);
         }
-        appliedAt[(int) id] = index;
-        replies[(int) id] = reply;
+        final long lastSeq =
+                command.session == 0 ? 0 : executedSeqs.put(command.session, command.seq);
+        if (command.seq < lastSeq) {
+            throw new RuleViolation("I12 in order: command {} of a session was executed at {},"
+                    + " after its command {}", command.seq, index, lastSeq);
+        }
+        command.appliedAt = index;
+        command.reply = reply;
     }
 
-    /** Returns the highest log index that any answer to a client has named. */
+    /** Checks that a command was executed at the index that its answer names. */
+    public void checkIndex(final long number, final Answer answer) {
+        if (appliedAt(number) != answer.index()) {
+            throw new RuleViolation("{}: command {} was answered as committed at {}, and was"
+                    + " executed at {}", rule(number), number, answer.index(), appliedAt(number));
+        }
+    }
+
+    /** Checks the index and the reply of an answer that says that its command is committed. */
+    public void onCommitted(final long number, final Answer answer) {
+        checkIndex(number, answer);
+        if (command(number).reply != hash(answer.reply(), answer.reply().capacity())) {
+            throw new RuleViolation("{}: command {} was not given the state machine's reply",
+                    rule(number), number);
+        }
+        if (number > 0) {
+            newestAnswered = Math.max(newestAnswered, answer.index());
+            committed++;
+        }
+    }
+
+    /** The hash by which replies are compared. */
+    public static int hash(final DirectBuffer reply, final int length) {
+        return length * 31 + Crc32c.of(reply, 0, length);
+    }
+
+    /** Checks the answer to a command without a session, which must be its only one. */
+    public void close(final int number, final Outcome outcome) {
+        final Command command = command(number);
+        if (command.fate != Fate.OPEN) {
+            throw new RuleViolation("answers: command {} was answered twice", number);
+        }
+        command.fate = switch (outcome) {
+            case COMMITTED, ANSWER_TOO_LONG, INDETERMINATE -> Fate.ACCEPTED;
+            default -> Fate.REFUSED;
+        };
+        if (command.fate == Fate.REFUSED && command.isAppended) {
+            throw new RuleViolation("answers: command {} was refused although it is in a log",
+                    number);
+        }
+        open--;
+    }
+
+    /** Returns the highest log index that an answer to a command without a session has named. */
     public long newestAnswered() {
         return newestAnswered;
     }
 
-    boolean isAnswered(final int id) {
-        return fates[id] != Fate.OPEN;
+    boolean isAnswered(final int number) {
+        return command(number).fate != Fate.OPEN;
+    }
+
+    boolean areAllAnswered() {
+        return open == 0;
     }
 
     /** The index of a command in the committed log; 0 if it is not there. */
-    public long appliedAt(final int id) {
-        return appliedAt[id];
-    }
-
-    /** Returns how many commands and reads were submitted and not yet answered. */
-    public int open() {
-        return open + openReads.cardinality();
+    public long appliedAt(final long number) {
+        return command(number).appliedAt;
     }
 
     public int submitted() {
@@ -212,10 +155,5 @@ public final class ReplyChecker {
 
     public int committed() {
         return committed;
-    }
-
-    /** The leader that the newest refusal named; 0 for none. */
-    public int leaderHint() {
-        return leaderHint;
     }
 }

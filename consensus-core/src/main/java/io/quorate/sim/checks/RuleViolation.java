@@ -1,5 +1,7 @@
 package io.quorate.sim.checks;
 
+import java.util.Locale;
+
 /**
  * Reports a broken rule; the message is a sentence that says which rule and where. An error, so
  * that it passes through a node that survives exceptions of its state machine.
@@ -7,7 +9,8 @@ package io.quorate.sim.checks;
 public final class RuleViolation extends Error {
     private static final long serialVersionUID = 1L;
 
-    RuleViolation(final String message) {
-        super(message);
+    /** Each {} in the sentence is replaced by a detail. */
+    public RuleViolation(final String sentence, final Object... details) {
+        super(String.format(Locale.ROOT, sentence.replace("%", "%%").replace("{}", "%s"), details));
     }
 }

@@ -65,13 +65,13 @@ final class SlowRestoreChecker {
                 return;
             }
             if (answer.join().state() == ChangeState.ABORTED && isRestoring(member)) {
-                sim.checks.fail("restore: with trouble over, a change was aborted while node {}"
-                        + " restored its snapshot", member.id());
+                throw new RuleViolation("restore: with trouble over, a change was aborted while"
+                        + " node {} restored its snapshot", member.id());
             }
             liveness.pass(timeoutNs);
         }
-        sim.checks.fail("I13 liveness: with trouble over, {} attempts to remove or add node {}"
-                + " have failed: {}", ATTEMPTS, member.id(), sim.describe());
+        throw new RuleViolation("I13 liveness: with trouble over, {} attempts to remove or add"
+                + " node {} have failed: {}", ATTEMPTS, member.id(), sim.describe());
     }
 
     private static boolean isRestoring(final SimulatedNode node) {

@@ -11,13 +11,11 @@ import io.quorate.sim.disk.SimulatedEntry;
  */
 final class UpgradeChecker {
     private final SimulationContext sim;
-    private final InvariantChecker checks;
     private long seenIndex;                              // of the committed entries
     private long upgradeIndex = Long.MAX_VALUE;
 
-    UpgradeChecker(final SimulationContext sim, final InvariantChecker checks) {
+    UpgradeChecker(final SimulationContext sim) {
         this.sim = sim;
-        this.checks = checks;
     }
 
     void onAppend(final SimulatedNode node, final SimulatedEntry entry) {
@@ -31,7 +29,7 @@ final class UpgradeChecker {
      * the cycle.
      */
     void afterCycle(final SimulatedNode node) {
-        final CommittedHistory history = checks.commitment();
+        final CommittedHistory history = sim.checks.commitment;
         while (upgradeIndex == Long.MAX_VALUE && seenIndex < history.lastIndex()) {
             upgradeIndex = history.get(++seenIndex).isUpgrade() ? seenIndex : upgradeIndex;
         }
@@ -44,16 +42,16 @@ final class UpgradeChecker {
 
     private void requireMark(final SimulatedNode node) {
         if (sim.builds.isOld(node) || !node.stored().hardState.isUpgraded()) {
-            checks.fail("upgrade: node {} holds the upgrade, and an old build {}", node.id(),
-                    sim.builds.isOld(node) ? "runs there" : "would open its disk");
+            throw new RuleViolation("upgrade: node {} holds the upgrade, and an old build {}",
+                    node.id(), sim.builds.isOld(node) ? "runs there" : "would open its disk");
         }
     }
 
     private void requireAgreement(final SimulatedNode node, final long index) {
         final FormatUpgrade upgrade = node.raft().upgrade();
         if (upgrade.isInEffectAt(index) != (index >= upgradeIndex)) {
-            checks.fail("upgrade: node {} takes entry {} for one {} the upgrade", node.id(), index,
-                    index >= upgradeIndex ? "before" : "after");
+            throw new RuleViolation("upgrade: node {} takes entry {} for one {} the upgrade",
+                    node.id(), index, index >= upgradeIndex ? "before" : "after");
         }
     }
 }

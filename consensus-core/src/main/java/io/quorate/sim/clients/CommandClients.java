@@ -1,36 +1,37 @@
 package io.quorate.sim.clients;
 
+import io.quorate.node.Answer;
 import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
 import io.quorate.sim.Event;
-import io.quorate.sim.checks.ReplyChecker;
-import io.quorate.sim.cluster.PlantedBug;
+import io.quorate.sim.Fault;
+import io.quorate.sim.checks.RuleViolation;
+import io.quorate.sim.cluster.ObservedStateMachine;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.cluster.StateMachineFactory;
 import io.quorate.sim.settings.SeededRandom;
+import java.util.BitSet;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Clients that submit commands now and then, to the leader as far as they know it. */
-public final class CommandClients {
+public final class CommandClients implements Clients {
     private static final DirectBuffer NO_REPLY = new UnsafeBuffer(0, 0);
 
     private final SimulationContext sim;
     private final SeededRandom random;
     private final Workload workload;
-    private final ReplyChecker answers;
-    private final PlantedBug plant;
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[4096]);
+    private final BitSet openReads = new BitSet();       // by number
+    private final BitSet servedReads = new BitSet();
+    private int reads;
+    private int leaderHint;                              // as the newest refusal named it; or 0
 
     public CommandClients(final SimulationContext sim, final SeededRandom random,
-            final Workload workload, final ReplyChecker answers, final PlantedBug plant) {
-        this.plant = plant;
+            final Workload workload) {
         this.sim = sim;
         this.random = random;
         this.workload = workload;
-        this.answers = answers;
     }
 
     public void begin() {
@@ -48,20 +49,19 @@ public final class CommandClients {
     }
 
     private SimulatedNode target() {
-        final int hint = answers.leaderHint();
-        return hint > 0 && random.chance(0.9) ? sim.node(hint)
+        return leaderHint > 0 && random.chance(0.9) ? sim.node(leaderHint)
                 : sim.anyNode(random);
     }
 
     /** Submits a read to one of those nodes at random; returns the read's number, or 0 for none. */
     public int readAtOneOf(final List<SimulatedNode> members) {
         final Workload.Read read =
-                workload.read(answers.reads() + 1, ReadLevel.LINEARIZABLE);
+                workload.read(reads + 1, ReadLevel.LINEARIZABLE);
         return read == null ? 0 : ask(members.get(random.below(members.size())), read);
     }
 
     private void act(final SimulatedNode leader) {
-        final Workload.Read read = workload.read(answers.reads() + 1);
+        final Workload.Read read = workload.read(reads + 1);
         if (read == null) {
             submit(leader);
             return;
@@ -71,13 +71,14 @@ public final class CommandClients {
     }
 
     /** Submits a read to a running node of any role, and returns the read's number. */
-    public int ask(final SimulatedNode node, final Workload.Read read) {
-        final int number = answers.nextReadNumber();
+    private int ask(final SimulatedNode node, final Workload.Read read) {
+        final int number = ++reads;
+        openReads.set(number);
         sim.note(Event.READ, node, read.level().name(), number, 0, 0, 0);
-        final Outcome outcome = node.submitters().commands().read(plant.level(read.level()),
+        final Outcome outcome = node.submitter(this).read(sim.plant.level(read.level()),
                 -number, read.query(), 0, read.query().capacity());
         if (outcome != Outcome.ACCEPTED) {
-            answers.closeRead(node, number, outcome, 0, NO_REPLY);
+            closeRead(node, number, outcome, 0, NO_REPLY);
         }
         node.wakeSoon();
         return number;
@@ -85,17 +86,61 @@ public final class CommandClients {
 
     /** Submits one command to a node that is up, and returns the command's number. */
     public int submit(final SimulatedNode node) {
-        final int id = answers.nextCommandNumber();
-        final byte[] command = workload.command(id);
-        buffer.putLong(0, id);
-        buffer.putBytes(StateMachineFactory.PREFIX_LENGTH, command);
+        final int id = sim.replies.nextCommandNumber();
+        final DirectBuffer command = ObservedStateMachine.numbered(id, workload.command(id));
         sim.note(Event.SUBMIT, node, id, 0);
-        final Outcome outcome = node.submitters().commands().submit(id, buffer, 0,
-                StateMachineFactory.PREFIX_LENGTH + command.length);
+        final Outcome outcome = node.submitter(this).submit(id, command, 0, command.capacity());
         if (outcome != Outcome.ACCEPTED) {
-            answers.close(node, id, outcome, NO_REPLY);
+            close(node, id, outcome, NO_REPLY);
         }
         node.wakeSoon();
         return id;
+    }
+
+    @Override
+    public void onAnswer(final SimulatedNode node, final Answer answer) {
+        final int id = (int) answer.correlationId();
+        if (id < 0) {
+            closeRead(node, -id, answer.outcome(), answer.index(), answer.reply());
+            return;
+        }
+        if (answer.outcome() == Outcome.NOT_LEADER) {
+            leaderHint = answer.leaderId();
+        } else if (answer.outcome() == Outcome.COMMITTED) {
+            sim.replies.onCommitted(id, answer);
+        }
+        sim.longAnswers.check(node, id, answer.outcome());
+        close(node, id, answer.outcome(), answer.reply());
+    }
+
+    private void close(final SimulatedNode node, final int id, final Outcome outcome,
+            final DirectBuffer reply) {
+        sim.replies.close(id, outcome);
+        sim.countIf(Fault.OVERLOAD, outcome == Outcome.OVERLOADED);
+        sim.fullState.onAnswer(node, outcome, reply);
+        workload.onAnswer(id, outcome, reply);
+        sim.note(Event.ANSWER, node, outcome.name(), id, sim.replies.appliedAt(id), 0, 0);
+    }
+
+    private void closeRead(final SimulatedNode node, final int number, final Outcome outcome,
+            final long index, final DirectBuffer reply) {
+        if (!openReads.get(number)) {
+            throw new RuleViolation("answers: read {} was answered twice", number);
+        }
+        openReads.clear(number);
+        servedReads.set(number, outcome == Outcome.ANSWERED);
+        sim.countIf(Fault.OVERLOAD, outcome == Outcome.OVERLOADED);
+        sim.note(Event.READ_ANSWER, node, outcome.name(), number, index, 0, 0);
+        workload.onRead(number, node, outcome, index, reply);
+    }
+
+    /** The numbers of the reads that have no answer yet. */
+    public BitSet openReads() {
+        return openReads;
+    }
+
+    /** Whether a state machine has answered the read with that {@code number}. */
+    public boolean isReadServed(final int number) {
+        return servedReads.get(number);
     }
 }

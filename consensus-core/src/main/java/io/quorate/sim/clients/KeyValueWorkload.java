@@ -13,10 +13,8 @@ import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
 import io.quorate.port.StateMachine;
 import io.quorate.sim.Fault;
-import io.quorate.sim.SimulatedDatabase;
-import io.quorate.sim.checks.InvariantChecker;
 import io.quorate.sim.checks.ReadChecker;
-import io.quorate.sim.checks.ReplyChecker;
+import io.quorate.sim.checks.RuleViolation;
 import io.quorate.sim.cluster.HashChainMachine;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
@@ -67,14 +65,13 @@ public final class KeyValueWorkload implements Workload {
     private final Deque<Integer> freeClients = new ArrayDeque<>();
     private final Map<Integer, Asked> asked = new HashMap<>();          // by read
     private final Map<Integer, Long> seenAt = new HashMap<>();          // indexes, by operation
-    private final ReadChecker seen;
+    private final ReadChecker seen = new ReadChecker();
     private final double reads;                                         // their share
     private int clients;
     private List<Operation<KeyValueCall>> checked = List.of();
 
     public KeyValueWorkload(final SimulationContext sim, final SeededRandom random) {
         this.sim = sim;
-        seen = new ReadChecker(sim);
         reads = random.chance(0.75) ? random.factor(0.05, 0.8) : 0;
         this.random = random;
         keys = 1 + random.below(5);
@@ -86,8 +83,8 @@ public final class KeyValueWorkload implements Workload {
         }
     }
 
-    @Override
-    public StateMachine machine(final SimulatedDatabase database) {
+    /** Creates a store for this workload. */
+    public static StateMachine machine() {
         return new HashChainMachine(new KeyValueMachine(MAX_ENTRIES, ENTRY_BYTES));
     }
 
@@ -227,14 +224,15 @@ public final class KeyValueWorkload implements Workload {
      * Checks linearizability by the log's order, and searches for another order if that one fails.
      */
     @Override
-    public void check(final InvariantChecker checks, final ReplyChecker answers) {
+    public void check() {
         final List<Placed> placed = new ArrayList<>();
         operations.forEach((number, operation) -> {
-            if (answers.appliedAt(number) > 0) {
-                placed.add(new Placed(answers.appliedAt(number), false, history.get(operation)));
+            if (sim.replies.appliedAt(number) > 0) {
+                placed.add(new Placed(sim.replies.appliedAt(number), false,
+                        history.get(operation)));
             }
         });
-        seen.check(checks, states(placed), KeyValueCall.ABSENT);
+        seen.check(states(placed), KeyValueCall.ABSENT);
         seenAt.forEach((operation, index) ->
                 placed.add(new Placed(index, true, history.get(operation))));
         placed.sort(Placed.BY_PLACE);
@@ -244,7 +242,7 @@ public final class KeyValueWorkload implements Workload {
         }
         final Verdict verdict = Linearizability.check(checked, MODEL, MAX_STEPS);
         if (!verdict.isLinearizable()) {
-            checks.fail("I11 linearizability: {}", verdict);
+            throw new RuleViolation("I11 linearizability: {}", verdict);
         }
     }
 

@@ -1,9 +1,9 @@
 package io.quorate.sim.clients;
 
 import io.quorate.sim.Fault;
+import io.quorate.sim.cluster.ObservedStateMachine;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.cluster.StateMachineFactory;
 import io.quorate.sim.faults.SwitchedFault;
 import java.util.SplittableRandom;
 
@@ -15,7 +15,7 @@ public final class MixedSizeLoad extends SwitchedFault {
     /** The longest command of such a run, its number included, in bytes. */
     public static final int LONGEST = 4_000;
     private static final int[] BOUNDS = {8, 200, 1_000, 2_200, LONGEST
-            - StateMachineFactory.PREFIX_LENGTH};
+            - ObservedStateMachine.PREFIX_LENGTH};
 
     private final Workload workload;
     private final CommandClients load;

@@ -2,6 +2,7 @@ package io.quorate.sim.clients;
 
 import io.quorate.node.Outcome;
 import io.quorate.sim.Fault;
+import io.quorate.sim.checks.RuleViolation;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.faults.SwitchedFault;
@@ -52,7 +53,7 @@ public final class OversizedReplies extends SwitchedFault {
             struck(node);
         }
         if (outcome == (isOf(number) ? Outcome.COMMITTED : Outcome.ANSWER_TOO_LONG)) {
-            sim.checks.fail("answers: command {} was answered {}", number, outcome);
+            throw new RuleViolation("answers: command {} was answered {}", number, outcome);
         }
     }
 }

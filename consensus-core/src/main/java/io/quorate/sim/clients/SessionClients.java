@@ -1,23 +1,24 @@
 package io.quorate.sim.clients;
 
 import io.quorate.node.Answer;
-import io.quorate.node.AnswerHandler;
 import io.quorate.node.Outcome;
 import io.quorate.session.SessionLimits;
 import io.quorate.session.SessionTable;
 import io.quorate.sim.Event;
 import io.quorate.sim.Fault;
+import io.quorate.sim.checks.RuleViolation;
 import io.quorate.sim.cluster.ObservedStateMachine;
-import io.quorate.sim.cluster.PlantedBug;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.cluster.StateMachineFactory;
 import io.quorate.sim.settings.FaultSwitches;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
 import io.quorate.wire.ClientRequest;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -26,7 +27,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * it: each command is executed at most once and in the order of its session, and all answers to it
  * are one (I12).
  */
-public final class SessionClients implements SessionReplyListener {
+public final class SessionClients implements Clients {
     /** One more client than there may be sessions, which end after seconds. */
     public static final SessionLimits LIMITS = new SessionLimits(3, 4, 5_000);
     private static final int CLIENTS = 4;
@@ -44,41 +45,24 @@ public final class SessionClients implements SessionReplyListener {
     }
 
     /** A command from its first attempt on. */
-    private static final class Command {
-        private final int client;
-        private final long session;
-        private final long seq;
-        private final byte[] bytes;
-        private int attempts;
-
-        Command(final int client, final long session, final long seq, final byte[] bytes) {
-            this.client = client;
-            this.session = session;
-            this.seq = seq;
-            this.bytes = bytes;
-        }
+    private record Command(int client, long session, long seq, DirectBuffer bytes) {
     }
 
     private final SimulationContext sim;
     private final SeededRandom random;
     private final Workload workload;
-    private final PlantedBug plant;
     private final ClientRequest request = ClientRequest.allocated();
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[4096]);
     private final List<Command> commands = new ArrayList<>();        // number - 1 is its place
-    private final List<Long> appliedAt = new ArrayList<>();
-    private final List<Integer> replies = new ArrayList<>();
     private final List<List<Integer>> outstanding = new ArrayList<>();
+    private final BitSet sent = new BitSet();                        // by number
+    private final BitSet sentAgain = new BitSet();
     private final long[] sessions = new long[CLIENTS + 1];       // the last comes when all is over
     private final long[] nextSeq = new long[CLIENTS + 1];
     private final long[] silentUntilNs = new long[CLIENTS];
-    private long executed;
-    private long repeated;
 
     public SessionClients(final SimulationContext sim, final SeededRandom random,
-            final Workload workload, final PlantedBug plant) {
+            final Workload workload) {
         this.sim = sim;
-        this.plant = plant;
         this.random = random;
         this.workload = workload;
         for (int client = 0; client < CLIENTS; client++) {
@@ -116,7 +100,7 @@ public final class SessionClients implements SessionReplyListener {
 
     private void open(final int client, final SimulatedNode node) {
         request.kind(ClientRequest.OPEN_SESSION, 0).correlation(-1 - client).session(0).seq(0, 0);
-        node.submitters().sessions().submit(request, buffer, 0, 0);
+        node.submitter(this).submit(request, new UnsafeBuffer(0, 0), 0, 0);
     }
 
     /** Starts one more client after the faults have ended. It retries until it has a session. */
@@ -153,25 +137,24 @@ public final class SessionClients implements SessionReplyListener {
     }
 
     private void sendNew(final int client, final SimulatedNode node) {
-        commands.add(new Command(client, sessions[client], nextSeq[client]++,
-                workload.harmless(random)));
-        appliedAt.add(0L);
-        replies.add(0);
-        outstanding.get(client).add(commands.size());
-        send(commands.size(), node);
+        final int number = commands.size() + 1;
+        final Command command = new Command(client, sessions[client], nextSeq[client]++,
+                ObservedStateMachine.numbered(-number, workload.harmless(random)));
+        commands.add(command);
+        sim.replies.inSession(-number, command.session, command.seq);
+        outstanding.get(client).add(number);
+        send(number, node);
     }
 
     private void send(final int number, final SimulatedNode node) {
         final Command command = commands.get(number - 1);
-        command.attempts++;
-        buffer.putLong(0, -number);
-        buffer.putBytes(StateMachineFactory.PREFIX_LENGTH, command.bytes);
+        sentAgain.set(number, sent.get(number));
+        sent.set(number);
         request.kind(ClientRequest.COMMAND, 0).correlation(number)
-                .session(plant.session(command.session))
+                .session(sim.plant.session(command.session))
                 .seq(command.seq, Math.min(command.seq, firstOutstanding(command)));
         sim.note(Event.SUBMIT, node, -number, command.seq);
-        node.submitters().sessions().submit(request, buffer, 0,
-                StateMachineFactory.PREFIX_LENGTH + command.bytes.length);
+        node.submitter(this).submit(request, command.bytes, 0, command.bytes.capacity());
     }
 
     private long firstOutstanding(final Command of) {
@@ -183,11 +166,7 @@ public final class SessionClients implements SessionReplyListener {
     // ---- answered -------------------------------------------------------------------------------
 
     @Override
-    public AnswerHandler of(final SimulatedNode node) {
-        return answer -> onAnswer(node, answer);
-    }
-
-    private void onAnswer(final SimulatedNode node, final Answer answer) {
+    public void onAnswer(final SimulatedNode node, final Answer answer) {
         final long correlation = answer.correlationId();
         if (correlation < 0) {
             onOpened((int) (-1 - correlation), answer);
@@ -196,8 +175,8 @@ public final class SessionClients implements SessionReplyListener {
         final int number = (int) correlation;
         final Command command = commands.get(number - 1);
         sim.note(Event.ANSWER, node, answer.outcome().name(), -number,
-                appliedAt.get(number - 1), 0, 0);
-        if (!sim.unkeptReplies.isUnkept(node, answer, command.attempts)) {
+                sim.replies.appliedAt(-number), 0, 0);
+        if (!sim.unkeptReplies.isUnkept(node, answer, sentAgain.get(number))) {
             sim.longAnswers.check(node, -number, answer.outcome());
         }
         if (answer.outcome() == Outcome.COMMITTED
@@ -218,18 +197,12 @@ public final class SessionClients implements SessionReplyListener {
     }
 
     private void committed(final SimulatedNode node, final int number, final Answer answer) {
-        if (appliedAt.get(number - 1) != answer.index()) {
-            sim.checks.fail("I12 exactly once: command {} of a session was answered as committed"
-                    + " at {}, and was executed at {}", number, answer.index(),
-                    appliedAt.get(number - 1));
-        }
-        if (answer.outcome() == Outcome.COMMITTED && replies.get(number - 1)
-                != ObservedStateMachine.hash(answer.reply(), answer.reply().capacity())) {
-            sim.checks.fail("I12 exactly once: command {} of a session was not answered as it was"
-                    + " executed", number);
+        if (answer.outcome() == Outcome.COMMITTED) {
+            sim.replies.onCommitted(-number, answer);
+        } else {
+            sim.replies.checkIndex(-number, answer);
         }
         if (!outstanding.get(commands.get(number - 1).client).contains(number)) {
-            repeated++;
             sim.struck(Fault.REPETITION, node);
         }
     }
@@ -245,27 +218,6 @@ public final class SessionClients implements SessionReplyListener {
         }
     }
 
-    // ---- executed -------------------------------------------------------------------------------
-
-    @Override
-    public void onFirstApply(final long number, final long index, final int reply) {
-        final int at = (int) number - 1;
-        if (appliedAt.get(at) != 0) {
-            sim.checks.fail("I12 exactly once: command {} of a session was executed at {} and "
-                    + "again at {}", number, appliedAt.get(at), index);
-        }
-        final Command command = commands.get(at);
-        for (int later = at + 1; later < commands.size(); later++) {
-            if (commands.get(later).session == command.session && appliedAt.get(later) != 0) {
-                sim.checks.fail("I12 in order: command {} of a session was executed at {}, after "
-                        + "its command {}", command.seq, index, commands.get(later).seq);
-            }
-        }
-        appliedAt.set(at, index);
-        replies.set(at, reply);
-        executed++;
-    }
-
     /** Checks that members which have applied the same entries have the same sessions. */
     public void check() {
         for (final SimulatedNode node : sim.nodes) {
@@ -273,11 +225,12 @@ public final class SessionClients implements SessionReplyListener {
             if (node.isUp() && first.isUp()
                     && node.agent().appliedIndex() == first.agent().appliedIndex()
                     && !areAlike(node.agent().sessions(), first.agent().sessions())) {
-                sim.checks.fail("I12 sessions: nodes {} and {} have applied the same and "
-                        + "remember different sessions", first.id(), node.id());
+                throw new RuleViolation("I12 sessions: nodes {} and {} have applied the same and"
+                        + " remember different sessions", first.id(), node.id());
             }
         }
-        sim.announce(0, "commands of sessions executed", executed);
+        sim.announce(0, "commands of sessions executed", IntStream.rangeClosed(1, commands.size())
+                .filter(number -> sim.replies.appliedAt(-number) != 0).count());
     }
 
     /**
@@ -288,15 +241,5 @@ public final class SessionClients implements SessionReplyListener {
         final boolean areUnused = one.maxReply() < 0 && other.maxReply() < 0
                 && one.size() == 0 && other.size() == 0;
         return areUnused ? one.nowMs() == other.nowMs() : one.hash() == other.hash();
-    }
-
-    /** Returns how many commands of sessions were executed. */
-    long executed() {
-        return executed;
-    }
-
-    /** How many answers repeated an earlier reply. */
-    long repeated() {
-        return repeated;
     }
 }

@@ -7,16 +7,13 @@ import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
 import io.quorate.sim.Fault;
 import io.quorate.sim.checks.RuleViolation;
-import io.quorate.sim.cluster.SimulatedNode;
+import io.quorate.sim.cluster.ObservedStateMachine;
 import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.cluster.StateMachineFactory;
 import io.quorate.sim.network.SimulatedNetwork;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
 import io.quorate.wire.ClientRequest;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -27,16 +24,15 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class SimulatedClient extends SimulatedClientChannel {
     /** Its commands are numbered from here on, so that nobody else's are taken for them. */
-    public static final long FIRST_NUMBER = 1L << 40;
+    private static final long FIRST_NUMBER = 1L << 40;
     private static final int WINDOW = 8;
     private static final long POLL_NS = 5 * RunParameters.MILLIS;
     private static final long SILENCE_NS = 12 * RunParameters.SECONDS;
 
     private final SeededRandom random;
     private final Workload workload;
-    private final boolean isOn;
-    private final QuorateClient client;                  // null unless the run has it
-    private final List<Long> executedAt = new ArrayList<>();     // by number; 0 for never
+    private final QuorateClient client;
+    private int submitted;
     private long refusesUntilNs;
     private long silentUntilNs;
     private boolean isDeaf;                              // what arrives while it is silent is lost
@@ -47,8 +43,7 @@ public final class SimulatedClient extends SimulatedClientChannel {
         super(sim);
         this.workload = workload;
         random = sim.faults.random(Fault.CLIENT);
-        isOn = sim.has(Fault.CLIENT);
-        client = isOn ? connect() : null;
+        client = connect();
     }
 
     private QuorateClient connect() {
@@ -61,14 +56,8 @@ public final class SimulatedClient extends SimulatedClientChannel {
         return builder.connect(this, sim.time::nowNs);
     }
 
-    public boolean isOn() {
-        return isOn;
-    }
-
     public void begin() {
-        if (isOn) {
-            sim.time.after(POLL_NS, this::work);
-        }
+        sim.time.after(POLL_NS, this::work);
     }
 
     private void work() {
@@ -95,51 +84,23 @@ public final class SimulatedClient extends SimulatedClientChannel {
     }
 
     private void submit() {
-        final byte[] command = workload.harmless(random);
-        final UnsafeBuffer bytes =
-                new UnsafeBuffer(new byte[StateMachineFactory.PREFIX_LENGTH + command.length]);
-        final int number = executedAt.size();
-        executedAt.add(0L);
-        bytes.putLong(0, -(FIRST_NUMBER + number));
-        bytes.putBytes(StateMachineFactory.PREFIX_LENGTH, command);
+        final long number = -(FIRST_NUMBER + submitted++);
         open++;
-        client.submit(bytes.byteArray(), reply -> onReply(number, reply));
+        client.submit(ObservedStateMachine.numbered(number, workload.harmless(random)).byteArray(),
+                reply -> onReply(number, reply));
     }
 
-    /**
-     * Checks a reply. A violation is stored for later, as the client ignores what a callback
-     * throws.
-     */
-    private void onReply(final int number, final Reply reply) {
+    /** Checks a reply, and keeps a violation for later: the client ignores what callbacks throw. */
+    private void onReply(final long number, final Reply reply) {
         open--;
-        try {
-            check(number, reply);
-        } catch (final RuleViolation seen) {
-            violation = seen;
+        final long executedAt = sim.replies.appliedAt(number);
+        final Outcome outcome = reply.outcome();
+        sim.countIf(Fault.CLIENT, outcome.isDone());
+        if (outcome != Outcome.INDETERMINATE && outcome.isDone() != (executedAt != 0)) {
+            violation = new RuleViolation("I12 exactly once: the client was told {} of its command"
+                    + " {}, which was executed {}", outcome, number,
+                    executedAt == 0 ? "by nobody" : "at " + executedAt);
         }
-    }
-
-    private void check(final int number, final Reply reply) {
-        if (reply.outcome().isDone()) {
-            sim.coverage.count(Fault.CLIENT);
-            if (executedAt.get(number) == 0) {
-                sim.checks.fail("I12 exactly once: the client was told that its command {} is"
-                        + " committed, and nobody has executed it", number);
-            }
-        } else if (reply.outcome() != Outcome.INDETERMINATE && executedAt.get(number) != 0) {
-            sim.checks.fail("I12 exactly once: the client was told {} of its command {}, which"
-                    + " was executed at {}", reply.outcome(), number, executedAt.get(number));
-        }
-    }
-
-    @Override
-    public void onFirstApply(final long number, final long index, final int reply) {
-        final int at = (int) (number - FIRST_NUMBER);
-        if (executedAt.get(at) != 0) {
-            sim.checks.fail("I12 exactly once: command {} of the client was executed at {} and "
-                    + "again at {}", at, executedAt.get(at), index);
-        }
-        executedAt.set(at, index);
     }
 
     // ---- the network ----------------------------------------------------------------------------
@@ -159,8 +120,7 @@ public final class SimulatedClient extends SimulatedClientChannel {
         }
         final UnsafeBuffer bytes = new UnsafeBuffer(new byte[length]);
         bytes.putBytes(0, body, offset, length);
-        final ClientRequest copy = copyOf(request);
-        sim.time.after(delayNs(), () -> arrive(sim.node(member), copy, bytes));
+        carry(member, request, bytes, delayNs());
         return true;
     }
 
@@ -170,13 +130,7 @@ public final class SimulatedClient extends SimulatedClientChannel {
     }
 
     @Override
-    public void submit(final SimulatedNode node, final ClientRequest request,
-            final DirectBuffer body) {
-        node.submitters().client().submit(request, body, 0, body.capacity());
-    }
-
-    @Override
-    public void onAnswer(final Answer answer) {
+    void carryBack(final Answer answer) {
         if (!random.chance(sim.conditions.network().loss())) {
             final LocalReply reply = new LocalReply().keep(answer);
             sim.time.after(delayNs(), () -> {

@@ -3,7 +3,6 @@ package io.quorate.sim.clients;
 import io.quorate.client.Channel;
 import io.quorate.client.LocalReply;
 import io.quorate.node.Answer;
-import io.quorate.node.AnswerHandler;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.wire.ClientRequest;
@@ -12,46 +11,38 @@ import java.util.Deque;
 import org.agrona.DirectBuffer;
 
 /** The channel between a client and simulated members; subclasses add the network's faults. */
-abstract class SimulatedClientChannel implements Channel, SessionReplyListener {
-    public final SimulationContext sim;
+abstract class SimulatedClientChannel implements Channel, Clients {
+    final SimulationContext sim;
     private final Deque<LocalReply> arrived = new ArrayDeque<>();
 
     SimulatedClientChannel(final SimulationContext sim) {
         this.sim = sim;
     }
 
-    /** Returns a copy of a request, as the client reuses the object that it has sent. */
-    public static ClientRequest copyOf(final ClientRequest request) {
-        return ClientRequest.allocated().kind(request.kind(), request.level())
-                .correlation(request.correlation()).session(request.session())
-                .seq(request.seq(), request.firstOutstanding());
+    /** Delivers a request after a delay, if the member's process runs by then. */
+    final void carry(final int member, final ClientRequest request, final DirectBuffer body,
+            final long delayNs) {
+        final ClientRequest copy = ClientRequest.allocated()     // the client reuses its own
+                .kind(request.kind(), request.level()).correlation(request.correlation())
+                .session(request.session()).seq(request.seq(), request.firstOutstanding());
+        sim.time.after(delayNs, () -> {
+            final SimulatedNode node = sim.node(member);
+            if (node.isUp()) {
+                node.submitter(this).submit(copy, body, 0, body.capacity());
+                node.wakeSoon();
+            }
+        });
     }
 
-    /** Delivers a request to a member, if its process runs. */
-    final void arrive(final SimulatedNode node, final ClientRequest request,
-            final DirectBuffer body) {
-        if (node.isUp()) {
-            submit(node, request, body);
-            node.wakeSoon();
+    @Override
+    public final void onAnswer(final SimulatedNode node, final Answer answer) {
+        if (!node.agent().isStopped()) {                 // the dead say nothing
+            carryBack(answer);
         }
     }
 
-    public abstract void submit(SimulatedNode node, ClientRequest request, DirectBuffer body);
-
-    @Override
-    public final AnswerHandler of(final SimulatedNode node) {
-        return answer -> {
-            if (!node.agent().isStopped()) {             // the dead say nothing
-                onAnswer(answer);
-            }
-        };
-    }
-
-    /**
-     * Called when a member has answered. Call {@link #receive} when the answer arrives at the
-     * client.
-     */
-    public abstract void onAnswer(Answer answer);
+    /** Sends a member's answer on its way, and calls {@link #receive} when it arrives. */
+    abstract void carryBack(Answer answer);
 
     final void receive(final LocalReply reply) {
         arrived.add(reply);

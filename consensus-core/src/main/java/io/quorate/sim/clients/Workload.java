@@ -2,9 +2,6 @@ package io.quorate.sim.clients;
 
 import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
-import io.quorate.port.StateMachine;
-import io.quorate.sim.SimulatedDatabase;
-import io.quorate.sim.checks.InvariantChecker;
 import io.quorate.sim.checks.ReplyChecker;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.settings.SeededRandom;
@@ -15,9 +12,6 @@ import org.agrona.DirectBuffer;
  * numbers the commands and checks what holds for any of them; a workload adds what it alone knows.
  */
 public interface Workload {
-    /** Creates the state machine for one start of a node, whose disk has that database. */
-    StateMachine machine(SimulatedDatabase database);
-
     /** Something to be read. */
     record Read(ReadLevel level, DirectBuffer query) {
     }
@@ -64,7 +58,7 @@ public interface Workload {
     }
 
     /** Checks the whole history after the run has ended. */
-    default void check(final InvariantChecker checks, final ReplyChecker answers) {
+    default void check() {
     }
 
     /** How many operations {@link #check} looked at. */

@@ -4,29 +4,23 @@ import io.quorate.node.NodeAgent;
 import io.quorate.node.NodeCounters;
 import io.quorate.port.Storage;
 import io.quorate.raft.RaftConfig;
-import io.quorate.sim.clients.Workload;
 import io.quorate.sim.network.SimulatedTransport;
 
 /** Creates the production node on simulated parts, at each start of its process. */
-public final class AgentFactory {
-    private final SimulationContext sim;
-    private final StateMachineFactory machines;
-    private final PlantedBug plant;
-
-    public AgentFactory(final SimulationContext sim, final Workload workload,
-            final PlantedBug plant) {
-        this.sim = sim;
-        this.plant = plant;
-        machines = new StateMachineFactory(sim, workload);
+final class AgentFactory {
+    private AgentFactory() {
     }
 
     /** Creates the agent for a starting node. The agent publishes to {@code counters}. */
-    public NodeAgent next(final SimulatedNode node, final RaftConfig config, final Storage storage,
-            final SimulatedTransport wire, final NodeCounters counters) {
+    static NodeAgent create(final SimulatedNode node, final RaftConfig config,
+            final Storage storage, final SimulatedTransport wire, final NodeCounters counters) {
+        final SimulationContext sim = node.sim();
+        final PlantedBug plant = sim.plant;
         final NodeAgent next = new NodeAgent(sim.limits.draw(config), sim.limits.draw(node),
                 sim.settings.snapshots(node.id()), plant.storage(node, storage),
                 plant.transport(node, sim.builds.start(node, wire)),
-                plant.stateMachine(node, machines.next(node)),
+                plant.stateMachine(node, new ObservedStateMachine(sim, node,
+                        sim.machines.apply(node.disk().database()))),
                 plant.clocks(node, node.crashPoints().clocks(node.clock().both())), counters);
         sim.builds.onStarted(node, next);
         sim.fullState.limit(next);

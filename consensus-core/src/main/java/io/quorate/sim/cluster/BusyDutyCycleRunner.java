@@ -23,7 +23,7 @@ final class BusyDutyCycleRunner {
             work = node.cycle();
         }
         if (node.isUp()) {
-            node.submitters().poll();
+            node.pollAnswers();
             timer.after(Math.max(IDLE_NS_MIN, node.clock().trueNs(
                     node.agent().nextDeadlineNs() - node.clock().nanoTime())));
         }

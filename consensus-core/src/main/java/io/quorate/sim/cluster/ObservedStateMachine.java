@@ -7,17 +7,22 @@ import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
 import io.quorate.port.TimedStateMachine;
+import io.quorate.sim.checks.ReplyChecker;
+import io.quorate.sim.checks.RuleViolation;
 import io.quorate.sim.clients.OversizedReplies;
-import io.quorate.wire.Crc32c;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Wraps the state machine of one process, and shows checkers its commands, replies and restores. It
  * strips the number in front of each command.
  */
 public final class ObservedStateMachine extends ForwardingStateMachine {
+    /** Bytes of a command's number. */
+    public static final int PREFIX_LENGTH = 8;
+
     private final SimulationContext sim;
     private final SimulatedNode node;
     private long dateMs = Long.MIN_VALUE;                // as it was told last
@@ -30,19 +35,27 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
         this.node = node;
     }
 
+    /** Returns a command with its number in front. */
+    public static DirectBuffer numbered(final long number, final byte[] command) {
+        final UnsafeBuffer bytes = new UnsafeBuffer(new byte[PREFIX_LENGTH + command.length]);
+        bytes.putLong(0, number);
+        bytes.putBytes(PREFIX_LENGTH, command);
+        return bytes;
+    }
+
     @Override
     public int apply(final long index, final DirectBuffer command, final int offset,
             final int length, final MutableDirectBuffer reply) {
         final long number = command.getLong(offset);
         final int replied = sim.unkeptReplies.pad(number, reply,
-                machine.apply(index, command, offset + StateMachineFactory.PREFIX_LENGTH,
-                        length - StateMachineFactory.PREFIX_LENGTH, reply));
+                machine.apply(index, command, offset + PREFIX_LENGTH,
+                        length - PREFIX_LENGTH, reply));
         node.clock().spend(sim.conditions.load().applyNs());
-        sim.checks.onApply(node, index, number, hash(reply, replied));
+        sim.checks.onApply(node, index, number, ReplyChecker.hash(reply, replied));
         sim.fullState.onApply(node, index, number);
         sim.owners.onApply(node, index, number, sender);
-        if (sim.checks.dates().isOn()) {
-            sim.checks.dates().onApply(node, index, dateMs);
+        if (sim.checks.dates.isOn()) {
+            sim.checks.dates.onApply(node, index, dateMs);
         }
         return sim.longAnswers.isOf(number) ? sim.longAnswers.write(reply) : replied;
     }
@@ -60,7 +73,7 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
         if (type == SenderListener.class && sim.owners.isOn()) {
             return type.cast(senderObserver(machine.ability(SenderListener.class)));
         }
-        if (type != TimedStateMachine.class || !sim.checks.dates().isOn()) {
+        if (type != TimedStateMachine.class || !sim.checks.dates.isOn()) {
             return super.ability(type);
         }
         final TimedStateMachine within = machine.ability(TimedStateMachine.class);
@@ -105,9 +118,8 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
         try {
             return snapshotCall.get();
         } catch (final RuntimeException e) {
-            sim.checks.fail("snapshots: the state machine of node {} cannot give its state: {}",
-                    node.id(), e);
-            throw e;
+            throw new RuleViolation("snapshots: the state machine of node {} cannot give its"
+                    + " state: {}", node.id(), e);
         }
     }
 
@@ -123,10 +135,6 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
         node.crashPoints().onPortCall();
         machine.restore(record, offset, length);
         sim.slowRestores.onRecord(node);
-    }
-
-    public static int hash(final DirectBuffer reply, final int length) {
-        return length * 31 + Crc32c.of(reply, 0, length);
     }
 
     /** A view whose writing may be the moment at which the process ends. */

@@ -78,7 +78,7 @@ final class RandomDutyCycleRunner {
             }
             work = wire.bodies() > bodies || wire.hasFrame() || random.chance(0.25) ? work : 0;
         }
-        node.submitters().poll();
+        node.pollAnswers();
         return work;
     }
 }

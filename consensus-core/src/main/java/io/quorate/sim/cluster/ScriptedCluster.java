@@ -6,11 +6,7 @@ import io.quorate.node.SnapshotPolicy;
 import io.quorate.port.Durability;
 import io.quorate.port.StateMachine;
 import io.quorate.raft.RaftConfig;
-import io.quorate.sim.checks.ReplyChecker;
-import io.quorate.sim.clients.OpaqueWorkload;
-import io.quorate.sim.clients.ReadClients;
-import io.quorate.sim.clients.SessionReplyListener;
-import io.quorate.sim.clients.Workload;
+import io.quorate.sim.clients.RehearsalClientChannel;
 import io.quorate.sim.disk.SimulatedDiskProbes;
 import io.quorate.sim.faults.MembershipChurn;
 import io.quorate.sim.network.SimulatedLiveness;
@@ -29,9 +25,7 @@ public final class ScriptedCluster {
 
     /** The parts of the simulation; a script may replace some before {@link #create}. */
     public final SimulationContext sim;
-    private final long seed;
     private final SeededRandom random;
-    private ReplyChecker replies;
 
     /**
      * Prepares a cluster.
@@ -40,7 +34,6 @@ public final class ScriptedCluster {
      */
     public ScriptedCluster(final long seed, final RunParameters parameters, final RaftConfig raft,
             final HealthLimits health, final IngressConfig ingress) {
-        this.seed = seed;
         random = new SeededRandom(seed);
         final EventQueue time = new EventQueue();
         sim = new SimulationContext(parameters, FaultSwitches.none(), raft.detection(), health,
@@ -77,31 +70,22 @@ public final class ScriptedCluster {
                 new RunParameters.Compaction(snapshots, FRAME_BYTES), 0);
     }
 
-    /** Creates the members without starting them; {@code clients} submits commands to them. */
-    public void create(final Supplier<StateMachine> machines, final SessionReplyListener clients) {
-        create(machines, clients, PlantedBug.NONE);
-    }
-
-    /** Creates the nodes, with a planted bug between each node and its parts. */
-    public void create(final Supplier<StateMachine> machines, final SessionReplyListener clients,
-            final PlantedBug between) {
-        sim.sessions = clients;
-        final Workload workload = new OpaqueWorkload(database -> machines.get(),
-                any -> new byte[0], seed);
-        replies = new ReplyChecker(sim, workload);
-        sim.checks.answers(replies);
-        final ReadClients readers = new ReadClients(sim, random.fork(), replies, PlantedBug.NONE);
-        final AgentFactory agents = new AgentFactory(sim, workload, between);
-        for (int id = 1; id <= sim.cluster.nodes(); id++) {
-            sim.nodes.add(new SimulatedNode(sim, id, random.fork(), agents, replies, readers));
-        }
+    /** Creates the members without starting them, and returns one client's channel to them. */
+    public RehearsalClientChannel create(final Supplier<StateMachine> machines) {
+        final RehearsalClientChannel channel =
+                new RehearsalClientChannel(sim, sim.conditions.network().delayNs());
+        sim.clients.add(channel);
+        sim.machines = database -> machines.get();
+        random.fork();                                   // skipped, so that seeds keep their runs
+        sim.createNodes(random);
+        return channel;
     }
 
     /**
      * Appends a command of at least 8 bytes directly to a leader's log; no client gets an answer.
      */
     public void propose(final SimulatedNode leader, final UnsafeBuffer command) {
-        command.putLong(0, replies.nextCommandNumber());
+        command.putLong(0, sim.replies.nextCommandNumber());
         leader.raft().propose(EntryType.COMMAND, command, 0, command.capacity());
         leader.wakeSoon();
     }

@@ -3,6 +3,7 @@ package io.quorate.sim.cluster;
 import io.quorate.node.ChangeAnswer;
 import io.quorate.node.NodeAgent;
 import io.quorate.node.NodeCounters;
+import io.quorate.node.Submitter;
 import io.quorate.port.Storage;
 import io.quorate.port.StorageException;
 import io.quorate.raft.MembershipChange;
@@ -11,14 +12,14 @@ import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Role;
 import io.quorate.sim.Event;
 import io.quorate.sim.Fault;
-import io.quorate.sim.checks.ReplyChecker;
 import io.quorate.sim.checks.RuleViolation;
-import io.quorate.sim.clients.ReadClients;
+import io.quorate.sim.clients.Clients;
 import io.quorate.sim.disk.DiskContent;
 import io.quorate.sim.disk.SimulatedDisk;
 import io.quorate.sim.network.SimulatedTransport;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.AgentTerminationException;
 
@@ -33,30 +34,23 @@ public final class SimulatedNode {
     private final SimulatedDisk disk;
     private final SimulatedClock clock;
     private final WakeUpTimer alarm;
-    private final AgentFactory agents;
-    private final ReplyChecker answers;
-    private final ReadClients readers;
     private final CrashPoints crashPoints;
     private final LeaderPause leaderPause = new LeaderPause();
     private final RandomDutyCycleRunner runner;
     private NodeAgent agent;                             // null while no process runs
     private NodeCounters counters;                       // of its present life
     private SimulatedTransport wire;
-    private NodeSubmitters submitters;
+    private List<Submitter> submitters;                  // one for each kind of clients
     private boolean isClockStopped;
     private long cycleBeganNs;                           // by its own clock
     private long blockedUntilNs;                         // in one call of its state machine
     private int lives;                                   // over all its disks
     private boolean isAway;                              // it starts only when an operator says so
 
-    public SimulatedNode(final SimulationContext sim, final int id, final SeededRandom random,
-            final AgentFactory agents, final ReplyChecker answers, final ReadClients readers) {
+    public SimulatedNode(final SimulationContext sim, final int id, final SeededRandom random) {
         this.sim = sim;
         this.id = id;
         this.random = random;
-        this.agents = agents;
-        this.answers = answers;
-        this.readers = readers;
         crashPoints = new CrashPoints(sim, this, random);
         disk = new SimulatedDisk(sim, this, random.fork());
         clock = new SimulatedClock(sim.time, random.fork(), sim.conditions.driftPpmMax());
@@ -80,7 +74,7 @@ public final class SimulatedNode {
         counters = NodeCounters.inMemory();
         sim.checks.onStart(this);
         try {
-            agent = agents.next(this, config, storage, wire, counters);
+            agent = AgentFactory.create(this, config, storage, wire, counters);
         } catch (final SimulatedCrash e) {               // while it puts its storage in order
             sim.coverage.count(Fault.CRASH_WITHIN_CYCLE);
             disk.crash(random.chance(0.7));
@@ -89,7 +83,7 @@ public final class SimulatedNode {
             return;
         }
         sim.checks.onOpened(this, agent.appliedIndex());
-        submitters = new NodeSubmitters(sim, this, agent, answers, readers);
+        submitters = sim.clients.stream().map(any -> agent.submitter(sim.submitterWindow)).toList();
         wakeSoon();
     }
 
@@ -144,7 +138,7 @@ public final class SimulatedNode {
 
     private void ended(final boolean isHostDown) {
         sim.links.ended(this, isHostDown);
-        while (submitters.poll() > 0) {
+        while (pollAnswers() > 0) {
             // a poll ends where its ring does, and the next goes on
         }
         alarm.clear();
@@ -333,11 +327,28 @@ public final class SimulatedNode {
         return disk.content();
     }
 
-    public NodeSubmitters submitters() {
-        return submitters;
+    /** The submitter through which those clients reach the running process. */
+    public Submitter submitter(final Clients clients) {
+        return submitters.get(sim.clients.indexOf(clients));
+    }
+
+    /** Delivers the waiting answers to the clients, and returns how many there were. */
+    int pollAnswers() {
+        int count = 0;
+        for (int i = 0; i < submitters.size(); i++) {
+            final Clients clients = sim.clients.get(i);
+            count += submitters.get(i).poll(answer -> clients.onAnswer(this, answer),
+                    Integer.MAX_VALUE);
+        }
+        return count;
     }
 
     public int lives() {
         return lives;
+    }
+
+    /** A number that only the present process of this member has. */
+    public int processId() {
+        return lives * sim.cluster.nodes() + id;
     }
 }

@@ -3,15 +3,18 @@ package io.quorate.sim.cluster;
 import io.quorate.detector.Detection;
 import io.quorate.node.HealthLimits;
 import io.quorate.node.IngressConfig;
+import io.quorate.port.StateMachine;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
 import io.quorate.sim.Coverage;
 import io.quorate.sim.Event;
 import io.quorate.sim.Fault;
 import io.quorate.sim.Part;
+import io.quorate.sim.SimulatedDatabase;
 import io.quorate.sim.checks.InvariantChecker;
+import io.quorate.sim.checks.ReplyChecker;
+import io.quorate.sim.clients.Clients;
 import io.quorate.sim.clients.OversizedReplies;
-import io.quorate.sim.clients.SessionReplyListener;
 import io.quorate.sim.disk.SimulatedDiskProbes;
 import io.quorate.sim.faults.JointConfigTrigger;
 import io.quorate.sim.faults.LongOutages;
@@ -29,6 +32,7 @@ import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Holds the parts of one simulation, which all of them use. */
@@ -43,9 +47,12 @@ public final class SimulationContext {
     public final Trace trace;
     public final Coverage coverage = new Coverage();
     public final InvariantChecker checks;
+    public final ReplyChecker replies = new ReplyChecker();
     public final SimulatedNetwork network;
     /** By slot: the member with id 1 is the first. */
     public final List<SimulatedNode> nodes = new ArrayList<>();
+    /** In the order in which each process polls their answers. */
+    public final List<Clients> clients = new ArrayList<>();
     /** What is answered at more length than it may be. */
     public final OversizedReplies longAnswers;
     /** The size of the state, and its limit. */
@@ -64,6 +71,10 @@ public final class SimulationContext {
     public final MemberLimits limits;
     /** Which processes are old builds. */
     public final OldBuildSimulator builds = new OldBuildSimulator();
+    /** What a test puts between the nodes and their parts. */
+    public PlantedBug plant = PlantedBug.NONE;
+    /** Creates the state machine for one start of a node, whose disk has that database. */
+    public Function<SimulatedDatabase, StateMachine> machines;
     /** By which processes watch each other. */
     public SimulatedLiveness links;
     /** By which nodes ask their disks. */
@@ -72,10 +83,6 @@ public final class SimulationContext {
     public MembershipChurn churn;
     /** What waits for members to change; null where nothing does. */
     public JointConfigTrigger jointConfigTrigger;
-    /** Clients that want each command executed once. */
-    public SessionReplyListener sessions;
-    /** The production client, and its network; null where the run has none. */
-    public SessionReplyListener clients;
     /** Who the members are when the cluster begins. */
     public Configuration founders;
     /** What members take in. */
@@ -110,6 +117,13 @@ public final class SimulationContext {
         settings = new MemberSettings(this);
         limits = new MemberLimits(this);
         network = new SimulatedNetwork(this, random.fork());
+    }
+
+    /** Creates the members without starting them. */
+    public void createNodes(final SeededRandom random) {
+        for (int id = 1; id <= cluster.nodes(); id++) {
+            nodes.add(new SimulatedNode(this, id, random.fork()));
+        }
     }
 
     public SimulatedNode node(final int id) {

@@ -6,6 +6,7 @@ import io.quorate.port.StorageException;
 import io.quorate.sim.Event;
 import io.quorate.sim.Fault;
 import io.quorate.sim.SimulatedDatabase;
+import io.quorate.sim.checks.RuleViolation;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.settings.SeededRandom;
@@ -83,7 +84,7 @@ public final class SimulatedDisk {
         sim.struck(Fault.STOP, node);
         sim.note(Event.CRASH, node, "ends cleanly", 0, 0, 0, 0);
         if (log.trueDurableIndex() < log.lastIndex() || !votes.cache.unsynced().isEmpty()) {
-            misused("it was closed and not all of it is durable");
+            throw misused("it was closed and not all of it is durable");
         }
     }
 
@@ -106,9 +107,9 @@ public final class SimulatedDisk {
         }
     }
 
-    /** Fails the run because the node has broken the contract of a storage port. */
-    void misused(final String how) {
-        sim.checks.fail("node {} misused its storage: {}", node.id(), how);
+    /** The violation of a node that has broken the contract of a storage port. */
+    RuleViolation misused(final String how) {
+        return new RuleViolation("node {} misused its storage: {}", node.id(), how);
     }
 
     void afterSync(final Runnable synced) {

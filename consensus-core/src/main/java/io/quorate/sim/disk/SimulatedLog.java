@@ -91,14 +91,16 @@ public final class SimulatedLog implements LogStorage {
             chunk.putBytes(chunkUsed, frames, at, frameLength);
             final long index = live.lastIndex() + 1;
             if (EntryFrame.check(chunk, chunkUsed, chunkUsed + frameLength, index) < 0) {
-                disk.misused("what was appended as entry " + index + " is another, or damaged");
+                throw disk.misused("what was appended as entry " + index
+                        + " is another, or damaged");
             }
             add(SimulatedEntry.at(chunk, chunkUsed, index));
             chunkUsed += frameLength;
             at += frameLength;
         }
         if (live.lastIndex() != lastIndex) {
-            disk.misused("a run of entries ends at " + live.lastIndex() + ", not at " + lastIndex);
+            throw disk.misused("a run of entries ends at " + live.lastIndex() + ", not at "
+                    + lastIndex);
         }
     }
 
@@ -161,7 +163,7 @@ public final class SimulatedLog implements LogStorage {
     public void truncateFrom(final long index) {
         disk.touch();
         if (live.get(index).nth() > 0) {
-            disk.misused("the log is cut at " + index + ", in the midst of a frame");
+            throw disk.misused("the log is cut at " + index + ", in the midst of a frame");
         }
         disk.sim.checks.onTruncate(disk.node, index, live.lastIndex());
         disk.node.crashPoints().onPerilousMoment();
@@ -173,7 +175,7 @@ public final class SimulatedLog implements LogStorage {
     public void purgeTo(final long index) {
         disk.touch();
         if (index > durableIndex) {
-            disk.misused("entries up to " + index + " are purged and only those up to "
+            throw disk.misused("entries up to " + index + " are purged and only those up to "
                     + durableIndex + " durable");
         }
         requireSnapshotOf(index);
@@ -196,7 +198,7 @@ public final class SimulatedLog implements LogStorage {
 
     private void requireSnapshotOf(final long index) {
         if (index > disk.content().snapshotIndex()) {
-            disk.misused("entries up to " + index + " are dropped and no snapshot beyond "
+            throw disk.misused("entries up to " + index + " are dropped and no snapshot beyond "
                     + disk.content().snapshotIndex() + " is durable");
         }
     }

@@ -33,7 +33,8 @@ public final class SimulatedSnapshotStore implements SnapshotStore {
         disk.node.crashPoints().onPerilousMoment();
         final long newest = disk.content().snapshotIndex();
         if (lastIndex <= newest) {
-            disk.misused("a snapshot of entry " + lastIndex + " is begun after one of " + newest);
+            throw disk.misused("a snapshot of entry " + lastIndex + " is begun after one of "
+                    + newest);
         }
         if (writer != null) {
             writer.abandon();

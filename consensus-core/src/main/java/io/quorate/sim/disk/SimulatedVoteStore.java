@@ -54,7 +54,7 @@ public final class SimulatedVoteStore implements VoteStore {
         final boolean isChanged = term == live.term() && live.votedFor() != NOBODY
                 && live.votedFor() != votedFor;
         if (term < live.term() || isChanged || promiseNs < live.promiseNs()) {
-            disk.misused("term " + term + ", vote " + votedFor + " and promise " + promiseNs
+            throw disk.misused("term " + term + ", vote " + votedFor + " and promise " + promiseNs
                     + " were stored after " + live);
         }
         write(new HardState(term, votedFor, promiseNs, live.logHolder(), live.isUpgraded()));

@@ -7,6 +7,7 @@ import io.quorate.raft.MembershipChange;
 import io.quorate.raft.Raft;
 import io.quorate.sim.Fault;
 import io.quorate.sim.checks.NaiveQuorum;
+import io.quorate.sim.checks.RuleViolation;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.disk.DiskContent;
@@ -206,9 +207,9 @@ public final class DiskReplacements extends SwitchedFault {
         if (member != null && absence.lostIdentity != 0
                 && member.identity() == absence.lostIdentity
                 && raft.configurationIndex() > absence.removedAt) {
-            sim.checks.fail("storage: entry {} binds node {} to the disk that it lost before it"
-                    + " was removed by entry {}", raft.configurationIndex(), absence.node.id(),
-                    absence.removedAt);
+            throw new RuleViolation("storage: entry {} binds node {} to the disk that it lost"
+                    + " before it was removed by entry {}", raft.configurationIndex(),
+                    absence.node.id(), absence.removedAt);
         }
     }
 

@@ -34,7 +34,7 @@ public final class FoundingFaults extends SwitchedFault {
     }
 
     private boolean isFounded() {
-        return sim.checks.commitment().lastIndex() > 0;
+        return sim.checks.commitment.lastIndex() > 0;
     }
 
     // ---- the operator's command -----------------------------------------------------------------

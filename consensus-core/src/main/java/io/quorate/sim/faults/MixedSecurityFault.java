@@ -10,6 +10,7 @@ import io.quorate.security.OwnKey;
 import io.quorate.security.SecurityMode;
 import io.quorate.security.TrustedKey;
 import io.quorate.sim.Fault;
+import io.quorate.sim.checks.RuleViolation;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import java.util.HashMap;
@@ -50,8 +51,8 @@ public final class MixedSecurityFault extends SwitchedFault {
         }
         final String first = senders.putIfAbsent(index, sender);
         if (first != null && !first.equals(sender)) {
-            sim.checks.fail("owners: node {} takes the command at {} for one of '{}', and another"
-                    + " for one of '{}'", node.id(), index, sender, first);
+            throw new RuleViolation("owners: node {} takes the command at {} for one of '{}', and"
+                    + " another for one of '{}'", node.id(), index, sender, first);
         }
         if (first == null && number < 0 && !sender.isEmpty()) {
             struck(node);

@@ -4,6 +4,7 @@ import io.quorate.node.Answer;
 import io.quorate.node.Outcome;
 import io.quorate.session.SessionLimits;
 import io.quorate.sim.Fault;
+import io.quorate.sim.checks.RuleViolation;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import org.agrona.MutableDirectBuffer;
@@ -42,14 +43,15 @@ public final class ReplyCacheOverflowFault extends SwitchedFault {
      * Whether an answer says that its reply was not kept. That must not happen to a command that
      * was sent once.
      */
-    public boolean isUnkept(final SimulatedNode node, final Answer answer, final int attempts) {
+    public boolean isUnkept(final SimulatedNode node, final Answer answer,
+            final boolean isRepeated) {
         if (!isOn() || answer.outcome() != Outcome.ANSWER_TOO_LONG
                 || answer.reply().capacity() == 0) {
             return false;
         }
-        if (attempts < 2) {
-            sim.checks.fail("answers: the command at {} was sent once, and its reply was lost",
-                    answer.index());
+        if (!isRepeated) {
+            throw new RuleViolation("answers: the command at {} was sent once, and its reply was"
+                    + " lost", answer.index());
         }
         struck(node);
         return true;

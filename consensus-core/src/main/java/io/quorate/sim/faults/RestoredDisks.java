@@ -57,7 +57,7 @@ public final class RestoredDisks extends SwitchedFault {
 
     /** Whether the member is a quorum by itself in any configuration since the copy was made. */
     private boolean wasAloneSince(final Copy copy) {
-        final CommittedHistory commitment = sim.checks.commitment();
+        final CommittedHistory commitment = sim.checks.commitment;
         for (long i = copy.content.log.lastIndex() + 1; i <= commitment.lastIndex(); i++) {
             final SimulatedEntry entry = commitment.get(i);
             if (entry.type() == EntryType.CONFIGURATION
@@ -97,7 +97,7 @@ public final class RestoredDisks extends SwitchedFault {
             }
         }
         final EntryList log = victim.disk().log().live();
-        final CommittedHistory commitment = sim.checks.commitment();
+        final CommittedHistory commitment = sim.checks.commitment;
         return leader > 0 && leader != victim.id() && !members.isJoint()
                 && (!log.has(log.lastIndex())
                         || isHeldByOthers(victim, members, log.get(log.lastIndex())))

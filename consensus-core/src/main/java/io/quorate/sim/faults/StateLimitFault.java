@@ -4,6 +4,7 @@ import io.quorate.node.NodeAgent;
 import io.quorate.node.Outcome;
 import io.quorate.port.GrowingStateMachine;
 import io.quorate.sim.Fault;
+import io.quorate.sim.checks.RuleViolation;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import java.util.HashMap;
@@ -79,8 +80,8 @@ public final class StateLimitFault extends SwitchedFault {
         sizes.put(index, more == 0 ? before / 2 : before + more);
         if (more > 0 && before + more > limitBytes && node.isUp()
                 && node.raft().upgrade().isInEffectAt(index)) {
-            sim.checks.fail("max-state: the command at {} takes the state to {} bytes, beyond {}",
-                    index, before + more, limitBytes);
+            throw new RuleViolation("max-state: the command at {} takes the state to {} bytes,"
+                    + " beyond {}", index, before + more, limitBytes);
         }
     }
 

@@ -32,7 +32,7 @@ public final class WallClockSteps extends SwitchedFault {
      * step would hide the suspension.
      */
     private void step(final SimulatedNode node, final long byMs) {
-        if (sim.checks.dates().keepsClocks()) {
+        if (sim.checks.dates.keepsClocks()) {
             return;                          // it is right already: a step back would make it wrong
         }
         if (node.isPaused()) {

@@ -2,6 +2,7 @@ package io.quorate.sim.network;
 
 import io.quorate.sim.Event;
 import io.quorate.sim.Fault;
+import io.quorate.sim.checks.RuleViolation;
 import io.quorate.sim.cluster.ExactTiming;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
@@ -265,8 +266,8 @@ public final class SimulatedNetwork {
     private void arrive(final int from, final int to, final byte[] frame, final boolean isBulk) {
         final int host = SimulatedTransport.hostOf(frame);
         if (hostsOfClones.contains(host)) {
-            sim.checks.fail("addresses: node {} sends to a clone of node {}, at an address that"
-                    + " only the clone has named", from, to);
+            throw new RuleViolation("addresses: node {} sends to a clone of node {}, at an address"
+                    + " that only the clone has named", from, to);
         }
         if (cuts[from][to] > 0
                 || host != SimulatedAddresses.ANY_HOST && host != addresses.hostOf(to)) {

@@ -41,7 +41,7 @@ public final class MemberLimits {
                 new IngressConfig(longest, usual.maxReplyLength(), usual.ringBytes())
                         .withStaleness(usual.stalenessNs()).with(sessions(usual.sessions()))
                         .forwarding(random.chance(0.7))
-                        .with(RandomAdmissionLimits.draw(random, longest));
+                        .with(RandomSettings.admission(random, longest));
         sim.coverage.count(Fault.MIXED_LIMITS);
         drawn.put(node.id(), own);
         return own;

@@ -64,7 +64,7 @@ public final class MemberSettings {
         final long minNs = Math.max(cluster.heartbeatNs() * 3 / 2,
                 (long) (cluster.electionNsMin() * own.factor(0.7, 1)));
         final long maxNs = Math.max(minNs, (long) (cluster.electionNsMax() * own.factor(0.7, 1)));
-        final Detection detection = RandomDetection.draw(own,
+        final Detection detection = RandomSettings.detection(own,
                 new RunParameters.Cluster(cluster.nodes(), cluster.durability(), heartbeatNs,
                         minNs, maxNs, cluster.promiseNs(), 1, 1, 1));
         return RaftConfig.of(SimulatedNetwork.CLUSTER_ID, id, listed, heartbeatNs, minNs, maxNs,
