@@ -3,6 +3,8 @@ package io.quorate.sim;
 import io.quorate.raft.Role;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a simulation has truly exercised: each fault, and each event in each role it can meet. A
@@ -79,24 +81,14 @@ public final class Coverage {
 
     /** The faults that never struck. */
     public List<Fault> missing() {
-        final List<Fault> missing = new ArrayList<>();
-        for (final Fault fault : FAULTS) {
-            if (of(fault) == 0) {
-                missing.add(fault);
-            }
-        }
-        return missing;
+        return Stream.of(FAULTS).filter(fault -> of(fault) == 0)
+                .collect(Collectors.toCollection(ArrayList::new));
     }
 
     /** One line: every fault and how often it struck. */
     @Override
     public String toString() {
-        final StringBuilder line = new StringBuilder();
-        for (final Fault fault : FAULTS) {
-            line.append(line.isEmpty() ? "" : ", ")
-                    .append(fault.name().toLowerCase(java.util.Locale.ROOT).replace('_', ' '))
-                    .append(' ').append(of(fault));
-        }
-        return line.toString();
+        return Stream.of(FAULTS).map(fault -> CoverageTable.words(fault) + " " + of(fault))
+                .collect(Collectors.joining(", "));
     }
 }

@@ -4,6 +4,9 @@ import io.quorate.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Formats a {@link Coverage} as a table: a row for each fault, and for each {@link Part} how often
@@ -11,8 +14,6 @@ import java.util.Locale;
  */
 @Internal
 public final class CoverageTable {
-    private static final int NAME_WIDTH = 19;
-    private static final int NUMBER_WIDTH = 6;
     private static final long MANY = 10_000;
 
     private final Coverage coverage;
@@ -24,50 +25,36 @@ public final class CoverageTable {
 
     /** The table's lines: two of headings, then one for each fault that strikes single nodes. */
     public List<String> lines() {
-        final StringBuilder parts = new StringBuilder(" ".repeat(NAME_WIDTH));
-        final StringBuilder phases = new StringBuilder(" ".repeat(NAME_WIDTH));
-        for (final Part part : Part.values()) {
-            parts.append(right(words(part), 2 * NUMBER_WIDTH + 2));
-            phases.append(right("", NUMBER_WIDTH + 1)).append(right("joint", NUMBER_WIDTH + 1));
-        }
-        final List<String> lines = new ArrayList<>(List.of(parts.toString(), phases.toString()));
-        for (final Fault fault : Fault.values()) {
-            if (hasStruckOne(fault)) {
-                lines.add(row(fault));
-            }
-        }
+        final List<String> lines = new ArrayList<>(List.of(
+                row("", part -> String.format(Locale.ROOT, "%14s", words(part))),
+                row("", part -> cells("", "joint"))));
+        Stream.of(Fault.values()).filter(this::hasStruckOne)
+                .forEach(fault -> lines.add(row(words(fault), part -> cells(
+                        number(coverage.of(fault, part, false)),
+                        number(coverage.of(fault, part, true))))));
         return lines;
     }
 
     private boolean hasStruckOne(final Fault fault) {
-        long struck = 0;
-        for (final Part part : Part.values()) {
-            struck += coverage.of(fault, part, false) + coverage.of(fault, part, true);
-        }
-        return struck > 0;
+        return Stream.of(Part.values()).anyMatch(
+                part -> coverage.of(fault, part, false) + coverage.of(fault, part, true) > 0);
     }
 
-    private String row(final Fault fault) {
-        final String name = words(fault);
-        final StringBuilder row = new StringBuilder(name)
-                .append(" ".repeat(NAME_WIDTH - name.length()));
-        for (final Part part : Part.values()) {
-            row.append(right(number(coverage.of(fault, part, false)), NUMBER_WIDTH + 1))
-                    .append(right(number(coverage.of(fault, part, true)), NUMBER_WIDTH + 1));
-        }
-        return row.toString();
+    private static String row(final String name, final Function<Part, String> columns) {
+        return String.format(Locale.ROOT, "%-19s", name)
+                + Stream.of(Part.values()).map(columns).collect(Collectors.joining());
     }
 
-    private static String words(final Enum<?> name) {
+    private static String cells(final String outside, final String within) {
+        return String.format(Locale.ROOT, "%7s%7s", outside, within);
+    }
+
+    static String words(final Enum<?> name) {
         return name.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
     /** Formats a count: in thousands beyond five digits, and as a dot for zero. */
     private static String number(final long count) {
         return count == 0 ? "." : count < MANY ? Long.toString(count) : count / 1000 + "k";
-    }
-
-    private static String right(final String text, final int width) {
-        return " ".repeat(Math.max(0, width - text.length())) + text;
     }
 }

@@ -22,7 +22,6 @@ import java.util.function.Supplier;
  */
 public final class Rehearsal {
     private static final long DELAY_NS = 50 * RunParameters.MICROS;
-    private static final int TRACE_LINES = 60;
     private static final int WINDOW = 1 << 11;
 
     private final long seed;
@@ -78,16 +77,10 @@ public final class Rehearsal {
     public void passUntil(final long untilNs) {
         try {
             sim.time.runUntil(untilNs);
-        } catch (final RuleViolation violation) {
-            throw failure(violation.getMessage(), null);
-        } catch (final RuntimeException e) {
-            throw failure(String.valueOf(e.getCause() == null ? e : e.getCause()), e);
+        } catch (final RuleViolation | RuntimeException e) {
+            throw new SimulationFailure(seed, e, replay, sim.conditions.toString(),
+                    sim.trace.newest());
         }
-    }
-
-    private SimulationFailure failure(final String sentence, final Throwable cause) {
-        return new SimulationFailure(seed, sentence, replay, sim.conditions.toString(),
-                sim.trace.newest(TRACE_LINES), cause);
     }
 
     /** A hash over all that has happened: the same in every run of a seed. */
@@ -144,7 +137,7 @@ public final class Rehearsal {
 
     /** Ends any pause, disk stall and slowness of member {@code id}. */
     public void mend(final int id) {
-        sim.node(id).slow(0);
+        sim.node(id).runner().slow(0);
         if (isUp(id)) {
             sim.node(id).heal();
         }
@@ -157,7 +150,7 @@ public final class Rehearsal {
 
     /** Makes each duty cycle of member {@code id} take {@code byNs} longer. */
     public void slow(final int id, final long byNs) {
-        sim.node(id).slow(byNs);
+        sim.node(id).runner().slow(byNs);
     }
 
     /** Moves the clocks of member {@code id} ahead by {@code byNs}. */

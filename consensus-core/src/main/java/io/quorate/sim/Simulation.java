@@ -25,7 +25,6 @@ import java.util.function.Supplier;
  * several simulations may run side by side.
  */
 public final class Simulation {
-    private static final int TRACE_LINES = 60;
     private static final String YOURS = "...";           // an object that only the caller can name
 
     final long seed;
@@ -210,10 +209,8 @@ public final class Simulation {
         final SimulationRun run = new SimulationRun(this);
         try {
             return run.toTheEnd();
-        } catch (final RuleViolation violation) {
-            throw failure(run, violation.getMessage(), null);
-        } catch (final RuntimeException e) {
-            throw failure(run, String.valueOf(e.getCause() == null ? e : e.getCause()), e);
+        } catch (final RuleViolation | RuntimeException e) {
+            throw new SimulationFailure(seed, e, replay(), run.describe(), run.newestEvents());
         }
     }
 
@@ -226,11 +223,5 @@ public final class Simulation {
         set.forEach((name, value) -> calls.append('.').append(name).append('(').append(value)
                 .append(')'));
         return calls + faults.calls() + ".run()";
-    }
-
-    private SimulationFailure failure(final SimulationRun run, final String sentence,
-            final Throwable e) {
-        return new SimulationFailure(seed, sentence, replay(),
-                run.describe(), run.trace().newest(TRACE_LINES), e);
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.sim;
 
+import io.quorate.sim.checks.RuleViolation;
 import java.util.List;
 
 /**
@@ -8,18 +9,24 @@ import java.util.List;
  */
 public final class SimulationFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
+    private static final String INDENT = System.lineSeparator() + "  ";
 
     private final long seed;
     private final String sentence;
 
-    SimulationFailure(final long seed, final String sentence, final String replay,
-            final String conditions, final List<String> trace, final Throwable cause) {
-        super("seed " + seed + ": " + sentence + System.lineSeparator()
-                + "  replay: " + replay + System.lineSeparator()
-                + "  " + conditions + System.lineSeparator() + "  "
-                + String.join(System.lineSeparator() + "  ", trace), cause);
+    /** {@code thrown} is a broken rule, or an exception that has ended the run. */
+    SimulationFailure(final long seed, final Throwable thrown, final String replay,
+            final String conditions, final List<String> trace) {
+        super("seed " + seed + ": " + sentenceOf(thrown) + INDENT + "replay: " + replay + INDENT
+                + conditions + INDENT + String.join(INDENT, trace),
+                thrown instanceof RuleViolation ? null : thrown);
         this.seed = seed;
-        this.sentence = sentence;
+        sentence = sentenceOf(thrown);
+    }
+
+    private static String sentenceOf(final Throwable thrown) {
+        return thrown instanceof RuleViolation ? thrown.getMessage()
+                : String.valueOf(thrown.getCause() == null ? thrown : thrown.getCause());
     }
 
     /** The seed that reproduces the failure. */

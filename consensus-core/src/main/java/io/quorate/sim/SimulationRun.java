@@ -11,11 +11,9 @@ import io.quorate.sim.clients.ReadClients;
 import io.quorate.sim.clients.SessionClients;
 import io.quorate.sim.clients.SimulatedClient;
 import io.quorate.sim.clients.Workload;
-import io.quorate.sim.cluster.EventQueue;
 import io.quorate.sim.cluster.HashChainMachine;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.cluster.Trace;
 import io.quorate.sim.disk.SimulatedDiskProbes;
 import io.quorate.sim.faults.AddressChanges;
 import io.quorate.sim.faults.DiskReplacements;
@@ -37,42 +35,30 @@ import java.util.stream.IntStream;
 
 /** One simulation from its first event to its good end: puts the parts together. */
 final class SimulationRun {
-    private static final long HEALTH = 0x6865_616C_7468L;        // a draw of its own
-    private static final long OVERLOADS = 0x0BE4_10AD;    // a draw of their own
-    private static final long LINKS = 0x1155;            // a draw of their own
-    private static final long PROBES = 0x9083;           // a draw of their own
-    private static final long SESSIONS = 0x5E55_1045;     // a draw of their own
+    // Each of these parts has a random generator of its own.
+    private static final long HEALTH = 0x6865_616C_7468L;
+    private static final long OVERLOADS = 0x0BE4_10AD;
+    private static final long LINKS = 0x1155;
+    private static final long PROBES = 0x9083;
+    private static final long SESSIONS = 0x5E55_1045;
     private static final long PAUSES = 0x7061_7573_65L;
     private static final long AMBUSHES = 0x616D_6275_7368L;
 
     private final Simulation simulation;
     private final SimulationContext sim;
-    private final Nemesis nemesis;
-    private final ProcessPauses pauses;
-    private final CommandClients load;
-    private final ReadClients readers;
-    private final SessionClients sessions;
-    private final SimulatedClient client;                // null unless the run has it
-    private final DiskReplacements losses;
-    private final RollingUpgrade upgrade;
-    private final SeededRandom healing;
-    private final Workload workload;
-    private long checkNs;
+    private final SeededRandom random;
 
     SimulationRun(final Simulation simulation) {
         this.simulation = simulation;
-        final SeededRandom random = new SeededRandom(simulation.seed);
-        final RunParameters conditions = parameters(random.fork());
-        final EventQueue time = new EventQueue();
+        random = new SeededRandom(simulation.seed);
+        final RunParameters conditions = parameters();
         sim = new SimulationContext(conditions, simulation.faults,
                 RandomSettings.detection(new SeededRandom(~simulation.seed), conditions.cluster()),
                 simulation.health != null ? simulation.health
                         : RandomSettings.health(randomOf(HEALTH),
                                 conditions.cluster()),
-                time, new Trace(time, simulation.traceListener), random.fork());
-        final SeededRandom ofNemesis = random.fork();
-        final SeededRandom ofLoad = random.fork();
-        workload = workload(ofLoad);
+                simulation.traceListener, random.fork());
+
         final int longest = sim.has(Fault.MIXED_TRAFFIC) ? MixedSizeLoad.LONGEST : 2048;
         sim.ingress = new IngressConfig(longest, simulation.maxReply, 1 << 15)
                 .withStaleness(sim.cluster.electionNsMax())
@@ -90,28 +76,11 @@ final class SimulationRun {
                 IntStream.rangeClosed(1, sim.churn.voters()).boxed().toList());
         sim.founders = !sim.has(Fault.PRIORITIES) ? founders
                 : MemberSettings.withPriorities(founders, sim.faults.random(Fault.PRIORITIES));
-        pauses = new ProcessPauses(sim, randomOf(PAUSES), simulation.isAmbushed);
-        nemesis = new Nemesis(sim, ofNemesis);
-        sim.jointConfigTrigger =
-                pauses.isOn() ? new JointConfigTrigger(sim, randomOf(AMBUSHES), nemesis) : null;
-        load = new CommandClients(sim, ofLoad, workload);
-        healing = random.fork();
-        readers = new ReadClients(sim, random.fork());
-        sessions = new SessionClients(sim, randomOf(SESSIONS),
-                workload);
-        sim.clients.addAll(List.of(load, readers, sessions));
-        client = sim.has(Fault.CLIENT) ? new SimulatedClient(sim, workload) : null;
-        if (client != null) {
-            sim.clients.add(client);
-        }
-        sim.createNodes(random);
-        losses = new DiskReplacements(sim);
-        upgrade = new RollingUpgrade(sim);
     }
 
-    private RunParameters parameters(final SeededRandom random) {
+    private RunParameters parameters() {
         final RunParameters drawn =
-                RunParameters.draw(random, simulation.nodes, simulation.durability);
+                RunParameters.draw(random.fork(), simulation.nodes, simulation.durability);
         final RunParameters near = simulation.driftPpmMax == 0 ? drawn
                 : drawn.withLeases(simulation.driftPpmMax);
         return simulation.faults.has(Fault.LONG_ROUND_TRIP)
@@ -130,37 +99,55 @@ final class SimulationRun {
      * Chooses the workload: the user's commands for the user's state machine; otherwise a key-value
      * store in half of the runs.
      */
-    private Workload workload(final SeededRandom random) {
+    private Workload workload(final SeededRandom ofLoad) {
         final boolean isOnesOwn = simulation.stateMachine != null || simulation.commands != null;
-        if (!isOnesOwn && random.chance(0.5)) {
+        if (!isOnesOwn && ofLoad.chance(0.5)) {
             sim.machines = database -> KeyValueWorkload.machine();
-            return new KeyValueWorkload(sim, random.fork());
+            return new KeyValueWorkload(sim, ofLoad.fork());
         }
         sim.machines = simulation.stateMachine == null ? database -> new HashChainMachine()
                 : simulation.stateMachine;
         return new OpaqueWorkload(
                 simulation.commands == null ? OpaqueWorkload.anyBytes(sim) : simulation.commands,
-                random.seed());
+                ofLoad.seed());
     }
 
+    /** Runs the simulation. The order of forks and of beginnings decides what a seed gives. */
     SimulationReport toTheEnd() {
+        final Nemesis nemesis = new Nemesis(sim, random.fork());
+        final SeededRandom ofLoad = random.fork();
+        final SeededRandom healing = random.fork();
+        final Workload workload = workload(ofLoad);
+        final CommandClients load = new CommandClients(sim, ofLoad, workload);
+        final ReadClients readers = new ReadClients(sim, random.fork());
+        final SessionClients sessions = new SessionClients(sim, randomOf(SESSIONS), workload);
+        sim.clients.addAll(List.of(load, readers, sessions));
+        if (sim.has(Fault.CLIENT)) {
+            new SimulatedClient(sim, workload).begin();
+        }
+        sim.createNodes(random);
+        final DiskReplacements losses = new DiskReplacements(sim);
+        final RollingUpgrade upgrade = new RollingUpgrade(sim);
+        final AddressChanges moves = new AddressChanges(sim);
+
         sim.nodes.forEach(SimulatedNode::start);
         nemesis.begin();
-        pauses.begin();
+        final ProcessPauses pauses = new ProcessPauses(sim, randomOf(PAUSES),
+                simulation.isAmbushed);
+        if (pauses.isOn()) {
+            pauses.begin();
+            sim.jointConfigTrigger = new JointConfigTrigger(sim, randomOf(AMBUSHES), nemesis);
+        }
         sim.churn.begin();
         load.begin();
         readers.begin();
         sessions.begin();
-        if (client != null) {
-            client.begin();
-        }
         new MixedSizeLoad(sim, workload, load, sessions).begin();
         new WallClockSteps(sim).begin();
         sim.outages.begin();
         new FoundingFaults(sim).begin();
         losses.begin();
         new RestoredDisks(sim, losses).begin();
-        final AddressChanges moves = new AddressChanges(sim);
         moves.begin();
         upgrade.begin();
         sim.time.runUntil(simulation.minutes * 60L * RunParameters.SECONDS);
@@ -169,22 +156,22 @@ final class SimulationRun {
         upgrade.end();
         new LivenessChecker(sim, healing, load, losses, sessions).run(moves);
         sessions.check();
-        final long beganNs = System.nanoTime();
-        workload.check();
-        checkNs = System.nanoTime() - beganNs;
-        return report();
+        return checkAndReport(workload);
     }
 
-    private SimulationReport report() {
+    private SimulationReport checkAndReport(final Workload workload) {
+        final long beganNs = System.nanoTime();
+        final int checked = workload.check();
+        final long checkNs = System.nanoTime() - beganNs;
         return new SimulationReport(simulation.seed, sim.nodes.size(), sim.time.nowNs(),
                 sim.time.happened(), new SimulationReport.Served(sim.replies.submitted(),
-                        sim.replies.committed(), workload.checked(), checkNs),
+                        sim.replies.committed(), checked, checkNs),
                 sim.checks.leaders(), sim.checks.commitment.lastIndex(), sim.coverage,
                 sim.trace.hash(), describe());
     }
 
-    Trace trace() {
-        return sim.trace;
+    List<String> newestEvents() {
+        return sim.trace.newest();
     }
 
     String describe() {

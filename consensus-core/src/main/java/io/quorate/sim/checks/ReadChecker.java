@@ -1,5 +1,6 @@
 package io.quorate.sim.checks;
 
+import io.quorate.check.KeyValueCall;
 import io.quorate.node.ReadLevel;
 import io.quorate.sim.cluster.SimulatedNode;
 import java.util.ArrayList;
@@ -35,11 +36,11 @@ public final class ReadChecker {
      * Checks all reads against {@code states}, each key's value after each index that changed it.
      */
     public void check(final Map<String, NavigableMap<Long,
-            Long>> states, final long absent) {
+            Long>> states) {
         for (final Seen seen : all) {
             final Map.Entry<Long, Long> state =
                     states.getOrDefault(seen.key, new TreeMap<>()).floorEntry(seen.index);
-            final long expected = state == null ? absent : state.getValue();
+            final long expected = state == null ? KeyValueCall.ABSENT : state.getValue();
             if (seen.value != expected) {
                 throw new RuleViolation("I11 reads: {} read {} of {} at node {} gave {} at index"
                         + " {}, where the state is {}", seen.level, seen.number, seen.key,

@@ -74,7 +74,7 @@ public final class CommandClients implements Clients {
     private int ask(final SimulatedNode node, final Workload.Read read) {
         final int number = ++reads;
         openReads.set(number);
-        sim.note(Event.READ, node, read.level().name(), number, 0, 0, 0);
+        sim.note(Event.READ, node, read.level().name(), number);
         final Outcome outcome = node.submitter(this).read(sim.plant.level(read.level()),
                 -number, read.query(), 0, read.query().capacity());
         if (outcome != Outcome.ACCEPTED) {

@@ -68,7 +68,6 @@ public final class KeyValueWorkload implements Workload {
     private final ReadChecker seen = new ReadChecker();
     private final double reads;                                         // their share
     private int clients;
-    private List<Operation<KeyValueCall>> checked = List.of();
 
     public KeyValueWorkload(final SimulationContext sim, final SeededRandom random) {
         this.sim = sim;
@@ -133,6 +132,11 @@ public final class KeyValueWorkload implements Workload {
         return "k" + key;
     }
 
+    private static long value(final byte[] reply) {
+        final String found = KeyValue.text(reply);
+        return found == null ? KeyValueCall.ABSENT : Long.parseLong(found);
+    }
+
     private static String text(final long value) {
         return value == KeyValueCall.ABSENT ? null : Long.toString(value);
     }
@@ -153,9 +157,8 @@ public final class KeyValueWorkload implements Workload {
     private void committed(final int operation, final byte[] reply) {
         final Operation<KeyValueCall> asked = history.get(operation);
         final boolean isOk = KeyValue.status(reply) == KeyValue.Status.OK;
-        final String found = KeyValue.text(reply);
         final KeyValueCall answered = asked.call().answered(switch (asked.call().kind()) {
-            case GET -> found == null ? KeyValueCall.ABSENT : Long.parseLong(found);
+            case GET -> value(reply);
             case PUT, CAS -> isOk ? 1 : 0;
         });
         history.answered(operation, answered, sim.time.nowNs());
@@ -208,8 +211,7 @@ public final class KeyValueWorkload implements Workload {
 
     private void answered(final int number, final SimulatedNode node, final Asked read,
             final long index, final byte[] reply) {
-        final String found = KeyValue.text(reply);
-        final long value = found == null ? KeyValueCall.ABSENT : Long.parseLong(found);
+        final long value = value(reply);
         seen.onRead(number, node, read.key, read.level, index, value);
         if (read.operation != NONE) {
             history.answered(read.operation, KeyValueCall.get().answered(value),
@@ -224,7 +226,7 @@ public final class KeyValueWorkload implements Workload {
      * Checks linearizability by the log's order, and searches for another order if that one fails.
      */
     @Override
-    public void check() {
+    public int check() {
         final List<Placed> placed = new ArrayList<>();
         operations.forEach((number, operation) -> {
             if (sim.replies.appliedAt(number) > 0) {
@@ -232,18 +234,18 @@ public final class KeyValueWorkload implements Workload {
                         history.get(operation)));
             }
         });
-        seen.check(states(placed), KeyValueCall.ABSENT);
+        seen.check(states(placed));
         seenAt.forEach((operation, index) ->
                 placed.add(new Placed(index, true, history.get(operation))));
         placed.sort(Placed.BY_PLACE);
-        checked = history.operations();
-        if (Order.explains(placed.stream().map(Placed::operation).toList(), MODEL)) {
-            return;
+        final List<Operation<KeyValueCall>> all = history.operations();
+        if (!Order.explains(placed.stream().map(Placed::operation).toList(), MODEL)) {
+            final Verdict verdict = Linearizability.check(all, MODEL, MAX_STEPS);
+            if (!verdict.isLinearizable()) {
+                throw new RuleViolation("I11 linearizability: {}", verdict);
+            }
         }
-        final Verdict verdict = Linearizability.check(checked, MODEL, MAX_STEPS);
-        if (!verdict.isLinearizable()) {
-            throw new RuleViolation("I11 linearizability: {}", verdict);
-        }
+        return all.size();
     }
 
     /** Returns, for each key, its value after each log index that touched the key. */
@@ -258,10 +260,5 @@ public final class KeyValueWorkload implements Workload {
             ofKey.put(each.index, MODEL.step(before, operation.call(), false));
         }
         return states;
-    }
-
-    @Override
-    public int checked() {
-        return checked.size();
     }
 }

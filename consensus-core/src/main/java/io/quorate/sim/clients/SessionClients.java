@@ -17,7 +17,7 @@ import io.quorate.wire.ClientRequest;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -44,8 +44,16 @@ public final class SessionClients implements Clients {
                 LIMITS.window(), LIMITS.timeoutMs());
     }
 
+    /** One client, across its sessions. */
+    private static final class Client {
+        private final List<Command> outstanding = new ArrayList<>();
+        private long session;                            // 0 while it has none
+        private long nextSeq;
+        private long silentUntilNs;
+    }
+
     /** A command from its first attempt on. */
-    private record Command(int client, long session, long seq, DirectBuffer bytes) {
+    private record Command(int number, Client client, long session, long seq, DirectBuffer bytes) {
     }
 
     private final SimulationContext sim;
@@ -53,21 +61,16 @@ public final class SessionClients implements Clients {
     private final Workload workload;
     private final ClientRequest request = ClientRequest.allocated();
     private final List<Command> commands = new ArrayList<>();        // number - 1 is its place
-    private final List<List<Integer>> outstanding = new ArrayList<>();
+    private final List<Client> clients =                 // the last comes when all is over
+            Stream.generate(Client::new).limit(CLIENTS + 1).toList();
     private final BitSet sent = new BitSet();                        // by number
     private final BitSet sentAgain = new BitSet();
-    private final long[] sessions = new long[CLIENTS + 1];       // the last comes when all is over
-    private final long[] nextSeq = new long[CLIENTS + 1];
-    private final long[] silentUntilNs = new long[CLIENTS];
 
     public SessionClients(final SimulationContext sim, final SeededRandom random,
             final Workload workload) {
         this.sim = sim;
         this.random = random;
         this.workload = workload;
-        for (int client = 0; client < CLIENTS; client++) {
-            outstanding.add(new ArrayList<>());
-        }
     }
 
     public void begin() {
@@ -75,31 +78,31 @@ public final class SessionClients implements Clients {
     }
 
     private void come() {
-        final int client = random.below(CLIENTS);
+        final Client client = clients.get(random.below(CLIENTS));
         final SimulatedNode node = sim.anyNode(random);
-        if (node.isUp() && sim.time.nowNs() >= silentUntilNs[client]) {
+        if (node.isUp() && sim.time.nowNs() >= client.silentUntilNs) {
             act(client, node);
             node.wakeSoon();
         }
     }
 
-    private void act(final int client, final SimulatedNode node) {
-        if (sessions[client] == 0) {
+    private void act(final Client client, final SimulatedNode node) {
+        if (client.session == 0) {
             open(client, node);
         } else if (random.chance(0.01)) {
-            silentUntilNs[client] = sim.time.nowNs() + SILENCE_NS;
+            client.silentUntilNs = sim.time.nowNs() + SILENCE_NS;
         } else if (random.chance(0.1)) {
             sendAnother(client, node);
-        } else if (outstanding.get(client).size() < WINDOW && random.chance(0.6)) {
+        } else if (client.outstanding.size() < WINDOW && random.chance(0.6)) {
             sendNew(client, node);
-        } else if (!outstanding.get(client).isEmpty()) {
-            final List<Integer> all = outstanding.get(client);
-            send(all.get(random.below(all.size())), node);
+        } else if (!client.outstanding.isEmpty()) {
+            send(client.outstanding.get(random.below(client.outstanding.size())), node);
         }
     }
 
-    private void open(final int client, final SimulatedNode node) {
-        request.kind(ClientRequest.OPEN_SESSION, 0).correlation(-1 - client).session(0).seq(0, 0);
+    private void open(final Client client, final SimulatedNode node) {
+        request.kind(ClientRequest.OPEN_SESSION, 0).correlation(-1 - clients.indexOf(client))
+                .session(0).seq(0, 0);
         node.submitter(this).submit(request, new UnsafeBuffer(0, 0), 0, 0);
     }
 
@@ -107,7 +110,7 @@ public final class SessionClients implements Clients {
     public void comeAnew() {
         if (!isNewServed()) {
             sim.leaders().forEach(leader -> {
-                open(CLIENTS, leader);
+                open(clients.get(CLIENTS), leader);
                 leader.wakeSoon();
             });
             sim.time.after(sim.cluster.electionNsMax(), this::comeAnew);
@@ -116,51 +119,49 @@ public final class SessionClients implements Clients {
 
     /** Whether the new client has got a session, which requires that idle sessions have expired. */
     public boolean isNewServed() {
-        return sessions[CLIENTS] != 0;
+        return clients.get(CLIENTS).session != 0;
     }
 
     /** Lets one client submit another command to that node, if it has a session with room. */
     void submitAt(final SimulatedNode node, final SeededRandom which) {
-        final int client = which.below(CLIENTS);
-        if (sessions[client] != 0 && outstanding.get(client).size() < WINDOW
-                && sim.time.nowNs() >= silentUntilNs[client]) {
+        final Client client = clients.get(which.below(CLIENTS));
+        if (client.session != 0 && client.outstanding.size() < WINDOW
+                && sim.time.nowNs() >= client.silentUntilNs) {
             sendNew(client, node);
         }
     }
 
     /** Resends any earlier command, even one that was answered or given up. */
-    private void sendAnother(final int client, final SimulatedNode node) {
+    private void sendAnother(final Client client, final SimulatedNode node) {
         final int number = commands.size() - random.below(Math.min(20, commands.size() + 1));
         if (number > 0 && commands.get(number - 1).client == client) {
-            send(number, node);
+            send(commands.get(number - 1), node);
         }
     }
 
-    private void sendNew(final int client, final SimulatedNode node) {
+    private void sendNew(final Client client, final SimulatedNode node) {
         final int number = commands.size() + 1;
-        final Command command = new Command(client, sessions[client], nextSeq[client]++,
+        final Command command = new Command(number, client, client.session, client.nextSeq++,
                 ObservedStateMachine.numbered(-number, workload.harmless(random)));
         commands.add(command);
         sim.replies.inSession(-number, command.session, command.seq);
-        outstanding.get(client).add(number);
-        send(number, node);
+        client.outstanding.add(command);
+        send(command, node);
     }
 
-    private void send(final int number, final SimulatedNode node) {
-        final Command command = commands.get(number - 1);
-        sentAgain.set(number, sent.get(number));
-        sent.set(number);
-        request.kind(ClientRequest.COMMAND, 0).correlation(number)
+    private void send(final Command command, final SimulatedNode node) {
+        sentAgain.set(command.number, sent.get(command.number));
+        sent.set(command.number);
+        request.kind(ClientRequest.COMMAND, 0).correlation(command.number)
                 .session(sim.plant.session(command.session))
                 .seq(command.seq, Math.min(command.seq, firstOutstanding(command)));
-        sim.note(Event.SUBMIT, node, -number, command.seq);
+        sim.note(Event.SUBMIT, node, -command.number, command.seq);
         node.submitter(this).submit(request, command.bytes, 0, command.bytes.capacity());
     }
 
-    private long firstOutstanding(final Command of) {
-        final List<Integer> all = outstanding.get(of.client);
-        final boolean isOfNow = of.session == sessions[of.client] && !all.isEmpty();
-        return isOfNow ? commands.get(all.get(0) - 1).seq : of.seq;
+    private static long firstOutstanding(final Command of) {
+        final List<Command> all = of.client.outstanding;
+        return of.session == of.client.session && !all.isEmpty() ? all.get(0).seq : of.seq;
     }
 
     // ---- answered -------------------------------------------------------------------------------
@@ -169,7 +170,7 @@ public final class SessionClients implements Clients {
     public void onAnswer(final SimulatedNode node, final Answer answer) {
         final long correlation = answer.correlationId();
         if (correlation < 0) {
-            onOpened((int) (-1 - correlation), answer);
+            onOpened(clients.get((int) (-1 - correlation)), answer);
             return;
         }
         final int number = (int) correlation;
@@ -181,28 +182,27 @@ public final class SessionClients implements Clients {
         }
         if (answer.outcome() == Outcome.COMMITTED
                 || answer.outcome() == Outcome.ANSWER_TOO_LONG) {
-            committed(node, number, answer);
-            outstanding.get(command.client).remove((Integer) number);
+            committed(node, command, answer);
         } else if (answer.outcome() == Outcome.SESSION_EXPIRED) {
             sim.struck(Fault.SESSION_ENDED, node);
             ended(command);
         }
     }
 
-    private void onOpened(final int client, final Answer answer) {
-        if (answer.outcome() == Outcome.COMMITTED && sessions[client] == 0) {
-            sessions[client] = answer.index();
-            nextSeq[client] = 1;
+    private void onOpened(final Client client, final Answer answer) {
+        if (answer.outcome() == Outcome.COMMITTED && client.session == 0) {
+            client.session = answer.index();
+            client.nextSeq = 1;
         }
     }
 
-    private void committed(final SimulatedNode node, final int number, final Answer answer) {
+    private void committed(final SimulatedNode node, final Command command, final Answer answer) {
         if (answer.outcome() == Outcome.COMMITTED) {
-            sim.replies.onCommitted(-number, answer);
+            sim.replies.onCommitted(-command.number, answer);
         } else {
-            sim.replies.checkIndex(-number, answer);
+            sim.replies.checkIndex(-command.number, answer);
         }
-        if (!outstanding.get(commands.get(number - 1).client).contains(number)) {
+        if (!command.client.outstanding.remove(command)) {
             sim.struck(Fault.REPETITION, node);
         }
     }
@@ -212,9 +212,9 @@ public final class SessionClients implements Clients {
      * been executed.
      */
     private void ended(final Command command) {
-        if (sessions[command.client] == command.session) {
-            sessions[command.client] = 0;
-            outstanding.get(command.client).clear();
+        if (command.client.session == command.session) {
+            command.client.session = 0;
+            command.client.outstanding.clear();
         }
     }
 
@@ -229,8 +229,8 @@ public final class SessionClients implements Clients {
                         + " remember different sessions", first.id(), node.id());
             }
         }
-        sim.announce(0, "commands of sessions executed", IntStream.rangeClosed(1, commands.size())
-                .filter(number -> sim.replies.appliedAt(-number) != 0).count());
+        sim.announce(0, "commands of sessions executed", commands.stream()
+                .filter(command -> sim.replies.appliedAt(-command.number) != 0).count());
     }
 
     /**

@@ -56,7 +56,9 @@ public final class SimulatedClient extends SimulatedClientChannel {
         return builder.connect(this, sim.time::nowNs);
     }
 
+    /** Joins the clients of the run; no node may have started yet. */
     public void begin() {
+        sim.clients.add(this);
         sim.time.after(POLL_NS, this::work);
     }
 

@@ -57,12 +57,8 @@ public interface Workload {
             final long index, final DirectBuffer reply) {
     }
 
-    /** Checks the whole history after the run has ended. */
-    default void check() {
-    }
-
-    /** How many operations {@link #check} looked at. */
-    default int checked() {
+    /** Checks the whole history after the run; returns how many operations that has. */
+    default int check() {
         return 0;
     }
 }

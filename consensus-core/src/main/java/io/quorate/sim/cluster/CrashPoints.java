@@ -9,14 +9,15 @@ import io.quorate.sim.settings.SeededRandom;
  * of the clock. While one process is suspended there, all others run on.
  */
 public final class CrashPoints {
+    /** Whether a duty cycle runs. Planned pauses happen only within one. */
+    boolean isInCycle;
     private final SimulationContext sim;
     private final SimulatedNode node;
     private final SeededRandom random;
     private int fuse = -1;                               // port calls until the process ends
     private int steps;                                   // until it stands still; 0 for never
     private long standsNs;
-    private LeaderPause.Watcher watcher;
-    private boolean isInCycle;
+    private Runnable onPaused;
 
     CrashPoints(final SimulationContext sim, final SimulatedNode node, final SeededRandom random) {
         this.sim = sim;
@@ -28,18 +29,6 @@ public final class CrashPoints {
     void forget() {
         fuse = -1;
         steps = 0;
-    }
-
-    /**
-     * Marks the start or end of a duty cycle. Planned crashes and pauses happen only within a
-     * cycle.
-     */
-    void isInCycle(final boolean isIn) {
-        isInCycle = isIn;
-    }
-
-    boolean isInCycle() {
-        return isInCycle;
     }
 
     /** Makes the process crash within the next {@code calls} calls of a port. */
@@ -56,14 +45,13 @@ public final class CrashPoints {
     }
 
     /**
-     * Pauses the process after {@code afterSteps} steps within duty cycles, and notifies the
-     * watcher {@code told}.
+     * Pauses the process after {@code afterSteps} steps within duty cycles, then runs an action.
      */
     public void pauseWithinCycle(final int afterSteps, final long durationNs,
-            final LeaderPause.Watcher told) {
+            final Runnable action) {
         steps = afterSteps;
         standsNs = durationNs;
-        watcher = told;
+        onPaused = action;
     }
 
     public void onPortCall() {
@@ -100,7 +88,7 @@ public final class CrashPoints {
         sim.checks.withinCycle(node);
         sim.struck(Fault.PAUSE_WITHIN_CYCLE, node);
         node.stand(standsNs, false);
-        watcher.onAsleep(node, standsNs);
+        onPaused.run();
         sim.time.runUntil(untilNs);
         if (node.agent() != life) {                      // it was ended as it stood
             throw new SimulatedCrash();

@@ -1,18 +1,24 @@
 package io.quorate.sim.cluster;
 
-import java.util.Arrays;
+import java.util.PriorityQueue;
+import java.util.Queue;
 
 /**
  * Virtual time: what will happen, in order of its time and then of when it was planned, so that
  * nothing is left to chance. Time moves only from one event to the next.
- *
- * <p>A binary heap in arrays: each event is at most as early as the two at twice its place.
  */
 public final class EventQueue {
-    private long[] times = new long[1 << 10];            // the first one's place is 1
-    private long[] sequences = new long[1 << 10];
-    private Runnable[] events = new Runnable[1 << 10];
-    private int size;
+    private record Planned(long timeNs, long sequence, Runnable event)
+            implements
+                Comparable<Planned> {
+        @Override
+        public int compareTo(final Planned other) {
+            return timeNs != other.timeNs ? Long.compare(timeNs, other.timeNs)
+                    : Long.compare(sequence, other.sequence);
+        }
+    }
+
+    private final Queue<Planned> planned = new PriorityQueue<>();
     private long nowNs;
     private long sequence;
     private long happened;
@@ -24,12 +30,7 @@ public final class EventQueue {
 
     /** Schedules an event; one in the past runs at once. */
     public void at(final long timeNs, final Runnable event) {
-        if (++size == times.length) {
-            times = Arrays.copyOf(times, 2 * size);
-            sequences = Arrays.copyOf(sequences, 2 * size);
-            events = Arrays.copyOf(events, 2 * size);
-        }
-        rise(size, Math.max(timeNs, nowNs), sequence++, event);
+        planned.add(new Planned(Math.max(timeNs, nowNs), sequence++, event));
     }
 
     /** Schedules an event {@code delayNs} from now. */
@@ -42,20 +43,14 @@ public final class EventQueue {
      * time to {@code untilNs}.
      */
     public boolean next(final long untilNs) {
-        if (size == 0 || times[1] > untilNs) {
+        if (planned.isEmpty() || planned.peek().timeNs > untilNs) {
             nowNs = Math.max(nowNs, untilNs);
             return false;
         }
-        final Runnable next = events[1];
-        nowNs = times[1];
-        final int last = size--;
-        final Runnable moved = events[last];
-        events[last] = null;
-        if (size > 0) {
-            sink(times[last], sequences[last], moved);
-        }
+        final Planned next = planned.remove();
+        nowNs = next.timeNs;
         happened++;
-        next.run();
+        next.event.run();
         return true;
     }
 
@@ -64,49 +59,6 @@ public final class EventQueue {
         while (next(untilNs)) {
             // each event may plan more
         }
-    }
-
-    /**
-     * Inserts an event into the heap at position {@code from}, and moves it up past later events.
-     */
-    private void rise(final int from, final long timeNs, final long number,
-            final Runnable event) {
-        int at = from;
-        while (at > 1 && isBefore(timeNs, number, at / 2)) {
-            move(at / 2, at);
-            at /= 2;
-        }
-        put(at, timeNs, number, event);
-    }
-
-    /** Inserts an event at the top of the heap, and moves it down past earlier events. */
-    private void sink(final long timeNs, final long number, final Runnable event) {
-        int at = 1;
-        while (2 * at <= size) {
-            final int left = 2 * at;
-            final int earlier = left < size && isBefore(times[left + 1], sequences[left + 1], left)
-                    ? left + 1 : left;
-            if (isBefore(timeNs, number, earlier)) {
-                break;
-            }
-            move(earlier, at);
-            at = earlier;
-        }
-        put(at, timeNs, number, event);
-    }
-
-    private boolean isBefore(final long timeNs, final long number, final int place) {
-        return timeNs < times[place] || timeNs == times[place] && number < sequences[place];
-    }
-
-    private void move(final int from, final int to) {
-        put(to, times[from], sequences[from], events[from]);
-    }
-
-    private void put(final int at, final long timeNs, final long number, final Runnable event) {
-        times[at] = timeNs;
-        sequences[at] = number;
-        events[at] = event;
     }
 
     /** How many events have happened. */

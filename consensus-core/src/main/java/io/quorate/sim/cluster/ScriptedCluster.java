@@ -35,9 +35,8 @@ public final class ScriptedCluster {
     public ScriptedCluster(final long seed, final RunParameters parameters, final RaftConfig raft,
             final HealthLimits health, final IngressConfig ingress) {
         random = new SeededRandom(seed);
-        final EventQueue time = new EventQueue();
         sim = new SimulationContext(parameters, FaultSwitches.none(), raft.detection(), health,
-                time, new Trace(time, null), random.fork());
+                null, random.fork());
         sim.founders = raft.configuration();
         sim.settings.leadAs(raft);
         sim.ingress = ingress;

@@ -1,6 +1,7 @@
 package io.quorate.sim.cluster;
 
 import io.quorate.node.Clocks;
+import io.quorate.sim.Fault;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
 import org.agrona.concurrent.NanoClock;
@@ -13,20 +14,22 @@ public final class SimulatedClock implements NanoClock {
     private final EventQueue time;
     private long offsetNs;
     private long driftPpm;
-    private final boolean wraps;
     private final long wallOffsetMs;
     private long suspendedNs;
     private long spentNs;
     private long steppedMs;
     private boolean isSetBack;                           // since the wall clock was read last
 
-    SimulatedClock(final EventQueue time, final SeededRandom random, final long driftPpmMax) {
-        this.time = time;
-        wraps = random.chance(0.2);
+    SimulatedClock(final SimulationContext sim, final SeededRandom random) {
+        time = sim.time;
+        final long driftPpmMax = sim.conditions.driftPpmMax();
+        final boolean wraps = random.chance(0.2);
         offsetNs = wraps ? Long.MAX_VALUE - random.between(0, 200 * RunParameters.SECONDS)
                 : random.seed() >> 2;
         driftPpm = random.chance(0.5) ? random.between(-driftPpmMax, driftPpmMax) : 0;
         wallOffsetMs = random.between(-5_000, 5_000);
+        sim.countIf(Fault.CLOCK_DRIFT, driftPpm != 0);
+        sim.countIf(Fault.CLOCK_WRAP, wraps);
     }
 
     @Override
@@ -110,13 +113,5 @@ public final class SimulatedClock implements NanoClock {
 
     private long rated(final long trueNs) {
         return trueNs + trueNs / 1_000_000 * driftPpm;
-    }
-
-    boolean drifts() {
-        return driftPpm != 0;
-    }
-
-    boolean wraps() {
-        return wraps;
     }
 }

@@ -33,10 +33,8 @@ public final class SimulatedNode {
     private final SeededRandom random;
     private final SimulatedDisk disk;
     private final SimulatedClock clock;
-    private final WakeUpTimer alarm;
     private final CrashPoints crashPoints;
-    private final LeaderPause leaderPause = new LeaderPause();
-    private final RandomDutyCycleRunner runner;
+    private final DutyCycleRunner runner;
     private NodeAgent agent;                             // null while no process runs
     private NodeCounters counters;                       // of its present life
     private SimulatedTransport wire;
@@ -53,11 +51,8 @@ public final class SimulatedNode {
         this.random = random;
         crashPoints = new CrashPoints(sim, this, random);
         disk = new SimulatedDisk(sim, this, random.fork());
-        clock = new SimulatedClock(sim.time, random.fork(), sim.conditions.driftPpmMax());
-        alarm = new WakeUpTimer(sim.time, this::onWake);
-        runner = new RandomDutyCycleRunner(this, random, alarm, leaderPause);
-        sim.countIf(Fault.CLOCK_DRIFT, clock.drifts());
-        sim.countIf(Fault.CLOCK_WRAP, clock.wraps());
+        clock = new SimulatedClock(sim, random.fork());
+        runner = new DutyCycleRunner(this, random);
     }
 
     public void start() {
@@ -69,7 +64,7 @@ public final class SimulatedNode {
         final Storage storage = disk.open();
         wire = new SimulatedTransport(sim, this);
         crashPoints.forget();
-        alarm.clear();
+        runner.alarm.clear();
         final RaftConfig config = config();
         counters = NodeCounters.inMemory();
         sim.checks.onStart(this);
@@ -141,23 +136,18 @@ public final class SimulatedNode {
         while (pollAnswers() > 0) {
             // a poll ends where its ring does, and the next goes on
         }
-        alarm.clear();
+        runner.alarm.clear();
         agent = null;
         wire = null;
         submitters = null;
     }
 
-    /** Pauses this leader once it has sent something, and tells the watcher. */
-    public void pauseAfterSending(final long durationNs, final LeaderPause.Watcher watcher) {
-        leaderPause.plan(durationNs, watcher);
-    }
-
     /** Pauses the process, and its clock too if the whole machine is suspended. */
     public void stand(final long durationNs, final boolean isSuspended) {
-        if (alarm.isPaused()) {
+        if (runner.alarm.isPaused()) {
             return;
         }
-        alarm.stand(durationNs);
+        runner.alarm.stand(durationNs);
         isClockStopped = isSuspended && clock.suspend(durationNs);
         sim.struck(isClockStopped ? Fault.SUSPENSION : Fault.PAUSE, this);
         sim.note(Event.PAUSE, this, isClockStopped ? "too" : "goes on", durationNs / 1000);
@@ -173,19 +163,15 @@ public final class SimulatedNode {
         return blockedUntilNs > sim.time.nowNs();
     }
 
-    public void slow(final long byNs) {
-        runner.slow(byNs);
-    }
-
     public boolean isPaused() {
-        return alarm.isPaused();
+        return runner.alarm.isPaused();
     }
 
     /** Ends all faults of this member: a paused process resumes, and an ended process restarts. */
     public void heal() {
         disk.heal();
         crashPoints.forget();
-        final long leftNs = isBlocked() ? 0 : alarm.goOn();
+        final long leftNs = isBlocked() ? 0 : runner.alarm.goOn();
         clock.resume(isClockStopped ? leftNs : 0);
         isClockStopped = false;
         if (agent == null) {
@@ -206,7 +192,8 @@ public final class SimulatedNode {
     /** Schedules a duty cycle a moment from now, because something has arrived. */
     public void wakeSoon() {
         if (agent != null) {
-            alarm.after(sim.exact != null ? 0 : random.between(1, 20 * RunParameters.MICROS));
+            runner.alarm.after(sim.exact != null ? 0
+                    : random.between(1, 20 * RunParameters.MICROS));
         }
     }
 
@@ -217,24 +204,11 @@ public final class SimulatedNode {
         return answer;
     }
 
-    private void onWake() {
-        if (crashPoints.isInCycle()) {                   // of a life that has ended as it stood
-            alarm.after(RunParameters.MILLIS);
-            return;
-        }
-        if (sim.exact != null) {
-            BusyDutyCycleRunner.run(this, wire, alarm);
-            sim.exact.onWorked(this);
-        } else {
-            runner.run(wire);
-        }
-    }
-
     /** Runs one duty cycle; returns how much was done, or -1 if the process has ended. */
     int cycle() {
         final NodeAgent running = agent;
         cycleBeganNs = clock.nanoTime();
-        crashPoints.isInCycle(true);
+        crashPoints.isInCycle = true;
         final int work;
         try {
             work = agent.doWork();
@@ -244,7 +218,7 @@ public final class SimulatedNode {
             }
             return -1;
         } finally {
-            crashPoints.isInCycle(false);
+            crashPoints.isInCycle = false;
         }
         sim.checks.afterCycle(this);
         return work;
@@ -316,6 +290,14 @@ public final class SimulatedNode {
 
     public CrashPoints crashPoints() {
         return crashPoints;
+    }
+
+    public DutyCycleRunner runner() {
+        return runner;
+    }
+
+    SimulatedTransport wire() {
+        return wire;
     }
 
     public SimulatedDisk disk() {

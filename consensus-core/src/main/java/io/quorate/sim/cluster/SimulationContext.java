@@ -32,7 +32,9 @@ import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Holds the parts of one simulation, which all of them use. */
@@ -43,7 +45,7 @@ public final class SimulationContext {
     public final FaultSwitches faults;
     public final Detection detection;
     public final HealthLimits health;
-    public final EventQueue time;
+    public final EventQueue time = new EventQueue();
     public final Trace trace;
     public final Coverage coverage = new Coverage();
     public final InvariantChecker checks;
@@ -97,16 +99,14 @@ public final class SimulationContext {
     public boolean isHealed;
 
     public SimulationContext(final RunParameters conditions, final FaultSwitches faults,
-            final Detection detection,
-            final HealthLimits health, final EventQueue time, final Trace trace,
-            final SeededRandom random) {
+            final Detection detection, final HealthLimits health,
+            final Consumer<String> traceListener, final SeededRandom random) {
         this.conditions = conditions;
         cluster = conditions.cluster();
         this.faults = faults;
         this.detection = detection;
         this.health = health;
-        this.time = time;
-        this.trace = trace;
+        trace = new Trace(time, traceListener);
         checks = new InvariantChecker(this);
         longAnswers = new OversizedReplies(this);
         fullState = new StateLimitFault(this);
@@ -240,11 +240,9 @@ public final class SimulationContext {
 
     /** Describes the state and log positions of every node. */
     public String describe() {
-        final StringBuilder all = new StringBuilder();
-        for (final SimulatedNode node : nodes) {
-            all.append(all.isEmpty() ? "" : "; ")
-                    .append(node.isUp() ? node.raft() : "member " + node.id() + " is down");
-        }
-        return all.toString();
+        return nodes.stream()
+                .map(node -> node.isUp() ? node.raft().toString() : "member " + node.id()
+                        + " is down")
+                .collect(Collectors.joining("; "));
     }
 }

@@ -33,20 +33,21 @@ public final class ProcessPauses {
     }
 
     public void begin() {
-        if (isOn) {
-            sim.repeat(random, calmNs, this::strike);
-        }
+        sim.repeat(random, calmNs, this::strike);
     }
 
     private void strike() {
         final SimulatedNode victim = victim();
         if (victim.isUp() && random.chance(0.7)) {
             final boolean isCutOff = victim.isLeader() && random.chance(0.5);
-            victim.crashPoints().pauseWithinCycle(1 + random.below(STEPS_MAX), duration(),
-                    isCutOff ? this::cutOff : (node, durationNs) -> {});
+            final int steps = 1 + random.below(STEPS_MAX);
+            final long durationNs = duration();
+            victim.crashPoints().pauseWithinCycle(steps, durationNs,
+                    isCutOff ? () -> cutOff(victim, durationNs) : () -> {});
             victim.wakeSoon();
         } else if (victim.isLeader()) {
-            victim.pauseAfterSending(duration(), this::cutOffWithAnswers);
+            final long durationNs = duration();
+            victim.runner().afterSending(() -> pauseWithAnswers(victim, durationNs));
         }
     }
 
@@ -62,12 +63,13 @@ public final class ProcessPauses {
         return random.chance(0.6) ? sim.leaders().findFirst().orElse(any) : any;
     }
 
-    /** Cuts a node off once its last messages are answered, until some time after its pause. */
-    private void cutOffWithAnswers(final SimulatedNode sleeper, final long sleepsNs) {
-        sim.struck(Fault.UNREAD_ANSWERS, sleeper);
-        cutOff(sleeper, sleepsNs);
+    private void pauseWithAnswers(final SimulatedNode leader, final long durationNs) {
+        leader.stand(durationNs, false);
+        sim.struck(Fault.UNREAD_ANSWERS, leader);
+        cutOff(leader, durationNs);
     }
 
+    /** Cuts a node off once its last messages are answered, until some time after its pause. */
     private void cutOff(final SimulatedNode sleeper, final long sleepsNs) {
         final RunParameters.Network wires = sim.conditions.network();
         final long afterNs = 4 * (wires.delayNs() + wires.jitterNs());

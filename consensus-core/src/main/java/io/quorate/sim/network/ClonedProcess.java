@@ -5,8 +5,6 @@ import io.quorate.node.NodeAgent;
 import io.quorate.node.NodeCounters;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Storage;
-import io.quorate.port.Transport;
-import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.RaftConfig;
@@ -15,7 +13,6 @@ import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.disk.DiskCopier;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.wire.Message;
-import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -25,7 +22,6 @@ import org.agrona.MutableDirectBuffer;
  */
 public final class ClonedProcess {
     private final SimulationContext sim;
-    private final SimulatedNode original;
     private final NodeAgent agent;
     private boolean isEnded;
 
@@ -33,13 +29,12 @@ public final class ClonedProcess {
     public ClonedProcess(final SimulationContext sim, final SimulatedNode original,
             final long seed) {
         this.sim = sim;
-        this.original = original;
         final SimulatedAddresses addresses = sim.network.addresses;
         final int host = addresses.newHost();
         sim.network.forbid(host);
         final Storage copy = DiskCopier.of(original.stored());
         agent = new NodeAgent(withoutMembers(sim.settings.raft(original.id(), seed)), sim.ingress,
-                copy, new Wire(), new Idle(),
+                copy, new Wire(sim, original), new Idle(),
                 new Clocks(sim.time::nowNs, () -> sim.time.nowNs() / RunParameters.MILLIS),
                 NodeCounters.inMemory());
         agent.connectAlsoTo(addresses.file(original.id()).stream()
@@ -60,11 +55,6 @@ public final class ClonedProcess {
             agent.doWork();
             sim.time.after(sim.cluster.heartbeatNs() / 2, this::run);
         }
-    }
-
-    /** The node that runs on the copy, to be inspected. */
-    public NodeAgent agent() {
-        return agent;
     }
 
     /** Stops the process. */
@@ -93,51 +83,20 @@ public final class ClonedProcess {
     }
 
     /** Sends over the links of the original, and receives nothing. */
-    private final class Wire implements Transport {
-        private final TransportCounters counters = new TransportCounters();
-        private List<Peer> peers = List.of();
-
-        @Override
-        public boolean send(final int to, final Message message) {
-            return send(to, message, null, 0, 0);
+    private static final class Wire extends SimulatedTransport {
+        Wire(final SimulationContext sim, final SimulatedNode original) {
+            super(sim, original);
         }
 
+        /** No checker looks at what a clone sends, and the network refuses it nothing. */
         @Override
-        public boolean send(final int to, final Message message, final DirectBuffer body,
+        boolean offer(final int to, final Message message, final DirectBuffer body,
                 final int offset, final int length) {
-            for (final Peer peer : peers) {
-                if (peer.id() == to) {
-                    sim.network.carry(original, to, message, SimulatedTransport.frame(
-                            sim.network.addresses.hostAt(peer.address()), message, body, offset,
-                            length), body != null);
-                }
+            if (hosts.containsKey(to)) {
+                sim.network.carry(node, to, message,
+                        frame(hosts.get(to), message, body, offset, length), body != null);
             }
             return true;
-        }
-
-        @Override
-        public int frameCapacity() {
-            return sim.conditions.network().frameCapacity();
-        }
-
-        @Override
-        public int poll(final FrameHandler handler, final int limit) {
-            return 0;
-        }
-
-        @Override
-        public void peers(final List<Peer> next) {
-            peers = next;
-        }
-
-        @Override
-        public TransportCounters counters() {
-            return counters;
-        }
-
-        @Override
-        public void close() {
-            // it holds nothing
         }
     }
 }

@@ -7,8 +7,9 @@ import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.agrona.collections.IntArrayList;
 import org.agrona.collections.IntHashSet;
 
@@ -22,7 +23,7 @@ public final class SimulatedLiveness {
     private final SimulationContext sim;
     private final SeededRandom random;
     private final boolean isThere;
-    private final List<Link> links = new ArrayList<>();
+    private final Map<Integer, Link> links = new HashMap<>();    // by id
     private final IntHashSet gone = new IntHashSet();    // as their hosts report
 
     /**
@@ -39,14 +40,11 @@ public final class SimulatedLiveness {
         this.sim = sim;
         this.random = random;
         isThere = random.chance(share);
-        for (int id = 0; id <= sim.cluster.nodes(); id++) {
-            links.add(new Link());
-        }
     }
 
     /** Creates the links of a node that starts. */
     public Liveness of(final SimulatedNode node) {
-        links.set(node.id(), new Link());
+        links.put(node.id(), new Link());
         gone.remove(node.id());
         return links.get(node.id());
     }
@@ -61,11 +59,12 @@ public final class SimulatedLiveness {
 
     /** Reports that a process has ended, alone or with its host. */
     public void ended(final SimulatedNode ended, final boolean isHostDown) {
-        if (isThere && !isHostDown) {
-            gone.add(ended.id());
+        if (!isThere || isHostDown) {
+            return;
         }
+        gone.add(ended.id());
         for (final SimulatedNode other : sim.nodes) {
-            if (isThere && !isHostDown && other != ended && other.isUp()
+            if (other != ended && other.isUp()
                     && !sim.network.isCut(ended.id(), other.id())) {
                 final Link link = links.get(other.id());
                 sim.time.after(random.between(1, NEWS_NS_MAX), () -> {

@@ -8,20 +8,9 @@ import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
-import io.quorate.wire.AddressReport;
-import io.quorate.wire.AppendEntries;
 import io.quorate.wire.AppendReply;
-import io.quorate.wire.Check;
-import io.quorate.wire.CheckReply;
-import io.quorate.wire.InstallSnapshot;
 import io.quorate.wire.Message;
 import io.quorate.wire.MessageType;
-import io.quorate.wire.ReadReply;
-import io.quorate.wire.ReadRequest;
-import io.quorate.wire.RequestVote;
-import io.quorate.wire.SnapshotReply;
-import io.quorate.wire.TimeoutNow;
-import io.quorate.wire.VoteReply;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.IntHashSet;
@@ -41,8 +30,6 @@ public final class SimulatedNetwork {
     private final IntHashSet hostsOfClones = new IntHashSet();
     private final SimulationContext sim;
     private final SeededRandom random;
-    private final RunParameters.Network bad;
-    private final RunParameters.Network calm;
     private final int[][] cuts;
     private final long[][] refusesUntilNs;
     private final double[][] losses;                     // beyond those of the weather
@@ -57,9 +44,7 @@ public final class SimulatedNetwork {
     public SimulatedNetwork(final SimulationContext sim, final SeededRandom random) {
         this.sim = sim;
         this.random = random;
-        bad = sim.conditions.network();
-        calm = bad.calm();
-        now = bad;
+        now = sim.conditions.network();
         final int ids = sim.cluster.nodes() + 1;
         addresses = new SimulatedAddresses(sim.faults, ids - 1);
         cuts = new int[ids][ids];
@@ -72,7 +57,7 @@ public final class SimulatedNetwork {
     }
 
     public void isCalm(final boolean isCalm) {
-        now = isCalm ? calm : bad;
+        now = isCalm ? sim.conditions.network().calm() : sim.conditions.network();
     }
 
     /** Cuts one direction. Cuts are counted, and each needs its own {@link #mend}. */
@@ -130,8 +115,7 @@ public final class SimulatedNetwork {
             carryExactly(from, to, message, frame, isBulk);
             return;
         }
-        view.wrap(frame);
-        if (Message.typeOf(view, SimulatedTransport.FRAME_OFFSET) == MessageType.APPEND_REPLY) {
+        if (typeOf(frame) == MessageType.APPEND_REPLY) {
             newestReplies[from.id()] = frame;
         }
         if (cuts[from.id()][to] > 0) {
@@ -188,24 +172,24 @@ public final class SimulatedNetwork {
      * its place for a later replay.
      */
     private void replay(final int to, final byte[] frame, final boolean isBulk) {
-        final boolean isAppend = isBulk || isAppend(frame);
+        final boolean isAppend = isBulk || typeOf(frame) == MessageType.APPEND_ENTRIES
+                || typeOf(frame) == MessageType.APPEND_REPLY;
         final byte[][] kept = isAppend ? keptAppends[to] : keptVotes[to];
         final int slot = random.below(KEPT);
         if (kept[slot] != null) {
             sim.struck(Fault.REPLAY, sim.node(to));
-            any.wrap(new UnsafeBuffer(kept[slot]), SimulatedTransport.FRAME_OFFSET,
-                    kept[slot].length - SimulatedTransport.FRAME_OFFSET);
-            dispatch(any.from(), to, kept[slot], isBulk);
+            view.wrap(kept[slot]);
+            dispatch(Message.senderOf(view, SimulatedTransport.FRAME_OFFSET), to, kept[slot],
+                    isBulk);
         }
         if (kept[slot] == null || random.chance(isAppend ? 0.05 : 0.5)) {
             kept[slot] = frame;              // so that some come back from terms ago
         }
     }
 
-    private boolean isAppend(final byte[] frame) {
+    private int typeOf(final byte[] frame) {
         view.wrap(frame);
-        final int type = Message.typeOf(view, SimulatedTransport.FRAME_OFFSET);
-        return type == MessageType.APPEND_ENTRIES || type == MessageType.APPEND_REPLY;
+        return Message.typeOf(view, SimulatedTransport.FRAME_OFFSET);
     }
 
     private byte[] damaged(final SimulatedNode from, final byte[] frame) {
@@ -218,26 +202,12 @@ public final class SimulatedNetwork {
         return damaged;
     }
 
-    /** A valid copy of a frame with another cluster's id. */
+    /** A valid copy of a frame without a body, with another cluster's id. */
     private byte[] foreign(final byte[] frame) {
         final byte[] copy = frame.clone();
-        view.wrap(copy);
-        final Message message = switch (Message.typeOf(view, SimulatedTransport.FRAME_OFFSET)) {
-            case MessageType.REQUEST_VOTE -> new RequestVote();
-            case MessageType.VOTE_REPLY -> new VoteReply();
-            case MessageType.APPEND_ENTRIES -> new AppendEntries();
-            case MessageType.APPEND_REPLY -> new AppendReply();
-            case MessageType.INSTALL_SNAPSHOT -> new InstallSnapshot();
-            case MessageType.SNAPSHOT_REPLY -> new SnapshotReply();
-            case MessageType.TIMEOUT_NOW -> new TimeoutNow();
-            case MessageType.CHECK -> new Check();
-            case MessageType.CHECK_REPLY -> new CheckReply();
-            case MessageType.READ_REQUEST -> new ReadRequest();
-            case MessageType.ADDRESS_REPORT -> new AddressReport();
-            default -> new ReadReply();
-        };
-        message.wrap(view, SimulatedTransport.FRAME_OFFSET, copy.length
-                - SimulatedTransport.FRAME_OFFSET);
+        final int length = copy.length - SimulatedTransport.FRAME_OFFSET;
+        final Message message = new Message(typeOf(copy), length) {};
+        message.wrap(new UnsafeBuffer(copy), SimulatedTransport.FRAME_OFFSET, length);
         message.speaker(CLUSTER_ID + 1, message.from(), message.incarnation());
         message.seal(0);
         return copy;

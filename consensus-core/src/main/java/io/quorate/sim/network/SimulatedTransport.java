@@ -32,19 +32,19 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** One process's end of the simulated network. */
-public final class SimulatedTransport implements Transport {
+public class SimulatedTransport implements Transport {
     /** Frames that may wait to be polled; more are lost, as by any socket. */
     private static final int INBOX_LIMIT = 1 << 12;
     /** Frames do not begin where their buffer does: the host that they are sent to is in front. */
     static final int FRAME_OFFSET = 16;
 
-    private final SimulationContext sim;
-    private final SimulatedNode node;
+    final SimulationContext sim;
+    final SimulatedNode node;
     private final Deque<byte[]> control = new ArrayDeque<>();
     private final Deque<byte[]> bulk = new ArrayDeque<>();
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
     private final TransportCounters counters = new TransportCounters();
-    private Map<Integer, Integer> hosts = Map.of();      // by peer
+    Map<Integer, Integer> hosts = Map.of();              // by peer
     private boolean wasRefused;
     private boolean isHeld;
     private long sent;
@@ -66,7 +66,7 @@ public final class SimulatedTransport implements Transport {
         return offer(to, message, body, offset, length);
     }
 
-    private boolean offer(final int to, final Message message, final DirectBuffer body,
+    boolean offer(final int to, final Message message, final DirectBuffer body,
             final int offset, final int length) {
         node.crashPoints().onPortCall();
         if (!hosts.containsKey(to)) {

@@ -6,6 +6,7 @@ import io.quorate.session.SessionLimits;
 import io.quorate.sim.Fault;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.sim.faults.SwitchedFault;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -14,25 +15,20 @@ import java.util.Map;
  * members, and an operator raises or lowers them before each start. Limits that the checkers rely
  * on are never above those of the run.
  */
-public final class MemberLimits {
+public final class MemberLimits extends SwitchedFault {
     private static final int COMMAND_MIN = 64;           // every query of a workload fits
     private static final int SESSION_WINDOW_MIN = 3;     // what the simulated clients use
 
-    private final SimulationContext sim;
-    private final boolean isMixed;
-    private final SeededRandom random;
     private final Map<Integer, IngressConfig> drawn = new HashMap<>();     // by id
 
     public MemberLimits(final SimulationContext sim) {
-        this.sim = sim;
-        isMixed = sim.has(Fault.MIXED_LIMITS);
-        random = sim.faults.random(Fault.MIXED_LIMITS);
+        super(sim, Fault.MIXED_LIMITS);
     }
 
     /** Draws the limits on requests for a starting process. */
     public IngressConfig draw(final SimulatedNode node) {
         final IngressConfig usual = sim.ingress;
-        if (!isMixed) {
+        if (!isOn()) {
             return usual;
         }
         final int longest = random.chance(0.5) ? usual.maxCommandLength()
@@ -58,7 +54,7 @@ public final class MemberLimits {
      * if limits are mixed.
      */
     public RaftConfig draw(final RaftConfig usual) {
-        return !isMixed ? usual : usual.withLimits(1 << random.below(7),
+        return !isOn() ? usual : usual.withLimits(1 << random.below(7),
                 (int) random.logUniform(64, 1 << 16), (int) random.logUniform(4, 2000));
     }
 

@@ -10,6 +10,7 @@ import io.quorate.sim.network.SimulatedNetwork;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The settings that each member of a run is started with: the same for all, or different ones where
@@ -19,20 +20,15 @@ public final class MemberSettings {
     private static final long HOLD_NS_MAX = 10 * RunParameters.SECONDS;
 
     private final SimulationContext sim;
-    private final boolean isMixed;
-    private final boolean hasPriorities;
     private final long seed;
     private final BitSet joining = new BitSet();         // by id
     private RaftConfig leading;                          // null where hold times are drawn
 
     public MemberSettings(final SimulationContext sim) {
         this.sim = sim;
-        isMixed = sim.has(Fault.MIXED_SETTINGS);
-        hasPriorities = sim.has(Fault.PRIORITIES);
         seed = sim.faults.random(Fault.MIXED_SETTINGS).seed();
-        sim.countIf(Fault.MIXED_SETTINGS, isMixed);
-        sim.countIf(Fault.PRIORITIES, hasPriorities);
-        sim.countIf(Fault.LONG_ROUND_TRIP, sim.has(Fault.LONG_ROUND_TRIP));
+        Stream.of(Fault.MIXED_SETTINGS, Fault.PRIORITIES, Fault.LONG_ROUND_TRIP).filter(sim::has)
+                .forEach(sim.coverage::count);           // these last for the whole run
     }
 
     /** A copy with random priorities, if the run uses them; at least one voter's is above 0. */
@@ -49,7 +45,7 @@ public final class MemberSettings {
     public RaftConfig raft(final int id, final long chanceSeed) {
         final Configuration listed = sim.network.addresses.asInFile(id, listed(id));
         final RunParameters.Cluster cluster = sim.cluster;
-        if (!isMixed) {
+        if (!sim.has(Fault.MIXED_SETTINGS)) {
             final RaftConfig same = RaftConfig.of(SimulatedNetwork.CLUSTER_ID, id, listed,
                     cluster.heartbeatNs(), cluster.electionNsMin(), cluster.electionNsMax(),
                     chanceSeed).withPromise(cluster.promiseNs())
@@ -57,7 +53,8 @@ public final class MemberSettings {
                             cluster.maxUncommitted()).with(sim.detection);
             return leading != null
                     ? same.withLeading(leading.leasePercent(), leading.preferenceHoldNs())
-                    : hasPriorities ? same.withLeading(same.leasePercent(), holdNs(id)) : same;
+                    : sim.has(Fault.PRIORITIES) ? same.withLeading(same.leasePercent(), holdNs(id))
+                    : same;
         }
         final SeededRandom own = new SeededRandom(seed + id);
         final long heartbeatNs = (long) (cluster.heartbeatNs() * own.factor(0.5, 1));
@@ -103,7 +100,7 @@ public final class MemberSettings {
     public SnapshotPolicy snapshots(final int id) {
         final SnapshotPolicy same = sim.conditions.compaction().policy();
         final SeededRandom own = new SeededRandom(seed ^ id);
-        return isMixed && own.chance(0.7)
+        return sim.has(Fault.MIXED_SETTINGS) && own.chance(0.7)
                 ? new SnapshotPolicy(own.logUniform(1, 100), 0, 0, own.logUniform(1, 200)) : same;
     }
 }
