@@ -1,7 +1,5 @@
 package io.quorate;
 
-import java.util.concurrent.TimeUnit;
-
 /** Waits until a thread that was told to stop has ended. */
 @Internal
 public class ThreadJoiner {
@@ -15,17 +13,7 @@ public class ThreadJoiner {
      * is set again afterwards.
      */
     public static void awaitEnd(final Thread thread) {
-        boolean isInterrupted = false;
-        while (thread.isAlive()) {
-            try {
-                thread.join();
-            } catch (final InterruptedException e) {
-                isInterrupted = true;
-            }
-        }
-        if (isInterrupted) {
-            Thread.currentThread().interrupt();
-        }
+        await(thread, false);
     }
 
     /**
@@ -33,10 +21,14 @@ public class ThreadJoiner {
      * {@link System#exit}: it never ends then, and a shutdown hook that waited for it would hang.
      */
     public static boolean awaitEndOrExit(final Thread thread) {
+        return await(thread, true);
+    }
+
+    private static boolean await(final Thread thread, final boolean mayExit) {
         boolean isInterrupted = false;
-        while (thread.isAlive() && !isExiting(thread)) {
+        while (thread.isAlive() && !(mayExit && isExiting(thread))) {
             try {
-                TimeUnit.MILLISECONDS.timedJoin(thread, LOOK_MS);
+                thread.join(mayExit ? LOOK_MS : 0);
             } catch (final InterruptedException e) {
                 isInterrupted = true;
             }

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import org.agrona.CloseHelper;
 
 /**
  * The connection by which this process watches one peer.
@@ -228,13 +229,7 @@ final class PeerLink {
     }
 
     void close() {
-        if (channel != null) {
-            try {
-                channel.close();
-            } catch (final IOException e) {
-                // it is gone in any case
-            }
-            channel = null;
-        }
+        CloseHelper.quietClose(channel);
+        channel = null;
     }
 }

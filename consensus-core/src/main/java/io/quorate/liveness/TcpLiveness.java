@@ -40,11 +40,10 @@ public final class TcpLiveness implements Liveness {
     private final OneToOneConcurrentArrayQueue<ConnectionOutage> lost =
             new OneToOneConcurrentArrayQueue<>(QUEUE);
     private final PeerLink.Callbacks callbacks;
-    private final WatcherConnections watchers;
     private final Thread thread;
     private List<Peer> followed = List.of();         // what the thread has followed so far
     private WatcherServer server;                    // one of these two accepts a member's watchers
-    private WatcherListener acceptor;
+    private WatcherConnections watchers;
     private boolean hasWarned;
     private long polls;                              // of the polling thread
     private volatile PeerLink[] links = {};
@@ -63,10 +62,10 @@ public final class TcpLiveness implements Liveness {
         this.listener = listener;
         this.isUnshared = isUnshared;
         callbacks = new PeerLink.Callbacks(this::onLost, nowNs -> endedNs = nowNs, resolver);
-        watchers = new WatcherConnections(self, keyring, selector);
         thread = new Thread(this::run, self.member() == Handshake.CLIENT ? "quorate-liveness"
                 : "quorate-liveness-" + self.member());
         thread.setDaemon(true);
+        thread.start();
     }
 
     /** Opens the links of a member, with {@code isUnshared} set to true. */
@@ -80,7 +79,7 @@ public final class TcpLiveness implements Liveness {
      *
      * @param incarnation the process incarnation; different for each start
      * @param isUnshared  whether to end these connections at once when this process is killed,
-     * where                    JVM and host allow it: see {@link WatcherServer}
+     *                    where JVM and host allow it: see {@link WatcherServer}
      * @throws TransportException if the address can't be listened at
      */
     public static TcpLiveness open(final long clusterId, final int member, final int incarnation,
@@ -102,7 +101,7 @@ public final class TcpLiveness implements Liveness {
                 selector.close();
                 throw e;
             }
-            return started(self, keyring, selector, listener, isUnshared,
+            return new TcpLiveness(self, keyring, selector, listener, isUnshared,
                     PeerAddressResolver::resolve);
         } catch (final IOException | RuntimeException e) {
             throw new TransportException("member " + self.member() + " cannot listen for liveness"
@@ -123,22 +122,13 @@ public final class TcpLiveness implements Liveness {
     static TcpLiveness watch(final long clusterId, final Keyring keyring,
             final Function<String, InetSocketAddress> resolver) {
         try {
-            return started(new Handshake(clusterId, Handshake.CLIENT, 0), keyring, Selector.open(),
-                    null, false, resolver);
+            return new TcpLiveness(new Handshake(clusterId, Handshake.CLIENT, 0), keyring,
+                    Selector.open(), null, false, resolver);
         } catch (final IOException e) {
             throw new TransportException("a client cannot watch its members by TCP: "
                     + e.getMessage() + "; allow this process more files, or set its link to none",
                     e);
         }
-    }
-
-    private static TcpLiveness started(final Handshake self, final Keyring keyring,
-            final Selector selector, final ServerSocketChannel listener, final boolean isUnshared,
-            final Function<String, InetSocketAddress> resolver) {
-        final TcpLiveness liveness =
-                new TcpLiveness(self, keyring, selector, listener, isUnshared, resolver);
-        liveness.thread.start();
-        return liveness;
     }
 
     @Override
@@ -216,15 +206,16 @@ public final class TcpLiveness implements Liveness {
             link.close();
         }
         stopListening();
-        watchers.close();
-        if (server != null) {
+        if (watchers != null) {
+            watchers.close();
+        } else if (server != null) {
             server.close();
         }
         CloseHelper.quietClose(selector);
     }
 
     private void doWork() throws IOException {
-        if (listener != null && server == null && acceptor == null) {
+        if (listener != null && server == null && watchers == null) {
             startServer();
         }
         selector.select(waitMs());
@@ -260,13 +251,14 @@ public final class TcpLiveness implements Liveness {
     private void startServer() throws IOException {
         server = isUnshared ? WatcherServer.start(self, keyring, listener) : null;
         if (server == null) {
-            acceptor = new WatcherListener(listener, selector, watchers);
+            watchers = new WatcherConnections(self, keyring, selector, listener);
         }
     }
 
     private void closeWatchers() throws IOException {
-        watchers.close();
-        if (server != null) {
+        if (watchers != null) {
+            watchers.close();
+        } else if (server != null) {
             server.breakConnections();
         }
     }
@@ -287,10 +279,8 @@ public final class TcpLiveness implements Liveness {
         }
         if (key.attachment() instanceof PeerLink link) {
             link.onReady(nowNs);
-        } else if (key.attachment() instanceof WatcherConnections.Watcher watcher) {
-            watchers.onReady(watcher);
         } else {
-            acceptor.onReady(nowNs);
+            watchers.onReady(key, nowNs);
         }
     }
 
@@ -298,8 +288,7 @@ public final class TcpLiveness implements Liveness {
     private long waitMs() {
         follow();
         final long nowNs = System.nanoTime();
-        long waitNs = acceptor == null ? Long.MAX_VALUE
-                : Math.min(acceptor.resumeIfDue(nowNs), watchers.closeOverdue(nowNs));
+        long waitNs = watchers == null ? Long.MAX_VALUE : watchers.onTime(nowNs);
         for (final PeerLink link : links) {
             waitNs = Math.min(waitNs, link.connectIfDue(nowNs));
         }

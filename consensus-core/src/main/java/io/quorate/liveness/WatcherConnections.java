@@ -5,30 +5,54 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
 /**
- * The accepted connections of the processes that watch this one, on a selector. Each stays open
+ * Accepts the connections of the processes that watch this one, on a selector. Each stays open
  * until either side ends; its end tells the other side that the process is gone. For one thread.
+ *
+ * <p>If accepting fails, as when the process has no file left, it pauses and tries again. The port
+ * stays open: watchers take a closed one for the end of this process.
  */
 final class WatcherConnections {
-    private final Selector selector;
+    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private final ServerSocketChannel listener;
+    private final SelectionKey listenerKey;
     private final WatcherConnectionSlots places;
     private final Watcher[] watchers = new Watcher[WatcherConnectionSlots.PLACES];
     private final ByteBuffer answer = Handshake.buffer();
+    private long resumeNs;                               // when a pause of accepting ends
 
     /** One connection; it is attached to its key. */
-    record Watcher(int place, SocketChannel channel, ByteBuffer received) {
+    private record Watcher(int place, SocketChannel channel, ByteBuffer received) {
     }
 
-    WatcherConnections(final Handshake self, final Keyring keyring, final Selector selector) {
-        this.selector = selector;
+    WatcherConnections(final Handshake self, final Keyring keyring, final Selector selector,
+            final ServerSocketChannel listener) throws IOException {
+        this.listener = listener;
         places = new WatcherConnectionSlots(self, keyring, this::closeChannel);
+        listenerKey = listener.register(selector, SelectionKey.OP_ACCEPT);
     }
 
-    void accept(final SocketChannel channel, final long nowNs) throws IOException {
+    /** Continues when the selector reports the listener or a connection as ready. */
+    void onReady(final SelectionKey key, final long nowNs) {
+        if (key.attachment() instanceof Watcher watcher) {
+            read(watcher);
+            return;
+        }
+        try {
+            accept(listener.accept(), nowNs);
+        } catch (final IOException e) {
+            resumeNs = nowNs + RETRY_NS;
+            listenerKey.interestOps(0);
+        }
+    }
+
+    private void accept(final SocketChannel channel, final long nowNs) throws IOException {
         if (channel == null) {
             return;
         }
@@ -41,14 +65,14 @@ final class WatcherConnections {
         try {
             channel.configureBlocking(false);
             TcpKeepAlive.enable(channel);
-            channel.register(selector, SelectionKey.OP_READ, watchers[place]);
+            channel.register(listenerKey.selector(), SelectionKey.OP_READ, watchers[place]);
         } catch (final IOException e) {
             places.close(place);
         }
     }
 
     /** Reads a watcher's handshake; any further input ends the connection. */
-    void onReady(final Watcher watcher) {
+    private void read(final Watcher watcher) {
         final ByteBuffer received = watcher.received();
         try {
             if (!received.hasRemaining() || watcher.channel().read(received) < 0) {
@@ -70,12 +94,16 @@ final class WatcherConnections {
     }
 
     /**
-     * Closes connections that were silent too long or whose key was withdrawn; returns the
-     * nanoseconds until the next call.
+     * Ends a pause if it is time, and closes connections that were silent too long or whose key was
+     * withdrawn; returns the nanoseconds until the next call.
      */
-    long closeOverdue(final long nowNs) {
+    long onTime(final long nowNs) {
+        if (listenerKey.interestOps() == 0 && nowNs - resumeNs >= 0) {
+            listenerKey.interestOps(SelectionKey.OP_ACCEPT);
+        }
         final int waitMs = places.closeOverdue(nowNs);
-        return waitMs < 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(waitMs);
+        return Math.min(listenerKey.interestOps() == 0 ? resumeNs - nowNs : Long.MAX_VALUE,
+                waitMs < 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(waitMs));
     }
 
     private void closeChannel(final int place) {

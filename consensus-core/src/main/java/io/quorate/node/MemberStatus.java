@@ -5,6 +5,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import io.quorate.Internal;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.Role;
+import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -101,23 +102,20 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
     private static final int HEALTH = 16;
     private static final int CLUSTER = 20;
     private static final int TERM = 24;
-    private static final int POSITIONS = 32;
     private static final int UPGRADED = 88;
-    private static final int STATE_ITEMS = 96;
-    private static final int STATE_BYTES = 104;
-    private static final int STATE_LIMIT = 112;
-    private static final int LOADING = 120;
-    private static final int RECEIVED = 128;
-    private static final int RESTORED = 136;
+    private static final int STATE = 96;
     private static final int VERSION = 144;
     private static final int VERSION_BYTES = 32;
     private static final Role[] ROLES = Role.values();
     private static final MemberRole[] MEMBER_ROLES = MemberRole.values();
     private static final Health[] HEALTHS = Health.values();
     private static final ClusterHealth[] CLUSTERS = ClusterHealth.values();
-    private static final NodeCounter[] COUNTERS = {NodeCounter.FIRST_INDEX, NodeCounter.LAST_INDEX,
-        NodeCounter.DURABLE_INDEX, NodeCounter.COMMIT_INDEX, NodeCounter.APPLIED_INDEX,
-        NodeCounter.SNAPSHOT_INDEX, NodeCounter.CONFIGURATION_INDEX};
+    private static final NodeCounter[] FROM_TERM = {NodeCounter.TERM, NodeCounter.FIRST_INDEX,
+        NodeCounter.LAST_INDEX, NodeCounter.DURABLE_INDEX, NodeCounter.COMMIT_INDEX,
+        NodeCounter.APPLIED_INDEX, NodeCounter.SNAPSHOT_INDEX, NodeCounter.CONFIGURATION_INDEX};
+    private static final NodeCounter[] FROM_STATE = {NodeCounter.STATE_ITEMS,
+        NodeCounter.STATE_BYTES, NodeCounter.STATE_LIMIT, NodeCounter.SNAPSHOT_LOADING_BYTES,
+        NodeCounter.SNAPSHOT_RECEIVED_BYTES, NodeCounter.SNAPSHOT_RESTORED_BYTES};
 
     /** Encodes a member's status into {@code target}. */
     @SuppressWarnings("EnumOrdinal")
@@ -131,16 +129,15 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
         putInt(target, HEALTH, counters.get(NodeCounter.HEALTH));
         putInt(target, CLUSTER, counters.get(NodeCounter.CLUSTER));
         putInt(target, UPGRADED, counters.get(NodeCounter.UPGRADED));
-        target.putLong(STATE_ITEMS, counters.get(NodeCounter.STATE_ITEMS), LITTLE_ENDIAN);
-        target.putLong(STATE_BYTES, counters.get(NodeCounter.STATE_BYTES), LITTLE_ENDIAN);
-        target.putLong(STATE_LIMIT, counters.get(NodeCounter.STATE_LIMIT), LITTLE_ENDIAN);
-        target.putLong(LOADING, counters.get(NodeCounter.SNAPSHOT_LOADING_BYTES), LITTLE_ENDIAN);
-        target.putLong(RECEIVED, counters.get(NodeCounter.SNAPSHOT_RECEIVED_BYTES), LITTLE_ENDIAN);
-        target.putLong(RESTORED, counters.get(NodeCounter.SNAPSHOT_RESTORED_BYTES), LITTLE_ENDIAN);
+        putLongs(target, TERM, FROM_TERM, counters);
+        putLongs(target, STATE, FROM_STATE, counters);
         target.putStringWithoutLengthAscii(VERSION, version, 0, VERSION_BYTES);
-        target.putLong(TERM, counters.get(NodeCounter.TERM), LITTLE_ENDIAN);
-        for (int i = 0; i < COUNTERS.length; i++) {
-            target.putLong(POSITIONS + i * Long.BYTES, counters.get(COUNTERS[i]), LITTLE_ENDIAN);
+    }
+
+    private static void putLongs(final MutableDirectBuffer target, final int at,
+            final NodeCounter[] which, final NodeCounters counters) {
+        for (int i = 0; i < which.length; i++) {
+            target.putLong(at + i * Long.BYTES, counters.get(which[i]), LITTLE_ENDIAN);
         }
     }
 
@@ -186,35 +183,25 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
             throw new IllegalArgumentException("a member's status has " + UPGRADED
                     + " bytes or more, not " + bytes.length);
         }
-        final long[] at = new long[COUNTERS.length];
-        for (int i = 0; i < at.length; i++) {
-            at[i] = body.getLong(POSITIONS + i * Long.BYTES, LITTLE_ENDIAN);
-        }
+        final long[] log = longsAt(body, TERM, FROM_TERM.length);
+        final long[] state = longsAt(body, STATE, 3);
+        final long[] loading = longsAt(body, LENGTH_MIN, 3);
         return new MemberStatus(body.getInt(ID, LITTLE_ENDIAN), oneOf(ROLES, body, ROLE),
                 oneOf(MEMBER_ROLES, body, MEMBER_ROLE), body.getInt(LEADER, LITTLE_ENDIAN),
-                oneOf(HEALTHS, body, HEALTH), oneOf(CLUSTERS, body, CLUSTER),
-                body.getLong(TERM, LITTLE_ENDIAN),
-                new Positions(at[0], at[1], at[2], at[3], at[4], at[5], at[6]), upgradeIn(body),
-                stateIn(body), loadingIn(body), versionIn(body));
+                oneOf(HEALTHS, body, HEALTH), oneOf(CLUSTERS, body, CLUSTER), log[0],
+                new Positions(log[1], log[2], log[3], log[4], log[5], log[6], log[7]),
+                upgradeIn(body), new StateSize(state[0], state[1], state[2]),
+                new Loading(loading[0], loading[1], loading[2]), bytes.length < LENGTH ? ""
+                        : body.getStringWithoutLengthAscii(VERSION, VERSION_BYTES).trim());
     }
 
-    private static Loading loadingIn(final DirectBuffer body) {
-        return body.capacity() < VERSION ? Loading.NONE
-                : new Loading(body.getLong(LOADING, LITTLE_ENDIAN),
-                        body.getLong(RECEIVED, LITTLE_ENDIAN),
-                        body.getLong(RESTORED, LITTLE_ENDIAN));
-    }
-
-    private static String versionIn(final DirectBuffer body) {
-        return body.capacity() < VERSION + VERSION_BYTES ? ""
-                : body.getStringWithoutLengthAscii(VERSION, VERSION_BYTES).trim();
-    }
-
-    private static StateSize stateIn(final DirectBuffer body) {
-        return body.capacity() < STATE_LIMIT + Long.BYTES ? StateSize.UNKNOWN
-                : new StateSize(body.getLong(STATE_ITEMS, LITTLE_ENDIAN),
-                        body.getLong(STATE_BYTES, LITTLE_ENDIAN),
-                        body.getLong(STATE_LIMIT, LITTLE_ENDIAN));
+    /** Reads that many numbers; all are 0 if the body ends before the last. */
+    private static long[] longsAt(final DirectBuffer body, final int at, final int count) {
+        final long[] values = new long[count];
+        if (at + count * Long.BYTES <= body.capacity()) {
+            Arrays.setAll(values, i -> body.getLong(at + i * Long.BYTES, LITTLE_ENDIAN));
+        }
+        return values;
     }
 
     private static UpgradeState upgradeIn(final DirectBuffer body) {

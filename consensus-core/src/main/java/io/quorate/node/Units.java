@@ -1,6 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.Internal;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -8,6 +9,15 @@ import java.util.regex.Pattern;
 @Internal
 public final class Units {
     private static final Pattern QUANTITY = Pattern.compile("(\\d{1,18})\\s*([A-Za-z]+)");
+    private static final List<Unit> DURATIONS = List.of(new Unit("min", 60_000_000_000L),
+            new Unit("s", 1_000_000_000), new Unit("ms", 1_000_000), new Unit("us", 1_000),
+            new Unit("ns", 1));
+    private static final List<Unit> SIZES = List.of(new Unit("GiB", 1 << 30),
+            new Unit("MiB", 1 << 20), new Unit("KiB", 1 << 10), new Unit("B", 1));
+
+    /** A unit, and how many of the smallest one it has. The tables list the largest first. */
+    private record Unit(String name, long factor) {
+    }
 
     private Units() {
     }
@@ -18,27 +28,8 @@ public final class Units {
      * @throws IllegalArgumentException whose message completes a sentence that begins with the key
      */
     public static long parseDuration(final String text) {
-        if (text.equals("0")) {
-            return 0;
-        }
-        final Matcher quantity = QUANTITY.matcher(text);
-        final long unit = quantity.matches() ? durationUnit(quantity.group(2)) : 0;
-        if (unit == 0) {
-            throw new IllegalArgumentException(
-                    "must be a whole number with a unit of ns, us, ms, s or min, such as 50ms");
-        }
-        return scaled(quantity.group(1), unit);
-    }
-
-    private static long durationUnit(final String name) {
-        return switch (name) {
-            case "ns" -> 1L;
-            case "us" -> 1_000L;
-            case "ms" -> 1_000_000L;
-            case "s" -> 1_000_000_000L;
-            case "min" -> 60_000_000_000L;
-            default -> 0;
-        };
+        return text.equals("0") ? 0
+                : parse(text, DURATIONS, "ns, us, ms, s or min, such as 50ms");
     }
 
     /**
@@ -47,50 +38,38 @@ public final class Units {
      * @throws IllegalArgumentException whose message completes a sentence that begins with the key
      */
     public static long parseSize(final String text) {
+        return parse(text, SIZES, "B, KiB, MiB or GiB, such as 64MiB");
+    }
+
+    private static long parse(final String text, final List<Unit> units, final String choices) {
         final Matcher quantity = QUANTITY.matcher(text);
-        final long unit = quantity.matches() ? sizeUnit(quantity.group(2)) : 0;
-        if (unit == 0) {
-            throw new IllegalArgumentException(
-                    "must be a whole number with a unit of B, KiB, MiB or GiB, such as 64MiB");
+        for (final Unit unit : units) {
+            if (quantity.matches() && unit.name.equals(quantity.group(2))) {
+                try {
+                    return Math.multiplyExact(Long.parseLong(quantity.group(1)), unit.factor);
+                } catch (final ArithmeticException e) {
+                    throw new IllegalArgumentException("is too large a number", e);
+                }
+            }
         }
-        return scaled(quantity.group(1), unit);
-    }
-
-    private static long sizeUnit(final String name) {
-        return switch (name) {
-            case "B" -> 1L;
-            case "KiB" -> 1L << 10;
-            case "MiB" -> 1L << 20;
-            case "GiB" -> 1L << 30;
-            default -> 0;
-        };
-    }
-
-    private static long scaled(final String number, final long unit) {
-        try {
-            return Math.multiplyExact(Long.parseLong(number), unit);
-        } catch (final ArithmeticException e) {
-            throw new IllegalArgumentException("is too large a number", e);
-        }
+        throw new IllegalArgumentException("must be a whole number with a unit of " + choices);
     }
 
     /** The shortest exact text of a duration in nanoseconds. */
     public static String duration(final long ns) {
-        for (final String unit : new String[] {"min", "s", "ms", "us"}) {
-            if (ns != 0 && ns % durationUnit(unit) == 0) {
-                return ns / durationUnit(unit) + unit;
-            }
-        }
-        return ns == 0 ? "0" : ns + "ns";
+        return ns == 0 ? "0" : print(ns, DURATIONS);
     }
 
     /** The shortest exact text of a size in bytes. */
     public static String size(final long bytes) {
-        for (final String unit : new String[] {"GiB", "MiB", "KiB"}) {
-            if (bytes != 0 && bytes % sizeUnit(unit) == 0) {
-                return bytes / sizeUnit(unit) + unit;
-            }
+        return bytes == 0 ? "0B" : print(bytes, SIZES);
+    }
+
+    private static String print(final long value, final List<Unit> units) {
+        int largest = 0;
+        while (value % units.get(largest).factor != 0) {
+            largest++;
         }
-        return bytes + "B";
+        return value / units.get(largest).factor + units.get(largest).name;
     }
 }

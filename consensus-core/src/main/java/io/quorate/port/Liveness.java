@@ -10,23 +10,16 @@ import java.util.List;
 public interface Liveness extends AutoCloseable {
     /** Watches no peers. */
     Liveness NONE = new Liveness() {
-        /**
-         * Reports the peers lost since the last call. Never waits and allocates nothing.
-         *
-         * @return the number of ended processes
-         */
         @Override
         public int poll(final LostHandler handler) {
             return 0;
         }
 
-        /** Sets the peers to watch, in place of the earlier ones. */
         @Override
         public void peers(final List<TransportFactory.Peer> peers) {
             // no peers are watched
         }
 
-        /** Closes all connections. Idempotent. */
         @Override
         public void close() {
             // there is nothing to close

@@ -96,12 +96,7 @@ final class SharedTransport implements TransportFactory, Wakeable {
      * the transport had no room. For the thread that runs the group.
      */
     BooleanSupplier inputOf(final long groupId) {
-        lock.lock();
-        try {
-            return groupById.get(groupId)::hasInput;
-        } finally {
-            lock.unlock();
-        }
+        return group(groupId)::hasInput;
     }
 
     /**
@@ -109,9 +104,13 @@ final class SharedTransport implements TransportFactory, Wakeable {
      * thread may call it.
      */
     LongSupplier droppedOf(final long groupId) {
+        return group(groupId).dropped::get;
+    }
+
+    private Group group(final long groupId) {
         lock.lock();
         try {
-            return groupById.get(groupId).dropped::get;
+            return groupById.get(groupId);
         } finally {
             lock.unlock();
         }

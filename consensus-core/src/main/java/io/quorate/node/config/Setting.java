@@ -4,6 +4,8 @@ import io.quorate.node.ConfigException;
 import io.quorate.node.Units;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A setting of a node: its key, its meaning, its range, and how its text is parsed.
@@ -74,11 +76,8 @@ public record Setting<T>(String key, String range, String defaultText, String me
 
     static <E> Setting<E> choice(final String key, final E[] choices,
             final Function<E, String> label, final String defaultText, final String meaning) {
-        final StringBuilder labels = new StringBuilder();
-        for (final E choice : choices) {
-            labels.append(labels.isEmpty() ? "" : " or ").append(label.apply(choice));
-        }
-        return new Setting<>(key, labels.toString(), defaultText, meaning, text -> {
+        final String labels = Stream.of(choices).map(label).collect(Collectors.joining(" or "));
+        return new Setting<>(key, labels, defaultText, meaning, text -> {
             for (final E choice : choices) {
                 if (label.apply(choice).equalsIgnoreCase(text)) {
                     return choice;

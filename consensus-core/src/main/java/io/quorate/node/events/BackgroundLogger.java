@@ -1,8 +1,9 @@
 package io.quorate.node.events;
 
 import java.lang.System.Logger.Level;
+import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -13,7 +14,7 @@ import java.util.concurrent.TimeoutException;
  * logger never delays the node. All nodes share the thread, which ends after a second without
  * messages. If {@value #WAITING_MAX} messages wait, further ones are dropped.
  */
-final class BackgroundLogger {
+final class BackgroundLogger implements EventLog {
     private static final int WAITING_MAX = 1024;
     private static final int WAIT_MS = 250;
     private static final ThreadPoolExecutor WRITER = new ThreadPoolExecutor(1, 1, 1,
@@ -27,8 +28,9 @@ final class BackgroundLogger {
         WRITER.allowCoreThreadTimeOut(true);
     }
 
+    /** The prefix of the messages. */
+    final String name;
     private final String logger;
-    private final String name;
 
     /** Creates the logger of one node; its messages begin with its id and its group. */
     BackgroundLogger(final int member, final String group) {
@@ -41,25 +43,20 @@ final class BackgroundLogger {
         name = "member " + member + " of " + group + " ";
     }
 
-    /** Returns the prefix of this logger's messages. */
-    String name() {
-        return name;
-    }
-
     /** Queues a message and returns at once. Any thread may call it. */
-    void log(final Level level, final LazyLogText message) {
-        WRITER.execute(new Task(logger, name, level, message));
+    @Override
+    public void log(final Level level, final Object... parts) {
+        WRITER.execute(new Task(this, level, Arrays.asList(parts)));
     }
 
     /**
      * Queues a message and waits up to {@value #WAIT_MS} ms until it is written. Any thread may
      * call it.
      */
-    void logAndWait(final Level level, final LazyLogText message) {
-        final CompletableFuture<Void> written = CompletableFuture
-                .runAsync(new Task(logger, name, level, message), WRITER);
+    void logAndWait(final Level level, final Object... parts) {
         try {
-            written.get(WAIT_MS, TimeUnit.MILLISECONDS);
+            WRITER.submit(new Task(this, level, Arrays.asList(parts)))
+                    .get(WAIT_MS, TimeUnit.MILLISECONDS);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (final ExecutionException | TimeoutException e) {
@@ -67,12 +64,10 @@ final class BackgroundLogger {
         }
     }
 
-    private record Task(String logger, String name, Level level, LazyLogText message)
-            implements
-                Runnable {
+    private record Task(BackgroundLogger to, Level level, List<Object> parts) implements Runnable {
         @Override
         public void run() {
-            System.getLogger(logger).log(level, name + message);
+            System.getLogger(to.logger).log(level, to.name + EventLog.join(parts.toArray()));
         }
     }
 }

@@ -6,7 +6,6 @@ import io.quorate.node.Health;
 import io.quorate.node.NodeCounter;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -19,7 +18,7 @@ final class CounterChangeLogger {
 
     private final ToLongFunction<NodeCounter> counters;
     private final Supplier<?> explanation;
-    private final BiConsumer<Level, LazyLogText> log;
+    private final EventLog log;
     private final long[] refused = new long[BREAKERS.length];
     private long refusalsDueNs;
     private long health;
@@ -30,7 +29,7 @@ final class CounterChangeLogger {
     private boolean wasReceiving;
 
     CounterChangeLogger(final ToLongFunction<NodeCounter> counters, final long nowNs,
-            final Supplier<?> explanation, final BiConsumer<Level, LazyLogText> log) {
+            final Supplier<?> explanation, final EventLog log) {
         this.counters = counters;
         this.explanation = explanation;
         this.log = log;
@@ -56,15 +55,14 @@ final class CounterChangeLogger {
         final long newest = counters.applyAsLong(NodeCounter.SNAPSHOT_INDEX);
         if (newest != snapshotIndex) {
             snapshotIndex = newest;
-            log.accept(Level.INFO, LazyLogText.of("has ",
+            log.log(Level.INFO, "has ",
                     wasReceiving || isReceiving ? "received" : "taken",
-                    " a snapshot up to entry ", newest));
+                    " a snapshot up to entry ", newest);
             wasReceiving = false;
             return;
         }
         if (wasReceiving && !isReceiving) {
-            log.accept(Level.WARNING,
-                    LazyLogText.of("has abandoned a snapshot that its leader was sending"));
+            log.log(Level.WARNING, "has abandoned a snapshot that its leader was sending");
         }
         wasReceiving = isReceiving;
     }
@@ -87,7 +85,7 @@ final class CounterChangeLogger {
         }
         if (text != null) {
             refusalsDueNs = nowNs + SECOND_NS;
-            log.accept(Level.WARNING, LazyLogText.of(text));
+            log.log(Level.WARNING, text);
         }
     }
 
@@ -96,9 +94,11 @@ final class CounterChangeLogger {
         if (now != health) {
             health = now;
             final Health state = HEALTH[(int) now];
-            log.accept(state == Health.HEALTHY ? Level.INFO : Level.WARNING,
-                    state == Health.HEALTHY ? LazyLogText.of("is healthy again")
-                            : LazyLogText.of("is not healthy enough to lead: ", state));
+            if (state == Health.HEALTHY) {
+                log.log(Level.INFO, "is healthy again");
+            } else {
+                log.log(Level.WARNING, "is not healthy enough to lead: ", state);
+            }
         }
     }
 
@@ -113,10 +113,10 @@ final class CounterChangeLogger {
             cluster = now;
             final ClusterHealth state = CLUSTER[(int) now];
             if (state == ClusterHealth.GREEN) {
-                log.accept(Level.INFO, LazyLogText.of("sees that ", state.sentence()));
+                log.log(Level.INFO, "sees that ", state.sentence());
             } else {
-                log.accept(Level.WARNING, LazyLogText.of("sees that ", state.sentence(),
-                        System.lineSeparator(), explanation.get()));
+                log.log(Level.WARNING, "sees that ", state.sentence(),
+                        System.lineSeparator(), explanation.get());
             }
         }
     }

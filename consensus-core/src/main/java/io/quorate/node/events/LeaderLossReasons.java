@@ -9,10 +9,8 @@ import java.util.concurrent.TimeUnit;
 /** Tells why a member has lost its leader, from what it sees at that moment. */
 final class LeaderLossReasons implements LeadershipChangeLogger.Reasons {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final LazyLogText TRANSFERRED = LazyLogText.of("it transferred leadership");
-    private static final LazyLogText ENDED = LazyLogText.of("its process ended");
-    private static final LazyLogText SUPERSEDED = LazyLogText.of("a newer term began");
-    private static final LazyLogText ISOLATED = LazyLogText.of("it had no contact with a majority");
+    private static final String TRANSFERRED = "it transferred leadership";
+    private static final String SUPERSEDED = "a newer term began";
 
     private final Raft raft;
     private final Liveness links;
@@ -23,19 +21,19 @@ final class LeaderLossReasons implements LeadershipChangeLogger.Reasons {
     }
 
     @Override
-    public LazyLogText explain(final Role role, final int leaderId, final Role newRole,
+    public String explain(final Role role, final int leaderId, final Role newRole,
             final boolean isNewerTerm) {
         if (role == Role.LEADER) {
             return raft.transferOutcome() == TransferOutcome.UNDER_WAY ? TRANSFERRED
-                    : isNewerTerm ? SUPERSEDED : ISOLATED;
+                    : isNewerTerm ? SUPERSEDED : "it had no contact with a majority";
         }
         final long heardNs = raft.status().leaderHeardNs();
         final long endedNs = links.endedNs();
         if (endedNs != 0 && endedNs - heardNs > -SECOND_NS && !links.isWatching(leaderId)) {
-            return ENDED;
+            return "its process ended";
         }
         if (newRole == Role.PRE_CANDIDATE) {
-            return LazyLogText.of("it was silent for ",
+            return EventLog.join("it was silent for ",
                     TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - heardNs), " ms");
         }
         // only a leader's request makes a follower a candidate without a pre-vote

@@ -3,7 +3,6 @@ package io.quorate.node.events;
 import io.quorate.raft.Role;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -17,13 +16,13 @@ final class LeadershipChangeLogger {
     private final Reasons reasons;
     private final long leaderlessNsMax;
     private final Supplier<?> explanation;
-    private final BiConsumer<Level, LazyLogText> log;
+    private final EventLog log;
     private Role role = Role.FOLLOWER;
     private long term;
     private int leaderId;
     private int lostId;                  // the leader before; 0 if there was none
     private long lostTerm;
-    private LazyLogText reason = LazyLogText.EMPTY;
+    private String reason = "";
     private Role reportedRole = Role.FOLLOWER;
     private long reportedTerm;
     private int reportedId;
@@ -35,7 +34,7 @@ final class LeadershipChangeLogger {
     @FunctionalInterface
     interface Reasons {
         /** Returns the end of a sentence that begins with "the leader led until". */
-        LazyLogText explain(Role role, int leaderId, Role newRole, boolean isNewerTerm);
+        String explain(Role role, int leaderId, Role newRole, boolean isNewerTerm);
     }
 
     /**
@@ -46,8 +45,7 @@ final class LeadershipChangeLogger {
      * @param explanation     asked for the reason when that is exceeded
      */
     LeadershipChangeLogger(final int self, final Reasons reasons, final long leaderlessNsMax,
-            final long nowNs, final Supplier<?> explanation, final BiConsumer<Level,
-            LazyLogText> log) {
+            final long nowNs, final Supplier<?> explanation, final EventLog log) {
         this.self = self;
         this.reasons = reasons;
         this.leaderlessNsMax = leaderlessNsMax;
@@ -82,14 +80,12 @@ final class LeadershipChangeLogger {
         }
         if (leaderId == 0) {
             if (role != reportedRole || term != reportedTerm) {
-                log.accept(Level.DEBUG,
-                        LazyLogText.of("is ", role, " in term ", term, " and knows no leader"));
+                log.log(Level.DEBUG, "is ", role, " in term ", term, " and knows no leader");
             }
             warnIfLeaderless(nowNs);
         } else if (leaderId != reportedId || term != reportedTerm) {
-            log.accept(Level.INFO, leaderId == self
-                    ? LazyLogText.of("leads in term ", term, before())
-                    : LazyLogText.of("follows member ", leaderId, " in term ", term, before()));
+            log.log(Level.INFO, leaderId == self ? "leads"
+                    : EventLog.join("follows member ", leaderId), " in term ", term, before());
         }
         reportedRole = role;
         reportedTerm = term;
@@ -99,14 +95,14 @@ final class LeadershipChangeLogger {
     private void warnIfLeaderless(final long nowNs) {
         if (nowNs - leaderlessWarningNs >= 0) {
             leaderlessWarningNs = nowNs + REPEAT_NS;
-            log.accept(Level.WARNING, LazyLogText.of("has had no leader for ",
+            log.log(Level.WARNING, "has had no leader for ",
                     TimeUnit.NANOSECONDS.toMillis(nowNs - leaderlessNs), " ms", before(),
-                    System.lineSeparator(), explanation.get()));
+                    System.lineSeparator(), explanation.get());
         }
     }
 
-    private LazyLogText before() {
-        return lostId == 0 ? LazyLogText.EMPTY : LazyLogText.of("; before, member ", lostId,
+    private String before() {
+        return lostId == 0 ? "" : EventLog.join("; before, member ", lostId,
                 " led term ", lostTerm, ", until ", reason);
     }
 }

@@ -8,7 +8,6 @@ import io.quorate.wire.MemberProblem;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /**
@@ -28,11 +27,11 @@ final class MemberProblemLogger {
 
     private final int self;
     private final Raft raft;
-    private final BiConsumer<Level, LazyLogText> log;
+    private final EventLog log;
     private final Int2ObjectHashMap<Watched> watched = new Int2ObjectHashMap<>();
     private boolean wasTroubled;         // at the report before
 
-    MemberProblemLogger(final int self, final Raft raft, final BiConsumer<Level, LazyLogText> log) {
+    MemberProblemLogger(final int self, final Raft raft, final EventLog log) {
         this.self = self;
         this.raft = raft;
         this.log = log;
@@ -66,9 +65,8 @@ final class MemberProblemLogger {
         } else if (member.isDue && nowNs - member.dueNs >= 0) {
             member.isDue = trouble == MemberProblem.DISPLACED;
             member.dueNs = nowNs + REPEAT_NS;
-            log.accept(Level.WARNING, LazyLogText.of(id == self ? "" : "sees that member " + id
-                    + " ",
-                    TroubledMembersReport.words(id, trouble)));
+            log.log(Level.WARNING, id == self ? "" : "sees that member " + id + " ",
+                    TroubledMembersReport.words(id, trouble));
         }
     }
 }

@@ -7,15 +7,14 @@ import java.lang.System.Logger.Level;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 
 /** Logs who joins, leaves, changes its role or moves, once that is committed. */
 final class MembershipChangeLogger {
-    private final BiConsumer<Level, LazyLogText> log;
+    private final EventLog log;
     private long seenIndex;
     private Map<Integer, String> members;
 
-    MembershipChangeLogger(final MembershipView atStart, final BiConsumer<Level, LazyLogText> log) {
+    MembershipChangeLogger(final MembershipView atStart, final EventLog log) {
         seenIndex = atStart.index();
         members = describe(atStart);
         this.log = log;
@@ -30,8 +29,8 @@ final class MembershipChangeLogger {
         seenIndex = newest.index();
         final Map<Integer, String> now = describe(newest);
         if (!now.equals(members)) {
-            log.accept(Level.INFO, LazyLogText.of("has new members: ", differences(members, now),
-                    "; now they are ", now.values()));
+            log.log(Level.INFO, "has new members: ", differences(members, now),
+                    "; now they are ", now.values());
             members = now;
         }
     }

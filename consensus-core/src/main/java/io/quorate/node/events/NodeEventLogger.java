@@ -8,7 +8,6 @@ import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Role;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -24,11 +23,10 @@ public final class NodeEventLogger {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long LEADERLESS_NS_MIN = TimeUnit.SECONDS.toNanos(3);
 
-    private final String name;
     private final Raft raft;
     private final ToLongFunction<NodeCounter> counters;
     private final Supplier<MembershipView> membership;
-    private final BiConsumer<Level, LazyLogText> log;
+    private final BackgroundLogger log;
     private final LeadershipChangeLogger leadership;
     private final CounterChangeLogger counterEvents;
     private final MembershipChangeLogger members;
@@ -53,9 +51,7 @@ public final class NodeEventLogger {
         this.raft = raft;
         this.counters = counters;
         this.membership = membership;
-        final BackgroundLogger writer = new BackgroundLogger(config.self(), group);
-        name = writer.name();
-        log = writer::log;
+        log = new BackgroundLogger(config.self(), group);
         final long nowNs = System.nanoTime();
         leadership = new LeadershipChangeLogger(config.self(), new LeaderLossReasons(raft, links),
                 Math.max(LEADERLESS_NS_MIN, 3 * config.electionTimeoutNsMax()), nowNs, explanation,
@@ -90,12 +86,12 @@ public final class NodeEventLogger {
 
     /** Logs a text of {@link DutyCycleLogger}, without waiting for the logger. */
     public void log(final Level level, final String text) {
-        log.accept(level, LazyLogText.of(text));
+        log.log(level, text);
     }
 
     /** Logs a failure at once, as the application's handler for failures has failed, too. */
     public void onUnhandledFailure(final Throwable failure) {
-        System.getLogger(NAME).log(Level.ERROR, name + "has stopped", failure);
+        System.getLogger(NAME).log(Level.ERROR, log.name + "has stopped", failure);
     }
 
     private void report(final long nowNs) {

@@ -4,16 +4,15 @@ import io.quorate.port.Liveness;
 import io.quorate.raft.Configuration;
 import java.lang.System.Logger.Level;
 import java.util.List;
-import java.util.function.BiConsumer;
 import org.agrona.collections.IntHashSet;
 
 /** Logs when the processes of the other members come and go, as the links to them tell. */
 final class PeerConnectionLogger {
     private final Liveness links;
-    private final BiConsumer<Level, LazyLogText> log;
+    private final EventLog log;
     private final IntHashSet connected = new IntHashSet();
 
-    PeerConnectionLogger(final Liveness links, final BiConsumer<Level, LazyLogText> log) {
+    PeerConnectionLogger(final Liveness links, final EventLog log) {
         this.links = links;
         this.log = log;
     }
@@ -24,9 +23,8 @@ final class PeerConnectionLogger {
             final int id = members.get(i).id();
             final boolean isConnected = links.isWatching(id);
             if (isConnected ? connected.add(id) : connected.remove(id)) {
-                log.accept(Level.INFO, LazyLogText.of(
-                        isConnected ? "is connected to member " : "has lost its link to member ",
-                        id));
+                log.log(Level.INFO, isConnected ? "is connected" : "has lost its link",
+                        " to member ", id);
             }
         }
     }

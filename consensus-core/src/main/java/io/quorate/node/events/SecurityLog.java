@@ -29,8 +29,7 @@ public final class SecurityLog {
      * name.
      */
     public static BiConsumer<Level, String> of(final int member, final String group) {
-        final BackgroundLogger logger = new BackgroundLogger(NAME, member, group);
-        return (level, text) -> logger.log(level, LazyLogText.of(text));
+        return new BackgroundLogger(NAME, member, group)::log;
     }
 
     /** Warns if the member listens beyond loopback without keys. It asks no name server. */

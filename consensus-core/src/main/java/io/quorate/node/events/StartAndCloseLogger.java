@@ -22,9 +22,9 @@ public final class StartAndCloseLogger {
      */
     public static StartAndCloseLogger started(final String group, final NodeConfig config) {
         final BackgroundLogger log = new BackgroundLogger(config.memberId(), group);
-        log.log(Level.INFO, LazyLogText.of("has started: Quorate ", Quorate.version(), "; ",
+        log.log(Level.INFO, "has started: Quorate ", Quorate.version(), "; ",
                 disk(config.disk()), "; transport ", config.wire().transport(), ", link ",
-                config.wire().link(), "; members ", members(config)));
+                config.wire().link(), "; members ", members(config));
         return new StartAndCloseLogger(log);
     }
 
@@ -47,8 +47,8 @@ public final class StartAndCloseLogger {
      */
     public void onClosed(final long term, final long appliedIndex) {
         if (isClosed.compareAndSet(false, true)) {
-            log.logAndWait(Level.INFO, LazyLogText.of("is closed in term ", term,
-                    ", with entries applied up to ", appliedIndex));
+            log.logAndWait(Level.INFO, "is closed in term ", term,
+                    ", with entries applied up to ", appliedIndex);
         }
     }
 }

@@ -4,16 +4,15 @@ import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
 import java.lang.System.Logger.Level;
 import java.util.List;
-import java.util.function.BiConsumer;
 
 /** Logs the upgrade of a cluster, and the members that it shuts out because they are old builds. */
 final class UpgradeLogger {
     private final Raft raft;
-    private final BiConsumer<Level, LazyLogText> log;
+    private final EventLog log;
     private boolean isUpgradeNews;           // this process has seen the cluster without it
     private List<Integer> refused = List.of();
 
-    UpgradeLogger(final Raft raft, final BiConsumer<Level, LazyLogText> log) {
+    UpgradeLogger(final Raft raft, final EventLog log) {
         this.raft = raft;
         this.log = log;
     }
@@ -26,9 +25,8 @@ final class UpgradeLogger {
         }
         if (isUpgradeNews && raft.upgrade().isInEffectAt(raft.commitIndex())) {
             isUpgradeNews = false;
-            log.accept(Level.INFO,
-                    LazyLogText.of("sees that the cluster is upgraded: it writes the new"
-                            + " formats, and no member can go back to an old build"));
+            log.log(Level.INFO, "sees that the cluster is upgraded: it writes the new"
+                    + " formats, and no member can go back to an old build");
         }
         if (raft.role() == Role.LEADER || raft.leaderId() == 0) {
             reportRefused(raft.upgrade().oldBuilds());
@@ -38,9 +36,9 @@ final class UpgradeLogger {
     private void reportRefused(final List<Integer> old) {
         for (int i = 0; i < old.size(); i++) {
             if (!refused.contains(old.get(i))) {
-                log.accept(Level.WARNING, LazyLogText.of("refuses ",
+                log.log(Level.WARNING, "refuses ",
                         raft.upgrade().name(old.get(i)), ": it runs an old build, and the cluster"
-                                + " is upgraded; start it with the new build, or remove it"));
+                                + " is upgraded; start it with the new build, or remove it");
             }
         }
         refused = old;

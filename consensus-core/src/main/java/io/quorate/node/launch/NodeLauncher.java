@@ -149,11 +149,11 @@ public final class NodeLauncher {
 
     private NodeRunner run(final NodeAgent agent, final NodeEventLogger events,
             final ErrorHandler onFailure) {
-        if (config.threading() == Threading.INLINE) {
-            return NodeRunner.inline(agent, events, onFailure);
+        final NodeRunner runner = new NodeRunner(agent, events, onFailure);
+        if (config.threading() != Threading.INLINE) {
+            final IdleStrategy idle = config.idle().strategy();
+            runner.start(parts.threads(), config.idle() == Idle.BACKOFF ? agent.idle(idle) : idle);
         }
-        final IdleStrategy idle = config.idle().strategy();
-        return NodeRunner.start(agent, events, onFailure, parts.threads(),
-                config.idle() == Idle.BACKOFF ? agent.idle(idle) : idle);
+        return runner;
     }
 }

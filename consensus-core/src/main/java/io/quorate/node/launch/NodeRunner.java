@@ -23,29 +23,20 @@ public final class NodeRunner {
     private final NodeEventLogger events;
     private final ErrorHandler onFailure;
     private final AtomicBoolean isClosed = new AtomicBoolean();
-    private final Thread thread;
+    private Thread thread;                               // set before the node is handed out
 
-    private NodeRunner(final NodeAgent agent, final NodeEventLogger events,
-            final ErrorHandler onFailure, final ThreadFactory threads, final IdleStrategy idle) {
+    /** Creates a runner without a thread: {@link #doWork} runs the node, unless it is started. */
+    NodeRunner(final NodeAgent agent, final NodeEventLogger events, final ErrorHandler onFailure) {
         this.agent = agent;
         this.events = events;
         this.onFailure = onFailure;
-        thread = idle == null ? null : threads.newThread(() -> run(idle));
-    }
-
-    /** Creates a runner without a thread: {@link #doWork} runs the node. */
-    public static NodeRunner inline(final NodeAgent agent, final NodeEventLogger events,
-            final ErrorHandler onFailure) {
-        return new NodeRunner(agent, events, onFailure, null, null);
     }
 
     /** Starts a thread that runs the node. */
-    public static NodeRunner start(final NodeAgent agent, final NodeEventLogger events,
-            final ErrorHandler onFailure, final ThreadFactory threads, final IdleStrategy idle) {
-        final NodeRunner runner = new NodeRunner(agent, events, onFailure, threads, idle);
-        runner.thread.setName(agent.roleName());
-        runner.thread.start();
-        return runner;
+    void start(final ThreadFactory threads, final IdleStrategy idle) {
+        thread = threads.newThread(() -> run(idle));
+        thread.setName(agent.roleName());
+        thread.start();
     }
 
     public boolean isInline() {

@@ -3,6 +3,7 @@ package io.quorate.node.snapshots;
 import io.quorate.port.SnapshotPart;
 import io.quorate.port.SnapshotSink;
 import io.quorate.wire.SnapshotBuilder;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.agrona.DirectBuffer;
@@ -15,6 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class RecordSplitter implements SnapshotSink {
     private static final int PIECE_BYTES = 64 << 10;
+    private static final int ARRAY_LENGTH_MAX = Integer.MAX_VALUE - 8;
 
     /** A record is too long for a cluster that is not upgraded. */
     static final class TooLongException extends IllegalArgumentException {
@@ -36,6 +38,12 @@ final class RecordSplitter implements SnapshotSink {
         this.builder = builder;
     }
 
+    /** A buffer of any length, on the heap if an array can be that long. */
+    static UnsafeBuffer allocate(final int length) {
+        return length <= ARRAY_LENGTH_MAX ? new UnsafeBuffer(new byte[length])
+                : new UnsafeBuffer(ByteBuffer.allocateDirect(length));
+    }
+
     /** Starts a snapshot, in which records may be divided if the cluster is upgraded. */
     void begin(final boolean isUpgraded) {
         mayDivide = isUpgraded;
@@ -50,7 +58,7 @@ final class RecordSplitter implements SnapshotSink {
         if (!mayDivide) {
             throw new TooLongException(length);
         }
-        final UnsafeBuffer copy = RecordPieceJoiner.allocate(length);
+        final UnsafeBuffer copy = allocate(length);
         copy.putBytes(0, record, offset, length);
         waiting.add(copy);
     }

@@ -7,6 +7,7 @@ import io.quorate.raft.SnapshotBlockReader;
 import io.quorate.wire.SnapshotBlock;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Restores one snapshot at a time, record by record. A slice ends after a millisecond, so that the
@@ -20,11 +21,12 @@ final class SnapshotRestorer {
 
     private final SnapshotContents contents;
     private final NanoClock clock;
-    private final RecordPieceJoiner pieces = new RecordPieceJoiner();
     private Snapshot snapshot;                           // null unless one is being restored
     private SnapshotBlockReader block;
     private int at;                                      // the next record of the block
     private int limit;                                   // the end of its records
+    private UnsafeBuffer longRecord;                     // null unless its pieces are being joined
+    private int joined;                                  // bytes of it
 
     SnapshotRestorer(final SnapshotContents contents, final NanoClock clock) {
         this.contents = contents;
@@ -93,11 +95,17 @@ final class SnapshotRestorer {
         return Integer.BYTES + length;
     }
 
+    /** Adds a piece to a long record, and restores the record once it is whole. */
     private int restorePiece(final DirectBuffer buffer, final int length) {
-        final DirectBuffer record = pieces.add(buffer.getInt(at + Integer.BYTES, LITTLE_ENDIAN),
-                buffer, at + PIECE_HEAD_LENGTH, length);
-        if (record != null) {
-            contents.restore(block.section(), record, 0, record.capacity());
+        if (longRecord == null) {
+            longRecord = RecordSplitter.allocate(buffer.getInt(at + Integer.BYTES, LITTLE_ENDIAN));
+            joined = 0;
+        }
+        longRecord.putBytes(joined, buffer, at + PIECE_HEAD_LENGTH, length);
+        joined += length;
+        if (joined == longRecord.capacity()) {
+            contents.restore(block.section(), longRecord, 0, joined);
+            longRecord = null;
         }
         at += PIECE_HEAD_LENGTH + length;
         return PIECE_HEAD_LENGTH + length;
@@ -109,7 +117,7 @@ final class SnapshotRestorer {
             snapshot.release();
             snapshot = null;
             block = null;
-            pieces.clear();
+            longRecord = null;
         }
     }
 }

@@ -18,7 +18,7 @@ final class ChannelWriteSegment extends MappedOpenSegment {
     private final DiskReserve reserve;
 
     ChannelWriteSegment(final MappedSegmentDirectory segments, final int number, final Path file,
-            final SpareFile content, final StagingBuffer staging, final DiskReserve reserve)
+            final MappedFile content, final StagingBuffer staging, final DiskReserve reserve)
             throws IOException {
         super(segments, number, file, content);
         this.staging = staging;

@@ -10,8 +10,8 @@ abstract class MappedOpenSegment extends MappedSegment implements OpenSegment {
     private int next;
 
     MappedOpenSegment(final MappedSegmentDirectory segments, final int number, final Path file,
-            final SpareFile content) {
-        super(number, file, content.channel(), content.mapping());
+            final MappedFile content) {
+        super(number, file, content);
         this.segments = segments;
     }
 

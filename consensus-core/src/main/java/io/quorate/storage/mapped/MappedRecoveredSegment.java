@@ -10,16 +10,14 @@ import io.quorate.storage.segment.SealedSegment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** A mapped file that an earlier run of the process wrote. It may have been shortened since. */
 final class MappedRecoveredSegment extends MappedSegment implements SealedSegment {
-    MappedRecoveredSegment(final int number, final Path file, final FileChannel channel,
-            final MappedByteBuffer mapping) {
-        super(number, file, channel, mapping);
+    MappedRecoveredSegment(final int number, final Path file, final MappedFile content) {
+        super(number, file, content);
     }
 
     @Override

@@ -3,30 +3,24 @@ package io.quorate.storage.mapped;
 import io.quorate.storage.Disk;
 import io.quorate.storage.segment.Segment;
 import java.io.IOException;
-import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.agrona.BufferUtil;
-import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A segment in one file with one mapping. */
 abstract class MappedSegment implements Segment {
     private final int number;
     private final Path file;
-    private final FileChannel channel;
-    private final MappedByteBuffer mapping;
+    private final MappedFile content;
     private final UnsafeBuffer memory;
     private boolean isClosed;
 
-    MappedSegment(final int number, final Path file, final FileChannel channel,
-            final MappedByteBuffer mapping) {
+    MappedSegment(final int number, final Path file, final MappedFile content) {
         this.number = number;
         this.file = file;
-        this.channel = channel;
-        this.mapping = mapping;
-        this.memory = new UnsafeBuffer(mapping);
+        this.content = content;
+        this.memory = new UnsafeBuffer(content.mapping());
     }
 
     @Override
@@ -45,18 +39,18 @@ abstract class MappedSegment implements Segment {
     }
 
     final FileChannel channel() {
-        return channel;
+        return content.channel();
     }
 
     /** Syncs the file. That includes pages that were stored to through the mapping. */
     @Override
     public void force() throws IOException {
-        channel.force(false);
+        channel().force(false);
     }
 
     @Override
     public final void forceWhole() throws IOException {
-        channel.force(true);
+        channel().force(true);
         Disk.forceDirectory(file.getParent());
     }
 
@@ -71,8 +65,7 @@ abstract class MappedSegment implements Segment {
     public void close() {
         if (!isClosed) {
             invalidateBuffers();
-            CloseHelper.close(channel);
-            BufferUtil.free(mapping);
+            content.close();
         }
     }
 
@@ -86,8 +79,8 @@ abstract class MappedSegment implements Segment {
     }
 
     /** Closes the segment, but leaves its file and mapping open and hands them to the caller. */
-    final SpareFile detachFile() {
+    final MappedFile detachFile() {
         invalidateBuffers();
-        return new SpareFile(channel, mapping);
+        return content;
     }
 }

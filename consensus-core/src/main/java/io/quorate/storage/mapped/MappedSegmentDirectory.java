@@ -102,8 +102,8 @@ final class MappedSegmentDirectory implements Segments {
     private static SealedSegment openRecovered(final Path file) throws IOException {
         final FileChannel channel = FileChannel.open(file, READ);
         try {
-            return new MappedRecoveredSegment(number(file), file, channel,
-                    channel.map(READ_ONLY, 0, channel.size()));
+            return new MappedRecoveredSegment(number(file), file,
+                    new MappedFile(channel, channel.map(READ_ONLY, 0, channel.size())));
         } catch (final IOException e) {
             CloseHelper.quietClose(channel);
             throw FileErrorMessages.naming(file, e);
@@ -151,10 +151,10 @@ final class MappedSegmentDirectory implements Segments {
         spares.deleteAll();                      // the new file may need their room
         final FileChannel channel =
                 FileChannel.open(unfinished(number), CREATE, TRUNCATE_EXISTING, READ, WRITE);
-        final SpareFile content;
+        final MappedFile content;
         try {
             Disk.fill(channel, bytes, durability);
-            content = new SpareFile(channel, channel.map(READ_WRITE, 0, bytes));
+            content = new MappedFile(channel, channel.map(READ_WRITE, 0, bytes));
             Files.move(unfinished(number), fileOf(number), ATOMIC_MOVE);
         } catch (final IOException e) {
             CloseHelper.quietClose(channel);
@@ -165,7 +165,7 @@ final class MappedSegmentDirectory implements Segments {
     }
 
     /** Opens a file that was just renamed as the segment {@code number}. */
-    private OpenSegment open(final int number, final SpareFile content) throws IOException {
+    private OpenSegment open(final int number, final MappedFile content) throws IOException {
         final Path file = fileOf(number);
         try {
             reserve.renew();

@@ -14,7 +14,7 @@ final class MappingWriteSegment extends MappedOpenSegment {
     private final UnsafeBuffer batch = new UnsafeBuffer(0, 0);
 
     MappingWriteSegment(final MappedSegmentDirectory segments, final int number, final Path file,
-            final SpareFile content) {
+            final MappedFile content) {
         super(segments, number, file, content);
     }
 

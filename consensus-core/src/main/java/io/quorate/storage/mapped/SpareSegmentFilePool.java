@@ -27,7 +27,7 @@ final class SpareSegmentFilePool {
     private final Path directory;
     private final long ampleBytes;
     private final LongSupplier freeBytes;
-    private final Deque<SpareFile> files = new ArrayDeque<>();      // the newest first
+    private final Deque<MappedFile> files = new ArrayDeque<>();      // the newest first
     private int most = 1;
 
     SpareSegmentFilePool(final Path directory, final int segmentBytes,
@@ -46,7 +46,7 @@ final class SpareSegmentFilePool {
     }
 
     /** The file to use next; null if there is none. */
-    SpareFile newest() {
+    MappedFile newest() {
         return files.peek();
     }
 
@@ -80,7 +80,7 @@ final class SpareSegmentFilePool {
     }
 
     /** Renames the newest spare file to {@code segment}, and hands it to the caller. */
-    SpareFile moveTo(final Path segment) throws IOException {
+    MappedFile moveTo(final Path segment) throws IOException {
         Files.move(newestPath(), segment, ATOMIC_MOVE);
         return files.pop();
     }

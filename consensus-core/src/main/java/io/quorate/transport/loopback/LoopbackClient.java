@@ -13,8 +13,6 @@ import org.agrona.collections.Int2ObjectHashMap;
 
 /** A client's transport on a {@link LoopbackNetwork}. For one thread; members may run on others. */
 final class LoopbackClient implements ClientTransport {
-    private static final int REQUEST_LINK_BYTES = 4 << 20;
-
     private final TransportCounters counters = new TransportCounters();
     private final Int2ObjectHashMap<LoopbackSender> senders = new Int2ObjectHashMap<>();
     private final AtomicReference<LoopbackInbox> registration;
@@ -51,7 +49,7 @@ final class LoopbackClient implements ClientTransport {
         for (final Peer member : members) {
             if (!senders.containsKey(member.id())) {
                 senders.put(member.id(), new LoopbackSender(self, requestInbox.apply(member.id()),
-                        counters, REQUEST_LINK_BYTES));
+                        counters, LoopbackSender.SMALL, LoopbackSender.LARGE));
             }
         }
     }

@@ -60,15 +60,19 @@ final class LoopbackLink implements MessageHandler {
         if (frameLength > MAX_RECORD) {
             return offerInParts(message, body, offset, length);
         }
-        final int at = ring.tryClaim(WHOLE, frameLength);
-        if (at < 0) {
-            return false;
+        return put(WHOLE, message, message.fixedLength(), body, offset, length);
+    }
+
+    /** Adds one record: the first {@code headLength} bytes of the message, then of the body. */
+    private boolean put(final int type, final Message message, final int headLength,
+            final DirectBuffer body, final int offset, final int length) {
+        final int at = ring.tryClaim(type, headLength + length);
+        if (at >= 0) {
+            ring.buffer().putBytes(at, message.buffer(), 0, headLength);
+            ring.buffer().putBytes(at + headLength, body, offset, length);
+            ring.commit(at);
         }
-        final MutableDirectBuffer target = ring.buffer();
-        target.putBytes(at, message.buffer(), 0, message.fixedLength());
-        target.putBytes(at + message.fixedLength(), body, offset, length);
-        ring.commit(at);
-        return true;
+        return at >= 0;
     }
 
     private boolean offerInParts(final Message message, final DirectBuffer body, final int offset,
@@ -81,16 +85,12 @@ final class LoopbackLink implements MessageHandler {
         if (!hasRoomInParts(headerLength + length)) {
             return false;
         }
-        int sent = Math.min(length, MAX_RECORD - headerLength);
-        final int first = claim(PART, headerLength + sent);
-        ring.buffer().putBytes(first, message.buffer(), 0, headerLength);
-        ring.buffer().putBytes(first + headerLength, body, offset, sent);
-        ring.commit(first);
-        while (sent < length) {
-            final int part = Math.min(length - sent, MAX_RECORD);
-            final int at = claim(sent + part < length ? PART : LAST, part);
-            ring.buffer().putBytes(at, body, offset + sent, part);
-            ring.commit(at);
+        for (int sent = 0, head = headerLength; sent < length; head = 0) {
+            final int part = Math.min(length - sent, MAX_RECORD - head);
+            final int type = sent + part < length ? PART : LAST;
+            if (!put(type, message, head, body, offset + sent, part)) {
+                throw new IllegalStateException("the ring has less room than was checked");
+            }
             sent += part;
         }
         return true;
@@ -101,14 +101,6 @@ final class LoopbackLink implements MessageHandler {
         final int overhead = RecordDescriptor.HEADER_LENGTH + RecordDescriptor.ALIGNMENT;
         final int records = frameLength / MAX_RECORD + 3;
         return ring.capacity() - ring.size() >= frameLength + MAX_RECORD + records * overhead;
-    }
-
-    private int claim(final int type, final int length) {
-        final int at = ring.tryClaim(type, length);
-        if (at < 0) {
-            throw new IllegalStateException("the ring has less room than was checked");
-        }
-        return at;
     }
 
     /** Passes on the frames in up to {@code limit} records; returns how many records. */

@@ -10,39 +10,39 @@ import org.agrona.DirectBuffer;
  * incarnation.
  */
 final class LoopbackSender {
-    private static final int CONTROL_CAPACITY = 512 << 10;
-    private static final int BULK_CAPACITY = 4 << 20;
+    /** The capacities of links, in bytes. */
+    static final int SMALL = 512 << 10;
+    static final int LARGE = 4 << 20;
 
     private final int self;
     private final AtomicReference<LoopbackInbox> inbox;
     private final TransportCounters counters;
+    private final int controlCapacity;
     private final int bulkCapacity;
     private LoopbackInbox receiver;
     private LoopbackLink control;
     private LoopbackLink bulk;
 
+    /** Each link is made when it is first used. */
     LoopbackSender(final int self, final AtomicReference<LoopbackInbox> inbox,
-            final TransportCounters counters) {
-        this(self, inbox, counters, BULK_CAPACITY);
-    }
-
-    LoopbackSender(final int self, final AtomicReference<LoopbackInbox> inbox,
-            final TransportCounters counters, final int bulkCapacity) {
-        this.bulkCapacity = bulkCapacity;
+            final TransportCounters counters, final int controlCapacity, final int bulkCapacity) {
         this.self = self;
         this.inbox = inbox;
         this.counters = counters;
+        this.controlCapacity = controlCapacity;
+        this.bulkCapacity = bulkCapacity;
     }
 
-    boolean sendControl(final Message message) {
+    boolean sendControl(final Message message, final DirectBuffer body, final int offset,
+            final int length) {
         if (!connect()) {
             return true;
         }
         if (control == null) {
-            control = new LoopbackLink(self, CONTROL_CAPACITY);
+            control = new LoopbackLink(self, controlCapacity);
             receiver.attachControl(control);
         }
-        return counted(control.offer(message, message.buffer(), 0, 0));
+        return counted(control.offer(message, body, offset, length));
     }
 
     boolean sendBulk(final Message message, final DirectBuffer body, final int offset,
@@ -55,22 +55,6 @@ final class LoopbackSender {
             receiver.attachBulk(bulk);
         }
         return counted(bulk.offer(message, body, offset, length));
-    }
-
-    /**
-     * Sends a frame that is too long for a client's bulk link. It uses the control link, which is
-     * free as a client receives no control messages, and makes that link long enough.
-     */
-    boolean sendLong(final Message message, final DirectBuffer body, final int offset,
-            final int length) {
-        if (!connect()) {
-            return true;
-        }
-        if (control == null) {
-            control = new LoopbackLink(self, BULK_CAPACITY);
-            receiver.attachControl(control);
-        }
-        return counted(control.offer(message, body, offset, length));
     }
 
     /** Whether the receiver is closed. */

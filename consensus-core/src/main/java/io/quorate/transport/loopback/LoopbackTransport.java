@@ -1,5 +1,8 @@
 package io.quorate.transport.loopback;
 
+import static io.quorate.transport.loopback.LoopbackSender.LARGE;
+import static io.quorate.transport.loopback.LoopbackSender.SMALL;
+
 import io.quorate.Internal;
 import io.quorate.port.ClientHandler;
 import io.quorate.port.Transport;
@@ -18,8 +21,8 @@ import org.agrona.collections.Int2ObjectHashMap;
  */
 @Internal
 public final class LoopbackTransport implements Transport {
-    private static final int REPLY_LINK_BYTES = 512 << 10;
-    private static final int LONG_REPLY = REPLY_LINK_BYTES / 4;
+    /** A longer reply takes the control link, which is large and which a client has free. */
+    private static final int LONG_REPLY = SMALL / 4;
 
     private final TransportCounters counters = new TransportCounters();
     private final Int2ObjectHashMap<LoopbackSender> senders = new Int2ObjectHashMap<>();
@@ -45,7 +48,8 @@ public final class LoopbackTransport implements Transport {
         senders.keySet().removeIf(id -> !ids.contains(id));
         for (final int id : ids) {
             if (id != self && !senders.containsKey(id)) {
-                senders.put(id, new LoopbackSender(self, network.inboxOf(id), counters));
+                senders.put(id, new LoopbackSender(self, network.inboxOf(id), counters,
+                        SMALL, LARGE));
             }
         }
     }
@@ -54,7 +58,7 @@ public final class LoopbackTransport implements Transport {
     public boolean send(final int to, final Message message) {
         message.seal(0);
         final LoopbackSender sender = senders.get(to);
-        return sender == null ? lost() : sender.sendControl(message);
+        return sender == null ? lost() : sender.sendControl(message, message.buffer(), 0, 0);
     }
 
     @Override
@@ -96,7 +100,7 @@ public final class LoopbackTransport implements Transport {
         final int number = (int) client;
         LoopbackSender sender = replySenders.get(number);
         if (sender == null) {
-            sender = new LoopbackSender(self, network.client(number), counters, REPLY_LINK_BYTES);
+            sender = new LoopbackSender(self, network.client(number), counters, LARGE, SMALL);
             replySenders.put(number, sender);
         }
         if (sender.isReceiverClosed()) {
@@ -105,7 +109,7 @@ public final class LoopbackTransport implements Transport {
             return true;
         }
         message.seal(length);
-        return length > LONG_REPLY ? sender.sendLong(message, body, offset, length)
+        return length > LONG_REPLY ? sender.sendControl(message, body, offset, length)
                 : sender.sendBulk(message, body, offset, length);
     }
 

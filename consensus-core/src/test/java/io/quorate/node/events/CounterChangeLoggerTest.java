@@ -18,7 +18,8 @@ class CounterChangeLoggerTest {
     private final List<String> logged = new ArrayList<>();
     private final CounterChangeLogger events =
             new CounterChangeLogger(id -> counters.getOrDefault(id, 0L), 0,
-                    () -> "explained", (level, text) -> logged.add(level + " " + text));
+                    () -> "explained",
+                    (level, parts) -> logged.add(level + " " + EventLog.join(parts)));
 
     @Test
     void refusalsAreLoggedOnceASecond() {

@@ -14,8 +14,9 @@ class LeadershipChangeLoggerTest {
 
     private final List<String> logged = new ArrayList<>();
     private final LeadershipChangeLogger events = new LeadershipChangeLogger(SELF,
-            (role, leaderId, newRole, isNewerTerm) -> LazyLogText.of(role, " became ", newRole),
-            3 * SECOND, 0, () -> "explained", (level, text) -> logged.add(level + " " + text));
+            (role, leaderId, newRole, isNewerTerm) -> EventLog.join(role, " became ", newRole),
+            3 * SECOND, 0, () -> "explained",
+            (level, parts) -> logged.add(level + " " + EventLog.join(parts)));
 
     @Test
     void aNewLeaderIsLoggedOnceWithItsTerm() {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class MembershipChangeLoggerTest {
     private final List<String> logged = new ArrayList<>();
     private final MembershipChangeLogger events = new MembershipChangeLogger(voters(0, 1, 2),
-            (level, text) -> logged.add(level + " " + text));
+            (level, parts) -> logged.add(level + " " + EventLog.join(parts)));
 
     @Test
     void membersThatComeAndGoAreLoggedOnceThatIsCommitted() {

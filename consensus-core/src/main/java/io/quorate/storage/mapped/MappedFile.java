@@ -10,8 +10,8 @@ import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A file with the length of a segment, and its mapping, that belongs to no segment now. */
-record SpareFile(FileChannel channel, MappedByteBuffer mapping) {
+/** The open file of a segment, or a spare one, and its mapping. */
+record MappedFile(FileChannel channel, MappedByteBuffer mapping) {
     /**
      * Fills the file with zeros; its blocks are allocated already. If the file is synced, the zeros
      * are written through the channel, as each mapped page would fault at the first store after a
