@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.benchmarks.deployed.CommitCostMeter;
+import io.quorate.benchmarks.deployed.DeployedCostMeter;
 import io.quorate.results.TextTable;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
@@ -33,10 +33,10 @@ final class DeployedCostGate {
                     isUpdate ? new TreeMap<>() : BaselineCountsFile.read(file);
             out.println("three members start, and commit some 40,000 commands one at a time ...");
             out.flush();
-            final SortedMap<String, Long> counts = CommitCostMeter.systemCalls();
+            final SortedMap<String, Long> counts = DeployedCostMeter.systemCalls();
             out.println("three members with fsync start, and commit 48 MiB ...");
             out.flush();
-            counts.putAll(CommitCostMeter.writtenBytes());
+            counts.putAll(DeployedCostMeter.writtenBytes());
             if (isUpdate) {
                 counts.replaceAll((name, count) -> count + count / (isWritten(name) ? 5 : 2));
                 BaselineCountsFile.write(file,

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * of commands. Each count is the lowest of several rounds, as other work of the processes or the
  * host only adds to it.
  */
-public final class CommitCostMeter {
+public final class DeployedCostMeter {
     private static final int SIZE = 3;
     private static final List<Integer> PAYLOADS = List.of(32, 1 << 10);
     private static final int WARM_UP = 20_000;
@@ -33,7 +33,7 @@ public final class CommitCostMeter {
     private MemberProcess leader;
     private int payload;
 
-    private CommitCostMeter() {
+    private DeployedCostMeter() {
     }
 
     /**
@@ -41,7 +41,7 @@ public final class CommitCostMeter {
      * omitted if strace is missing or may not trace.
      */
     public static SortedMap<String, Long> systemCalls() {
-        final CommitCostMeter meter = new CommitCostMeter();
+        final DeployedCostMeter meter = new DeployedCostMeter();
         return meter.run(ProcessClusterPlan.ofExamples(SIZE), 1, meter::countCalls);
     }
 
@@ -52,7 +52,7 @@ public final class CommitCostMeter {
      * There are no counts if the kernel keeps none, or if the directory is in memory.
      */
     public static SortedMap<String, Long> writtenBytes() {
-        final CommitCostMeter meter = new CommitCostMeter();
+        final DeployedCostMeter meter = new DeployedCostMeter();
         return meter.run(ProcessClusterPlan.ofExamples(SIZE)
                 .set("durability", "fsync").set("storage", "mapped").set("segment", "1MiB")
                 .set("snapshot.bytes", "2MiB").set("snapshot.keep", "2000"),
