@@ -54,9 +54,9 @@ class RemoteTargetsTest {
     @Test
     void aValueThatIsNotThereIsABreachOfSafety() {
         try (PutTarget target = new PutTarget(members.known(), 64, PAYLOAD)) {
-            assertTrue(target.offer(new UnsafeBuffer(new byte[PAYLOAD]), 0, PAYLOAD));
+            // The value ends within its number, so no read finds the command, before or after it.
+            assertTrue(target.offer(new UnsafeBuffer(new byte[PAYLOAD]), 0, 1));
 
-            // It is not even sent: the client's turn comes with the reading, which goes before.
             assertTrue(assertThrows(SafetyViolation.class, target::verify).getMessage()
                     .startsWith("command 0 was answered as committed, and what is read after it"));
         }
