@@ -2,13 +2,15 @@ package io.quorate.raft;
 
 import io.quorate.Internal;
 import io.quorate.port.Snapshot;
+import io.quorate.port.SnapshotStore;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Tells the node what it needs to take a snapshot of applied entries and then drop them (§7).
- * Only the node's thread may call it.
+ * Log compaction (§7): has the {@link SnapshotReceiver} that replaces the log by a leader's
+ * snapshot, and tells the node what it needs to take a snapshot of its own and which entries it
+ * may then drop. Only the node's thread may call it.
  */
 @Internal
 public final class Compaction {
@@ -22,14 +24,17 @@ public final class Compaction {
     public record Reception(long lastIndex, long written, long length) {
     }
 
+    final SnapshotReceiver receiver;
     private final RaftState state;
     private final Follower follower;
     private final ProgressTracker tracker;
 
-    Compaction(final RaftState state, final Follower follower, final ProgressTracker tracker) {
+    Compaction(final RaftState state, final SnapshotStore store, final Follower follower,
+            final ProgressTracker tracker) {
         this.state = state;
         this.follower = follower;
         this.tracker = tracker;
+        receiver = new SnapshotReceiver(state, follower, store);
     }
 
     /** The term of an entry in the log, or of the one just before the first. */
@@ -56,12 +61,12 @@ public final class Compaction {
 
     /** Whether this member is receiving a snapshot, and so needs the snapshot store for itself. */
     public boolean isReceiving() {
-        return follower.snapshots.isReceiving();
+        return receiver.isReceiving();
     }
 
     /** The snapshot that this member is receiving; null if there is none. Allocates. */
     public Reception reception() {
-        return follower.snapshots.reception();
+        return receiver.reception();
     }
 
     /**

@@ -31,15 +31,17 @@ final class Election {
     private final Reads reads;
     private final Follower follower;
     private final Leader leader;
+    private final SnapshotReceiver snapshots;
     private final long priorityDelayNs;   // long enough for a preferred member to start first
     private final long lastResortNs;      // without a leader, until members of priority 0 start too
 
     Election(final RaftState state, final Reads reads, final Follower follower,
-            final Leader leader) {
+            final Leader leader, final SnapshotReceiver snapshots) {
         this.state = state;
         this.reads = reads;
         this.follower = follower;
         this.leader = leader;
+        this.snapshots = snapshots;
         timer = new ElectionTimer(state);
         stickiness = new LeaderStickiness(state, timer);
         bootstrap = new BootstrapGuard(state);
@@ -271,7 +273,7 @@ final class Election {
         timer.onElected();
         state.checkInvariants();                      // of the messages received as a candidate
         state.changeRole(Role.LEADER, state.id);
-        follower.snapshots.abandon();
+        snapshots.abandon();
         reads.onLeadershipChange();
         leader.begin(state.nowNs(), !tally.isTransfer() && ElectionPriority.isLastResort(state));
     }

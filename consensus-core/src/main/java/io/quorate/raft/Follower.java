@@ -1,7 +1,6 @@
 package io.quorate.raft;
 
 import io.quorate.port.Outbound;
-import io.quorate.port.SnapshotStore;
 import io.quorate.wire.AppendEntries;
 import io.quorate.wire.AppendReply;
 import java.util.function.BooleanSupplier;
@@ -13,7 +12,6 @@ import java.util.function.BooleanSupplier;
 final class Follower {
     private static final long NONE = -1;
 
-    final SnapshotReceiver snapshots;
     private final RaftState state;
     private final AppendReply reply;
     private final VoterWallClocks clocks;
@@ -31,11 +29,10 @@ final class Follower {
     private BooleanSupplier isRestoring = () -> false;
     private boolean wasRestoring;    // as last reported
 
-    Follower(final RaftState state, final SnapshotStore store, final VoterWallClocks clocks) {
+    Follower(final RaftState state, final VoterWallClocks clocks) {
         this.clocks = clocks;
         this.state = state;
         reply = state.fromSelf(AppendReply.allocated());
-        snapshots = new SnapshotReceiver(state, this, store);
     }
 
     /**

@@ -95,7 +95,7 @@ final class MessageRouter {
 
     private void onInstallSnapshot(final InstallSnapshot message) {
         if (isFromLeader(message, message.promiseNs()) && state.upgrade.mayStore(message)) {
-            raft.follower.snapshots.onInstallSnapshot(message);
+            raft.compaction.receiver.onInstallSnapshot(message);
         }
     }
 

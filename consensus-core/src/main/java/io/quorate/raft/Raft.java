@@ -29,11 +29,11 @@ public final class Raft {
     final Reads reads;
     final Leader leader;
     final Follower follower;
+    final Compaction compaction;
     final Election election;
     final PeerHealthChecks checks;
     private final UnhealthyMemberTracker troubles;
     private final ClusterFounding founding;
-    private final Compaction compaction;
     private final RaftStatusView status;
     private final MessageRouter router;
 
@@ -46,12 +46,12 @@ public final class Raft {
         state = new RaftState(config, disk, nowNs);
         reads = new Reads(state);
         leader = new Leader(state, disk.snapshots(), reads);
-        follower = new Follower(state, disk.snapshots(), leader.clocks);
-        election = new Election(state, reads, follower, leader);
+        follower = new Follower(state, leader.clocks);
+        compaction = new Compaction(state, disk.snapshots(), follower, leader.tracker);
+        election = new Election(state, reads, follower, leader, compaction.receiver);
         checks = new PeerHealthChecks(state, election.timer, leader.tracker);
         troubles = new UnhealthyMemberTracker(state, leader.tracker);
         founding = new ClusterFounding(state, election);
-        compaction = new Compaction(state, follower, leader.tracker);
         status = new RaftStatusView(this);
         router = new MessageRouter(this);
         follower.begin();
@@ -200,7 +200,7 @@ public final class Raft {
     public int onDurable() {
         state.log.storage.endBatch();
         final long commitBefore = state.commitIndex();
-        final int installed = follower.snapshots.pollWriter();
+        final int installed = compaction.receiver.pollWriter();
         final boolean isDurableChanged = state.pollDurable();
         if (state.role() == Role.LEADER) {
             leader.advanceCommit();
@@ -246,7 +246,7 @@ public final class Raft {
         final int ofRole = switch (state.role()) {
             case LEADER -> leader.emit(outbound);
             case PRE_CANDIDATE, CANDIDATE -> election.tally.emit(outbound);
-            case FOLLOWER -> follower.emit(outbound) + follower.snapshots.emit(outbound)
+            case FOLLOWER -> follower.emit(outbound) + compaction.receiver.emit(outbound)
                     + reads.requester.emit(outbound);
         };
         return ofRole + election.replies.emit(outbound) + router.emitToStaleLeaders(outbound)
