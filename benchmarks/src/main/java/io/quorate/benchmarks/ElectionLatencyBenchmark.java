@@ -1,29 +1,15 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.load.JmhParamsConverter;
-import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.trial.ElectionTrial.Cause;
 import io.quorate.benchmarks.trial.ElectionTrial;
 import io.quorate.benchmarks.trial.FailoverTrial;
 import io.quorate.benchmarks.trial.TrialRunner;
 import io.quorate.benchmarks.trial.WarmupMode;
-import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Level;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
-import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.TearDown;
-import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.BenchmarkParams;
-import org.openjdk.jmh.infra.IterationParams;
-import org.openjdk.jmh.runner.IterationType;
 
 /**
  * How long does a cluster need to have a leader again? The time runs from the leader's crash, or
@@ -40,33 +26,9 @@ import org.openjdk.jmh.runner.IterationType;
  * own, for the reason that {@link FailoverTimeBenchmark} gives.
  */
 @AnswersQuestion("How long does a cluster need to have a leader again?")
-@State(Scope.Benchmark)
-@BenchmarkMode(Mode.SingleShotTime)
-@OutputTimeUnit(TimeUnit.MILLISECONDS)
-@Fork(5)
-@Warmup(iterations = 0)
-@Measurement(iterations = 40)
-public class ElectionLatencyBenchmark extends DetectionParams {
-    @Param({"10"})
-    public int heartbeatMs;
-
-    @Param({"50"})
-    public int electionTimeoutMinMs;
-
-    @Param({"100"})
-    public int electionTimeoutMaxMs;
-
+public class ElectionLatencyBenchmark extends LeaderLossBenchmarkBase {
     @Param({"crash"})
     public String cause;
-
-    @Param({"thread-per-node"})
-    public String threading;
-
-    @Param({"commits"})
-    public String warm;
-
-    private ClusterRig rig;
-    private TrialRunner trials;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
@@ -76,28 +38,11 @@ public class ElectionLatencyBenchmark extends DetectionParams {
         rig = launch(params);
         final ElectionTrial election = new ElectionTrial(rig, why, seed);
         path.warm(rig, election);
-        trials = new TrialRunner(election, params.getBenchmark(), JmhParamsConverter.of(params),
-                seed);
-    }
-
-    @Setup(Level.Invocation)
-    public void prepare() {
-        trials.prepare();
+        trials = new TrialRunner(election, params, seed);
     }
 
     @Benchmark
     public void elect() {
         trials.perform();
-    }
-
-    @TearDown(Level.Invocation)
-    public void recover(final IterationParams iteration) {
-        trials.recover(iteration.getType() == IterationType.WARMUP);
-    }
-
-    @TearDown(Level.Trial)
-    public void stop() {
-        trials.close();
-        rig.close();
     }
 }

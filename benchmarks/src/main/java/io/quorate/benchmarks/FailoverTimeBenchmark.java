@@ -8,23 +8,11 @@ import io.quorate.benchmarks.rig.RigCustomizer;
 import io.quorate.benchmarks.trial.FailoverTrial;
 import io.quorate.benchmarks.trial.TrialRunner;
 import io.quorate.benchmarks.trial.WarmupMode;
-import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Level;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
-import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.TearDown;
-import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.BenchmarkParams;
-import org.openjdk.jmh.infra.IterationParams;
-import org.openjdk.jmh.runner.IterationType;
 
 /**
  * How long are writes impossible when the leader fails? The time runs from the fault (t0) until a
@@ -46,36 +34,12 @@ import org.openjdk.jmh.runner.IterationType;
  * timeouts of all survivors expire at the same moment.
  */
 @AnswersQuestion("How long are writes impossible when the leader fails?")
-@State(Scope.Benchmark)
-@BenchmarkMode(Mode.SingleShotTime)
-@OutputTimeUnit(TimeUnit.MILLISECONDS)
-@Fork(5)
-@Warmup(iterations = 0)
-@Measurement(iterations = 40)
-public class FailoverTimeBenchmark extends DetectionParams {
-    @Param({"10"})
-    public int heartbeatMs;
-
-    @Param({"50"})
-    public int electionTimeoutMinMs;
-
-    @Param({"100"})
-    public int electionTimeoutMaxMs;
-
+public class FailoverTimeBenchmark extends LeaderLossBenchmarkBase {
     @Param({"1000"})
     public int rate;
 
-    @Param({"thread-per-node"})
-    public String threading;
-
-    @Param({"commits"})
-    public String warm;
-
     @Param({"crash"})
     public String fault;
-
-    private ClusterRig rig;
-    private TrialRunner trials;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
@@ -86,28 +50,11 @@ public class FailoverTimeBenchmark extends DetectionParams {
         rig = ClusterRig.launch(config, RigCustomizer.forFault(struck));
         final FailoverTrial failover = new FailoverTrial(rig, struck, rate, seed);
         path.warm(rig, failover);
-        trials = new TrialRunner(failover, params.getBenchmark(), JmhParamsConverter.of(params),
-                seed);
-    }
-
-    @Setup(Level.Invocation)
-    public void prepare() {
-        trials.prepare();
+        trials = new TrialRunner(failover, params, seed);
     }
 
     @Benchmark
     public void failover() {
         trials.perform();
-    }
-
-    @TearDown(Level.Invocation)
-    public void recover(final IterationParams iteration) {
-        trials.recover(iteration.getType() == IterationType.WARMUP);
-    }
-
-    @TearDown(Level.Trial)
-    public void stop() {
-        trials.close();
-        rig.close();
     }
 }

@@ -22,7 +22,6 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
-import org.openjdk.jmh.runner.IterationType;
 
 /**
  * How long does it take to replace all members under load, and how long is the widest gap between
@@ -71,8 +70,7 @@ public class MembershipChangeBenchmark extends ClusterParams {
         settings.put("spares", Integer.toString(nodes));
         rig = ClusterRig.launch(RigConfig.of(settings));
         final VoterReplacementTrial replacement = new VoterReplacementTrial(rig, rate, seed);
-        trials = new TrialRunner(replacement, params.getBenchmark(), JmhParamsConverter.of(params),
-                seed);
+        trials = new TrialRunner(replacement, params, seed);
     }
 
     @Setup(Level.Invocation)
@@ -87,7 +85,7 @@ public class MembershipChangeBenchmark extends ClusterParams {
 
     @TearDown(Level.Invocation)
     public void recover(final IterationParams iteration) {
-        trials.recover(iteration.getType() == IterationType.WARMUP);
+        trials.recover(iteration);
     }
 
     @TearDown(Level.Trial)

@@ -1,7 +1,6 @@
 package io.quorate.benchmarks.deployed;
 
 import io.quorate.benchmarks.AnswersQuestion;
-import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.benchmarks.trial.FailoverTrial;
@@ -25,7 +24,6 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
-import org.openjdk.jmh.runner.IterationType;
 
 /**
  * How long are writes impossible when the leader's process is killed? Each member is a process with
@@ -75,7 +73,7 @@ public class DeployedFailoverBenchmark {
                 .touchedHeap((long) touchedMib << 20));
         cluster.awaitLeader();
         kills = new KillTrial(cluster, seed);
-        trials = new TrialRunner(kills, params.getBenchmark(), JmhParamsConverter.of(params), seed);
+        trials = new TrialRunner(kills, params, seed);
     }
 
     @Setup(Level.Invocation)
@@ -90,7 +88,7 @@ public class DeployedFailoverBenchmark {
 
     @TearDown(Level.Invocation)
     public void recover(final IterationParams iteration) {
-        trials.recover(iteration.getType() == IterationType.WARMUP);
+        trials.recover(iteration);
     }
 
     /**

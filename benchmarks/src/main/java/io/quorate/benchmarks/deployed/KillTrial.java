@@ -11,8 +11,9 @@ import io.quorate.node.NodeCounter;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
 import io.quorate.results.Measure;
-import io.quorate.results.Trial;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -93,39 +94,32 @@ final class KillTrial implements RepeatableTrial, AutoCloseable {
         successor = cluster.members().get(reply.leaderId() - 1);
     }
 
-    /** Starts the killed member again. */
+    /** Starts the killed member again, once the new leader has published its timestamps. */
     @Override
-    public void recover() {
-        awaitTimes();
-        victim.start();
-    }
-
-    /** Waits until the new leader has published the timestamps of its election. */
-    void awaitTimes() {
+    public Result recover() {
         cluster.await("the new leader tells when it was established",
                 () -> successor.counter(NodeCounter.ESTABLISHED_NS) - killedNs > 0);
+        victim.start();
+        return new Result(times(), List.of());
     }
 
-    /**
-     * Adds the phases of the failover to a trial. The time to announce the new leader to a survivor
-     * is part of {@link Measure#ESTABLISH_NS} here.
-     */
-    @Override
-    public Trial measured(final Trial trial) {
+    /** The time to announce the new leader is part of {@link Measure#ESTABLISH_NS} here. */
+    private Map<Measure, Long> times() {
         final long stoodNs = successor.counter(NodeCounter.STOOD_NS);
         final long electedNs = successor.counter(NodeCounter.ELECTED_NS);
         final long establishedNs =
                 Math.min(answeredNs, successor.counter(NodeCounter.ESTABLISHED_NS));
         final long suspectedNs = first(NodeCounter.SUSPECTED_NS).orElse(stoodNs);
-        final Trial told = trial.with(Measure.FAILOVER_NS, answeredNs - killedNs)
-                .with(Measure.DETECT_NS, suspectedNs - killedNs)
-                .with(Measure.STAND_NS, stoodNs - suspectedNs)
-                .with(Measure.VOTE_NS, electedNs - stoodNs)
-                .with(Measure.ESTABLISH_NS, establishedNs - electedNs)
-                .with(Measure.CLIENT_NS, answeredNs - establishedNs);
-        final OptionalLong streamEndNs = first(NodeCounter.LINK_ENDED_NS);
-        return streamEndNs.isEmpty() ? told
-                : told.with(Measure.STREAM_END_NS, streamEndNs.getAsLong() - killedNs);
+        final Map<Measure, Long> times = new EnumMap<>(Map.of(
+                Measure.FAILOVER_NS, answeredNs - killedNs,
+                Measure.DETECT_NS, suspectedNs - killedNs,
+                Measure.STAND_NS, stoodNs - suspectedNs,
+                Measure.VOTE_NS, electedNs - stoodNs,
+                Measure.ESTABLISH_NS, establishedNs - electedNs,
+                Measure.CLIENT_NS, answeredNs - establishedNs));
+        first(NodeCounter.LINK_ENDED_NS)
+                .ifPresent(ns -> times.put(Measure.STREAM_END_NS, ns - killedNs));
+        return times;
     }
 
     /**

@@ -24,11 +24,6 @@ public class RemoteCommitsBenchmark extends CommitBenchmarkBase {
 
     @Override
     protected RemoteCluster open() {
-        return ClusterFileParam.read(cluster);
-    }
-
-    @Override
-    protected void end() {
-        // it runs on
+        return cluster(cluster);
     }
 }

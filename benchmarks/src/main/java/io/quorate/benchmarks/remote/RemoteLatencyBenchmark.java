@@ -6,19 +6,12 @@ import io.quorate.benchmarks.load.RecordedLoop;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Level;
-import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
-import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.TearDown;
-import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.BenchmarkParams;
-import org.openjdk.jmh.infra.IterationParams;
 
 /**
  * How long does a commit take in a cluster that runs elsewhere, while commands come at a fixed rate
@@ -30,13 +23,9 @@ import org.openjdk.jmh.infra.IterationParams;
  */
 @AnswersQuestion(
         "How long does a commit take in a cluster elsewhere while commands come at a fixed rate?")
-@State(Scope.Benchmark)
 @BenchmarkMode(Mode.SampleTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
-@Fork(2)
-@Warmup(iterations = 5, time = 2)
-@Measurement(iterations = 5, time = 2)
-public class RemoteLatencyBenchmark {
+public class RemoteLatencyBenchmark extends ClientBenchmarkBase {
     private static final int WINDOW = 1024;
 
     @Param({""})
@@ -48,21 +37,14 @@ public class RemoteLatencyBenchmark {
     @Param({"2000"})
     public int rate;
 
-    private PutTarget target;
     private LatencyLoop client;
-    private RecordedLoop recorder;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        target = new PutTarget(ClusterFileParam.read(cluster), WINDOW, payload);
+        target = new PutTarget(cluster(cluster), WINDOW, payload);
         target.watchClock();
         client = new LatencyLoop(target, rate, WINDOW, payload);
-        recorder = new RecordedLoop("remote-open", params, client);
-    }
-
-    @Setup(Level.Iteration)
-    public void begin() {
-        recorder.begin();
+        loop = new RecordedLoop("remote-open", params, client);
     }
 
     @Setup(Level.Invocation)
@@ -73,17 +55,5 @@ public class RemoteLatencyBenchmark {
     @Benchmark
     public void commit() {
         client.completeNext();
-    }
-
-    @TearDown(Level.Iteration)
-    public void end(final IterationParams iteration) {
-        recorder.end(iteration);
-        target.verify();
-    }
-
-    @TearDown(Level.Trial)
-    public void stop() {
-        recorder.close();
-        target.close();
     }
 }

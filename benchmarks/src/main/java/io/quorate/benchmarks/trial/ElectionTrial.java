@@ -5,9 +5,9 @@ import io.quorate.benchmarks.rig.ElectionEvent;
 import io.quorate.benchmarks.rig.Labels;
 import io.quorate.benchmarks.rig.Member;
 import io.quorate.raft.Role;
-import io.quorate.results.Timeline;
-import io.quorate.results.Trial;
+import io.quorate.results.Measure;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Measures one election at a time: from its cause until a member other than the new leader receives
@@ -37,8 +37,6 @@ public final class ElectionTrial implements RepeatableTrial {
     private final TrialStartWaiter start;
     private Member victim;
     private long faultNs;
-    private ElectionPhases phases;
-    private TrialEvents moments;
 
     /**
      * Trials on a launched rig.
@@ -96,26 +94,20 @@ public final class ElectionTrial implements RepeatableTrial {
      * @throws io.quorate.benchmarks.rig.SafetyViolation if they did not
      */
     @Override
-    public void recover() {
+    public Result recover() {
         rig.awaitLeader();
         final List<ElectionEvent> events = rig.eventsSince(faultNs);
-        phases = ElectionPhases.of(events, faultNs, System.nanoTime()).orElse(null);
-        moments = (cause == Cause.CRASH
-                ? new TrialEvents(faultNs).began(rig.members(), victim, true)
-                : new TrialEvents(faultNs).beganCold(rig.members())).elections(events);
+        final Map<Measure, Long> times = ElectionPhases.of(events, faultNs, System.nanoTime())
+                .map(ElectionPhases::times).orElse(Map.of());
+        final TrialEvents moments = new TrialEvents(faultNs);
         if (cause == Cause.CRASH) {
+            moments.began(rig.members(), victim, true);
             rig.restart(victim);
+        } else {
+            moments.beganCold(rig.members());
         }
+        moments.elections(events);
         rig.verify();
-    }
-
-    @Override
-    public List<Timeline.Moment> moments() {
-        return moments.all();
-    }
-
-    @Override
-    public Trial measured(final Trial trial) {
-        return phases == null ? trial.flagged(Trial.MISSED) : trial.with(phases.times());
+        return new Result(times, moments.all());
     }
 }

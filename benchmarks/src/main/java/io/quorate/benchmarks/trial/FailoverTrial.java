@@ -6,9 +6,8 @@ import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.ElectionEvent;
 import io.quorate.benchmarks.rig.Member;
 import io.quorate.results.Measure;
-import io.quorate.results.Timeline;
-import io.quorate.results.Trial;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -23,9 +22,6 @@ public final class FailoverTrial implements RepeatableTrial {
     private final TrialStartWaiter start;
     private Member victim;
     private long faultNs;
-    private ElectionPhases phases;
-    private int unanswered;
-    private TrialEvents moments;
 
     /**
      * Trials on a rig of three members or more, which was launched for that fault.
@@ -100,23 +96,24 @@ public final class FailoverTrial implements RepeatableTrial {
      * @throws io.quorate.benchmarks.rig.SafetyViolation if a promise of Raft was broken
      */
     @Override
-    public void recover() {
+    public Result recover() {
         awaitUsualLatency();
         if (!fault.endsProcess()) {
             rig.mend(victim.id(), fault);      // it answers what it was sent then
         }
         client.drain();
         final List<ElectionEvent> events = rig.eventsSince(faultNs);
-        phases = ElectionPhases.of(events, faultNs, client.firstAfterFaultNs()).orElse(null);
-        moments = new TrialEvents(faultNs).began(rig.members(), victim, fault.endsProcess())
-                .elections(events);
-        unanswered = client.unanswered();
+        final TrialEvents moments = new TrialEvents(faultNs);
+        moments.began(rig.members(), victim, fault.endsProcess());
+        moments.elections(events);
         client.tellRequests(moments::request);
         if (fault.endsProcess()) {
             rig.mend(victim.id(), fault);
         }
         rig.verify();
         client.verify();
+        return new Result(ElectionPhases.of(events, faultNs, client.firstAfterFaultNs())
+                .map(this::times).orElse(Map.of()), moments.all());
     }
 
     /**
@@ -136,22 +133,13 @@ public final class FailoverTrial implements RepeatableTrial {
         }
     }
 
-    @Override
-    public List<Timeline.Moment> moments() {
-        return moments.all();
-    }
-
-    @Override
-    public Trial measured(final Trial trial) {
-        if (phases == null) {
-            return trial.flagged(Trial.MISSED);
+    private Map<Measure, Long> times(final ElectionPhases phases) {
+        final Map<Measure, Long> times = phases.timesOfFailover(client.firstAfterFaultNs());
+        times.put(Measure.UNANSWERED, client.unanswered());
+        if (client.brownout().isOver()) {
+            times.put(Measure.DRAIN_NS, client.brownout().overNs() - client.firstAfterFaultNs());
         }
-        final Trial told = trial.with(phases.timesOfFailover(client.firstAfterFaultNs()))
-                .with(Measure.UNANSWERED, unanswered);
-        final RecoveryTimeMeter brownout = client.brownout();
-        return brownout.isOver()
-                ? told.with(Measure.DRAIN_NS, brownout.overNs() - client.firstAfterFaultNs())
-                : told;
+        return times;
     }
 
     OpenLoopClient client() {

@@ -171,8 +171,8 @@ public final class OpenLoopClient {
     }
 
     /** Returns how many requests were given up or remain in doubt. Call it after {@link #drain}. */
-    int unanswered() {
-        return (int) loop.requests().filter(i -> !loop.isCommitted(i)).count();
+    long unanswered() {
+        return loop.requests().filter(i -> !loop.isCommitted(i)).count();
     }
 
     /** Whether the number of unanswered requests is near its limit. */

@@ -1,8 +1,10 @@
 package io.quorate.benchmarks.trial;
 
+import io.quorate.results.Measure;
 import io.quorate.results.Timeline;
 import io.quorate.results.Trial;
 import java.util.List;
+import java.util.Map;
 
 /**
  * One kind of trial, repeated on the same cluster. Each trial has three steps, of which only the
@@ -16,17 +18,22 @@ public interface RepeatableTrial {
     void perform();
 
     /**
-     * Repairs the cluster and checks Raft's safety properties.
+     * Repairs the cluster, checks Raft's safety properties, and returns what was measured.
      *
-     * @throws io.quorate.benchmarks.rig.SafetyViolation if one was
+     * @throws io.quorate.benchmarks.rig.SafetyViolation if one was broken
      */
-    void recover();
+    Result recover();
 
-    /** The events of members and requests, if any were recorded. Call it after {@link #recover}. */
-    default List<Timeline.Moment> moments() {
-        return List.of();
+    /**
+     * What one trial measured.
+     *
+     * @param times   empty if the fault struck a member that no longer led
+     * @param moments the events of members and requests, if any were recorded
+     */
+    record Result(Map<Measure, Long> times, List<Timeline.Moment> moments) {
+        /** Adds the times to a trial, or flags it as missed. */
+        Trial addTo(final Trial trial) {
+            return times.isEmpty() ? trial.flagged(Trial.MISSED) : trial.with(times);
+        }
     }
-
-    /** Adds the measured times to the trial. Call it after {@link #recover}. */
-    Trial measured(Trial trial);
 }

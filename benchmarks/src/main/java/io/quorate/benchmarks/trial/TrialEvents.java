@@ -20,37 +20,33 @@ final class TrialEvents {
     }
 
     /** Adds each member's role at the fault, and the fault itself. */
-    TrialEvents began(final List<Member> members, final Member victim, final boolean ends) {
+    void began(final List<Member> members, final Member victim, final boolean ends) {
         for (final Member member : members) {
             add(-1, member.id(), member == victim ? "leads" : "follows");
         }
-        return add(0, victim.id(), ends ? "crashes" : "fault");
+        add(0, victim.id(), ends ? "crashes" : "fault");
     }
 
     /** Adds the start of all members, which were stopped. */
-    TrialEvents beganCold(final List<Member> members) {
+    void beganCold(final List<Member> members) {
         members.forEach(member -> add(0, member.id(), "waits"));
-        return this;
     }
 
-    private TrialEvents add(final long atNs, final int member, final String event) {
+    private void add(final long atNs, final int member, final String event) {
         moments.add(new Timeline.Moment(atNs, member, event, 0, 0, 0));
-        return this;
     }
 
     /** Adds the changes of role, term and leader that the members recorded. */
-    TrialEvents elections(final List<ElectionEvent> events) {
+    void elections(final List<ElectionEvent> events) {
         events.forEach(event -> moments.add(new Timeline.Moment(event.atNs() - faultNs,
                 event.member(), Labels.of(event.kind()), event.term(), event.leader(), 0)));
-        return this;
     }
 
     /** Adds a request, with the time of its answer; 0 if it was never answered. */
-    TrialEvents request(final long dueNs, final long answeredNs) {
+    void request(final long dueNs, final long answeredNs) {
         final boolean isAnswered = answeredNs != 0;
         moments.add(new Timeline.Moment(dueNs - faultNs, CLIENT,
                 isAnswered ? "request" : "unanswered", 0, 0, isAnswered ? answeredNs - dueNs : 0));
-        return this;
     }
 
     List<Timeline.Moment> all() {

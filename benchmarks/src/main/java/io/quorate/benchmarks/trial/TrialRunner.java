@@ -1,13 +1,16 @@
 package io.quorate.benchmarks.trial;
 
+import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.benchmarks.profile.ElectionPhasesProfiler;
-import io.quorate.results.Disturbance;
 import io.quorate.results.NoiseMeter;
 import io.quorate.results.RunPart;
 import io.quorate.results.Timeline;
 import io.quorate.results.Trial;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
+import org.openjdk.jmh.infra.BenchmarkParams;
+import org.openjdk.jmh.infra.IterationParams;
+import org.openjdk.jmh.runner.IterationType;
 
 /**
  * Runs the steps of an {@link RepeatableTrial} and records each trial in the run's folder. A trial
@@ -16,23 +19,15 @@ import java.util.Map;
 public final class TrialRunner implements AutoCloseable {
     private final RunPart part = RunPart.ofThisJvm();
     private final RepeatableTrial experiment;
-    private final String benchmark;
-    private final Map<String, String> params;
+    private final BenchmarkParams params;
     private final long seed;
     private int trials;
     private NoiseMeter.Moment began;
 
-    /**
-     * A runner for one benchmark with its parameters.
-     *
-     * @param benchmark JMH's full name of the benchmark
-     * @param params    its JMH parameters
-     * @param seed      the seed of the trials' random choices, for the record
-     */
-    public TrialRunner(final RepeatableTrial experiment, final String benchmark,
-            final Map<String, String> params, final long seed) {
+    /** {@code seed} is that of the trials' random choices, for the record. */
+    public TrialRunner(final RepeatableTrial experiment, final BenchmarkParams params,
+            final long seed) {
         this.experiment = experiment;
-        this.benchmark = benchmark;
         this.params = params;
         this.seed = seed;
     }
@@ -49,20 +44,22 @@ public final class TrialRunner implements AutoCloseable {
     }
 
     /** Repairs and checks the cluster after the measured part, and records the trial. */
-    public void recover(final boolean isWarmup) {
-        final Disturbance disturbance =
-                began == null ? null : NoiseMeter.ofThisJvm().since(began);
-        orFail(experiment::recover);
-        Trial measured = experiment.measured(next());
-        if (disturbance != null) {
-            for (final String flag : disturbance.flags()) {
-                measured = measured.flagged(flag);
-            }
+    public void recover(final IterationParams iteration) {
+        final Collection<String> disturbances =
+                began == null ? List.of() : NoiseMeter.ofThisJvm().since(began).flags();
+        orFail(() -> record(experiment.recover(), disturbances,
+                iteration.getType() == IterationType.WARMUP));
+    }
+
+    private void record(final RepeatableTrial.Result result, final Collection<String> flags,
+            final boolean isWarmup) {
+        Trial measured = result.addTo(next());
+        for (final String flag : flags) {
+            measured = measured.flagged(flag);
         }
         ElectionPhasesProfiler.show(measured);
-        final List<Timeline.Moment> moments = experiment.moments();
-        if (!moments.isEmpty()) {
-            part.record(Timeline.of(measured, moments));
+        if (!result.moments().isEmpty()) {
+            part.record(Timeline.of(measured, result.moments()));
         }
         part.record(isWarmup ? measured.flagged(Trial.WARMUP) : measured);
     }
@@ -77,7 +74,7 @@ public final class TrialRunner implements AutoCloseable {
     }
 
     private Trial next() {
-        return Trial.of(benchmark, params, trials++, seed);
+        return Trial.of(params.getBenchmark(), JmhParamsConverter.of(params), trials++, seed);
     }
 
     @Override

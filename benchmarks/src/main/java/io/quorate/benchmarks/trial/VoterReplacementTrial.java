@@ -8,8 +8,8 @@ import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange.Wanted;
 import io.quorate.raft.MembershipChange;
 import io.quorate.results.Measure;
-import io.quorate.results.Trial;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -22,7 +22,6 @@ public final class VoterReplacementTrial implements RepeatableTrial {
     private final OpenLoopClient client;
     private final TrialStartWaiter start;
     private Member leader;
-    private CompletableFuture<ChangeAnswer> answer;
     private long changeNs;
     private long gapNs;
 
@@ -58,7 +57,7 @@ public final class VoterReplacementTrial implements RepeatableTrial {
     public void perform() {
         final long fromNs = System.nanoTime();
         client.watchGaps(fromNs);
-        answer = leader.node().change(
+        final CompletableFuture<ChangeAnswer> answer = leader.node().change(
                 new MembershipChange(leader.node().membership().index(), others()));
         rig.await("the other members", () -> {
             client.step();
@@ -88,14 +87,11 @@ public final class VoterReplacementTrial implements RepeatableTrial {
      * @throws io.quorate.benchmarks.rig.SafetyViolation if a promise of Raft was broken
      */
     @Override
-    public void recover() {
+    public Result recover() {
         client.drain();
         rig.verify();
         client.verify();
-    }
-
-    @Override
-    public Trial measured(final Trial trial) {
-        return trial.with(Measure.CHANGE_NS, changeNs).with(Measure.COMMIT_GAP_NS, gapNs);
+        return new Result(Map.of(Measure.CHANGE_NS, changeNs, Measure.COMMIT_GAP_NS, gapNs),
+                List.of());
     }
 }

@@ -1,14 +1,27 @@
 package io.quorate.benchmarks.cli;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
+import org.openjdk.jmh.runner.options.CommandLineOptions;
+import picocli.CommandLine;
 
 /** With which parameters benchmarks run when nobody says. */
 class RunCommandTest {
@@ -55,5 +68,31 @@ class RunCommandTest {
             final String added) {
         assertEquals(added,
                 String.join(" ", RunCommand.timeoutsThatFit(List.of(typed.split(" ")))));
+    }
+
+    @Test
+    void theExamplesOfTheReadmeAndOfTheHelpAreNotRefused() throws IOException {
+        final StringWriter pages = new StringWriter();
+        final PrintWriter out = new PrintWriter(pages, true);
+        out.println(Files.readString(Path.of("../README.md")));
+        final CommandLine commands = new Quorate(out, out).commands("run"::equals);
+        commands.usage(out);
+        commands.getSubcommands().get("run").usage(out);
+        final List<String> examples = Pattern.compile("quorate run (\\w+( -p \\w+=[\\w,.-]+)+)")
+                .matcher(pages.toString()).results().map(found -> found.group(1)).toList();
+
+        assertTrue(examples.size() >= 2, examples.toString());
+        for (final String example : examples) {
+            final List<String> words = new ArrayList<>(List.of(example.split(" ")));
+            words.addAll(RunCommand.timeoutsThatFit(words));
+            final CommandLineOptions typed = JmhLauncher.parse(words.toArray(String[]::new));
+            final Set<BenchmarkListEntry> chosen =
+                    BenchmarkCatalogue.matching(typed.getIncludes(), List.of());
+
+            assertFalse(chosen.isEmpty(), example);
+            assertDoesNotThrow(
+                    () -> BenchmarkCatalogue.check(chosen, typed, RunCommand.paramNames(words)),
+                    example);
+        }
     }
 }

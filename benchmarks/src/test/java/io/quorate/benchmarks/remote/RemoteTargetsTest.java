@@ -81,7 +81,7 @@ class RemoteTargetsTest {
         assertTrue(assertThrows(IllegalArgumentException.class,
                 () -> new GetTarget(members.known(), ReadLevel.LOCAL, 9)).getMessage()
                 .startsWith("member 9 is not one of those that "));
-        assertThrows(BadInputException.class, () -> ClusterFileParam.read(""));
+        assertThrows(BadInputException.class, () -> ClientBenchmarkBase.cluster(""));
         assertThrows(IllegalArgumentException.class,
                 () -> new PutTarget(members.known(), 1025, PAYLOAD));
     }

@@ -32,8 +32,7 @@ class ElectionTrialTest {
             for (int i = 0; i < 2; i++) {
                 election.prepare();
                 election.perform();
-                election.recover();
-                final Trial trial = election.measured(Trial.of("election", Map.of(), i, 42));
+                final Trial trial = election.recover().addTo(Trial.of("election", Map.of(), i, 42));
 
                 assertEquals(of(trial, Measure.ELECTION_NS), of(trial, Measure.DETECT_NS)
                         + of(trial, Measure.STAND_NS) + of(trial, Measure.VOTE_NS)
@@ -53,9 +52,7 @@ class ElectionTrialTest {
             rig.await("another leader", () -> rig.awaitLeader() != victim);
 
             election.perform();
-            election.recover();
-
-            final Trial trial = election.measured(Trial.of("election", Map.of(), 0, 42));
+            final Trial trial = election.recover().addTo(Trial.of("election", Map.of(), 0, 42));
             assertEquals(Set.of(Trial.MISSED), trial.flags());
             assertFalse(trial.isMeasured());
         }
@@ -71,8 +68,7 @@ class ElectionTrialTest {
             final ElectionTrial election = new ElectionTrial(rig, Cause.CRASH, 42);
             election.prepare();
             election.perform();
-            election.recover();
-            final Trial trial = election.measured(Trial.of("election", Map.of(), 0, 42));
+            final Trial trial = election.recover().addTo(Trial.of("election", Map.of(), 0, 42));
 
             assertTrue(of(trial, Measure.DETECT_NS) < 7_000_000_000L, "sooner than by a timeout");
         }

@@ -151,8 +151,7 @@ class FailoverTrialTest {
     private static Trial run(final FailoverTrial failover) {
         failover.prepare();
         failover.perform();
-        failover.recover();
-        return failover.measured(Trial.of("failover", Map.of(), 0, 42));
+        return failover.recover().addTo(Trial.of("failover", Map.of(), 0, 42));
     }
 
     private static long of(final Trial trial, final Measure measure) {

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.results.Measure;
-import io.quorate.results.Trial;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Timeout;
@@ -33,12 +32,10 @@ class VoterReplacementTrialTest {
             for (int i = 0; i < 3; i++) {
                 replacement.prepare();
                 replacement.perform();
-                replacement.recover();
+                assertTrue(replacement.recover().times().containsKey(Measure.CHANGE_NS));
                 assertEquals(i % 2 == 0 ? 0 : 3, rig.members().stream().limit(3)
                         .filter(rig::isMember).count());
             }
-            final Trial trial = replacement.measured(Trial.of("x", Map.of(), 0, 7));
-            assertTrue(trial.get(Measure.CHANGE_NS).isPresent());
         }
     }
 }

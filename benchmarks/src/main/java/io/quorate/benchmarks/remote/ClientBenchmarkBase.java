@@ -1,0 +1,73 @@
+package io.quorate.benchmarks.remote;
+
+import io.quorate.benchmarks.load.ClientTarget;
+import io.quorate.benchmarks.load.RecordedLoop;
+import io.quorate.server.BadInputException;
+import io.quorate.server.RemoteCluster;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Level;
+import org.openjdk.jmh.annotations.Measurement;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.TearDown;
+import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.IterationParams;
+
+/**
+ * Loads a cluster in other processes through one client over the network, and records latencies.
+ * After each iteration of puts the newest value is read back; one that is not there is an error.
+ */
+@State(Scope.Benchmark)
+@BenchmarkMode(Mode.Throughput)
+@OutputTimeUnit(TimeUnit.SECONDS)
+@Fork(2)
+@Warmup(iterations = 5, time = 2)
+@Measurement(iterations = 5, time = 2)
+public abstract class ClientBenchmarkBase {
+    static final int REQUESTS = 1024;                    // of one invocation of a closed loop
+
+    ClientTarget target;
+    RecordedLoop loop;
+
+    /**
+     * The cluster that the parameter {@code cluster} names.
+     *
+     * @throws BadInputException if no file was given, as the parameter has no default
+     */
+    static RemoteCluster cluster(final String file) {
+        if (file.isEmpty()) {
+            throw new BadInputException("name a cluster: quorate run --cluster FILE ...");
+        }
+        return RemoteCluster.of(Path.of(file));
+    }
+
+    @Setup(Level.Iteration)
+    public void beginIteration() {
+        loop.begin();
+    }
+
+    @TearDown(Level.Iteration)
+    public void endIteration(final IterationParams iteration) {
+        loop.end(iteration);
+        if (target instanceof PutTarget puts) {
+            puts.verify();
+        }
+    }
+
+    @TearDown(Level.Trial)
+    public void stop() {
+        loop.close();
+        target.close();
+        end();
+    }
+
+    /** Ends the cluster, if this benchmark has started it. */
+    protected void end() {
+    }
+}
