@@ -9,7 +9,7 @@ import io.quorate.sim.clients.RehearsalClientChannel;
 import io.quorate.sim.cluster.ScriptedCluster;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.disk.SimulatedDiskProbes;
+import io.quorate.sim.disk.SimulatedDiskProbe;
 import io.quorate.sim.network.SimulatedLiveness;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
@@ -49,8 +49,8 @@ public final class Rehearsal {
         sim.submitterWindow = WINDOW;
         sim.links = new SimulatedLiveness(sim, new SeededRandom(seed),
                 config.wire().hasLinks() ? 1 : 0);
-        sim.probes = new SimulatedDiskProbes(sim, new SeededRandom(~seed),
-                config.isDiskAsked() ? config.disk().probeNs() : 0);
+        sim.probes = SimulatedDiskProbe.every(config.isDiskAsked() ? config.disk().probeNs() : 0,
+                new SeededRandom(~seed));
         way = cluster.create(machines);
         sim.nodes.forEach(SimulatedNode::start);
     }

@@ -14,7 +14,7 @@ import io.quorate.sim.clients.Workload;
 import io.quorate.sim.cluster.HashChainMachine;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.disk.SimulatedDiskProbes;
+import io.quorate.sim.disk.SimulatedDiskProbe;
 import io.quorate.sim.faults.AddressChanges;
 import io.quorate.sim.faults.DiskReplacements;
 import io.quorate.sim.faults.FoundingFaults;
@@ -31,6 +31,7 @@ import io.quorate.sim.settings.RandomSettings;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 /** One simulation from its first event to its good end: puts the parts together. */
@@ -55,8 +56,7 @@ final class SimulationRun {
         sim = new SimulationContext(conditions, simulation.faults,
                 RandomSettings.detection(new SeededRandom(~simulation.seed), conditions.cluster()),
                 simulation.health != null ? simulation.health
-                        : RandomSettings.health(randomOf(HEALTH),
-                                conditions.cluster()),
+                        : RandomSettings.health(randomOf(HEALTH), conditions.cluster()),
                 simulation.traceListener, random.fork());
 
         final int longest = sim.has(Fault.MIXED_TRAFFIC) ? MixedSizeLoad.LONGEST : 2048;
@@ -66,9 +66,9 @@ final class SimulationRun {
                 .with(RandomSettings.admission(randomOf(OVERLOADS), longest));
         sim.plant = simulation.plant;
         sim.links = SimulatedLiveness.draw(sim, randomOf(LINKS));
-        sim.probes = simulation.probeNs == null
-                ? SimulatedDiskProbes.draw(sim, randomOf(PROBES))
-                : new SimulatedDiskProbes(sim, randomOf(PROBES), simulation.probeNs);
+        final SeededRandom ofProbes = randomOf(PROBES);
+        sim.probes = SimulatedDiskProbe.every(simulation.probeNs != null ? simulation.probeNs
+                : RandomSettings.probeNs(ofProbes, sim.cluster), ofProbes);
         sim.churn = new MembershipChurn(sim, new SeededRandom(~simulation.seed),
                 simulation.isChurning == null ? new SeededRandom(~simulation.seed).chance(0.3)
                         || sim.has(Fault.EMPTY_BESIDE_OLD) : simulation.isChurning);
@@ -132,12 +132,7 @@ final class SimulationRun {
 
         sim.nodes.forEach(SimulatedNode::start);
         nemesis.begin();
-        final ProcessPauses pauses = new ProcessPauses(sim, randomOf(PAUSES),
-                simulation.isAmbushed);
-        if (pauses.isOn()) {
-            pauses.begin();
-            sim.jointConfigTrigger = new JointConfigTrigger(sim, randomOf(AMBUSHES), nemesis);
-        }
+        beginAmbushes(nemesis);
         sim.churn.begin();
         load.begin();
         readers.begin();
@@ -157,6 +152,15 @@ final class SimulationRun {
         new LivenessChecker(sim, healing, load, losses, sessions).run(moves);
         sessions.check();
         return checkAndReport(workload);
+    }
+
+    /** In some runs, aims faults at moments within duty cycles and at joint configurations. */
+    private void beginAmbushes(final Nemesis nemesis) {
+        final SeededRandom ofPauses = randomOf(PAUSES);
+        if (Objects.requireNonNullElse(simulation.isAmbushed, ofPauses.chance(0.4))) {
+            new ProcessPauses(sim, ofPauses).begin();
+            sim.jointConfigTrigger = new JointConfigTrigger(sim, randomOf(AMBUSHES), nemesis);
+        }
     }
 
     private SimulationReport checkAndReport(final Workload workload) {

@@ -22,7 +22,7 @@
  *   I8, I9 indexes             MonotonicityChecker
  *   I10 durable before sent    HardStateChecker
  *   I11 replies to clients     ReplyChecker, ReadChecker
- *   I12 exactly once           SessionClients, SimulatedClient
+ *   I12 exactly once           ReplyChecker, SimulatedClient
  *   I13 liveness               LivenessChecker
  *   pre-vote, check-quorum     PreVoteChecker, CheckQuorumChecker
  * </pre>

@@ -208,7 +208,7 @@ public final class VirtualCluster implements ExactTiming {
 
     /** Runs the simulation for {@code durationNs} of virtual time. */
     public void pass(final long durationNs) {
-        sim.time.runUntil(nowNs() + durationNs);
+        sim.time.runFor(durationNs);
     }
 
     /** The leader of the highest term; null while there is none. */

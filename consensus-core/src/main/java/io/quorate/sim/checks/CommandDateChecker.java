@@ -3,7 +3,6 @@ package io.quorate.sim.checks;
 import io.quorate.sim.Fault;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.faults.LongOutages;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
 import java.util.HashMap;
@@ -20,7 +19,6 @@ public final class CommandDateChecker {
     private static final long DAY_MS = 24 * 3_600_000L;
 
     private final SimulationContext sim;
-    private final boolean isOn;
     private final Map<Long, Long> datesMs = new HashMap<>();     // by index
     private long newestMs = Long.MIN_VALUE;
     private long originMs;                               // the right date when the run began
@@ -31,12 +29,11 @@ public final class CommandDateChecker {
 
     CommandDateChecker(final SimulationContext sim) {
         this.sim = sim;
-        isOn = sim.has(Fault.LONG_OUTAGE) || sim.has(Fault.QUIET_HOURS);
     }
 
     /** Whether the state machines of this run are told the date. */
     public boolean isOn() {
-        return isOn;
+        return sim.has(Fault.LONG_OUTAGE) || sim.has(Fault.QUIET_HOURS);
     }
 
     /** Whether this checker now sets the wall clocks, so that exactly one of them is wrong. */
@@ -73,19 +70,18 @@ public final class CommandDateChecker {
 
     /** Lets hours pass in a cluster that is healed, and checks the commands after them. */
     void run(final LivenessChecker liveness) {
-        final LongOutages outages = sim.outages;
-        if (!isOn || !sim.nodes.stream().allMatch(node -> node.raft().upgrade().isInLog())) {
+        if (!isOn() || !sim.nodes.stream().allMatch(node -> node.raft().upgrade().isInLog())) {
             return;
         }
         beginSynchronizing();
         liveness.goesOn(sim.nodes);
         if (sim.has(Fault.QUIET_HOURS)) {
-            outages.passQuietHours();
+            sim.outages.passQuietHours();
             restartInTurn(liveness);
             check(liveness, "quiet hours");
         }
-        if (outages.isOn()) {
-            outages.strike();
+        if (sim.outages.isOn()) {
+            sim.outages.strike();
             check(liveness, "an outage");
         }
         isSynchronized = false;
@@ -97,8 +93,8 @@ public final class CommandDateChecker {
                 node.stop();
                 node.start();
             }
-            liveness.await("a leader that has committed", () -> sim.nodes.stream().anyMatch(
-                    any -> any.isLeader() && any.id() == node.raft().leaderId()
+            liveness.await("a leader that has committed", () -> sim.leaders().anyMatch(
+                    any -> any.id() == node.raft().leaderId()
                             && node.agent().appliedIndex() == any.raft().lastIndex()));
         }
     }
@@ -111,7 +107,7 @@ public final class CommandDateChecker {
     private void check(final LivenessChecker liveness, final String what) {
         if (sim.network.addresses.isOn()) {
             liveness.awaitLeader(sim.nodes);
-            liveness.pass(LivenessChecker.TIMEOUTS * sim.cluster.electionNsMax());
+            sim.time.runFor(LivenessChecker.TIMEOUTS * sim.cluster.electionNsMax());
         }
         after = what;
         liveness.goesOn(sim.nodes);

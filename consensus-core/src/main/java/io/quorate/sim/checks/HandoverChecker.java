@@ -10,8 +10,8 @@ import io.quorate.sim.cluster.SimulatedNode;
  * the quiet time has passed by its own clock.
  */
 final class HandoverChecker {
-    private long counted;
-    private long newestNs;                               // or before, by the node's own clock
+    private long counted;                                // hand-overs so far
+    private long newestNs;                               // when the last began, by its own clock
 
     public void afterCycle(final SimulatedNode node) {
         final long count = node.counters().get(NodeCounter.HAND_OVERS);
@@ -19,7 +19,7 @@ final class HandoverChecker {
             return;
         }
         final Health health = node.counters().health();
-        node.sim().note(Event.HAND_OVER, node, health.name(), 0, 0, 0, 0);
+        node.sim().note(Event.HAND_OVER, node, health.name(), 0);
         if (health == Health.HEALTHY) {
             throw new RuleViolation("health gate: node {} hands over and is healthy", node.id());
         }

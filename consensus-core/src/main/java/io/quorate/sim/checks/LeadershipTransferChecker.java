@@ -69,7 +69,6 @@ final class LeadershipTransferChecker {
     }
 
     private boolean isNew(final SimulatedNode node) {
-        return term != node.raft().term()
-                || number != node.raft().status().transferAttempts();
+        return term != node.raft().term() || number != node.raft().status().transferAttempts();
     }
 }

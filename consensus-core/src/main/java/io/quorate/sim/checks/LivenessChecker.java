@@ -25,7 +25,7 @@ public final class LivenessChecker {
     private static final int COMMANDS = 10;
     static final int TIMEOUTS = 10;
     /** For so long no log grows, and who was away is not back. */
-    private static final int GRACE_TIMEOUTS = 100;
+    static final int GRACE_TIMEOUTS = 100;
     /** More often no log has to grow for that. */
     private static final int GROWTHS_MAX = 100_000;
     private static final int ATTEMPTS = 10;
@@ -38,8 +38,8 @@ public final class LivenessChecker {
     private final long timeoutNs;
 
     public LivenessChecker(final SimulationContext sim, final SeededRandom random,
-            final CommandClients load,
-            final DiskReplacements losses, final SessionClients sessions) {
+            final CommandClients load, final DiskReplacements losses,
+            final SessionClients sessions) {
         this.sessions = sessions;
         this.losses = losses;
         this.sim = sim;
@@ -54,8 +54,8 @@ public final class LivenessChecker {
         if (isMajorityFirst && !sim.churn.isOn() && losses.isNobodyAway()) {
             final List<SimulatedNode> core = someMajority();
             heal(core);
-            endLeaderOutside(core);
-            cutOffFrom(core);
+            sim.nodes.stream().filter(node -> !core.contains(node))
+                    .forEach(other -> leaveOut(other, core));
             goesOn(core);
         }
         losses.end();
@@ -110,48 +110,28 @@ public final class LivenessChecker {
     private void heal(final List<SimulatedNode> members) {
         sim.announce(0, "all trouble is over, for nodes", members.size());
         sim.network.heal();
-        for (final SimulatedNode member : members) {
-            member.heal();
-        }
+        members.forEach(SimulatedNode::heal);
     }
 
     /**
-     * Crashes a leader outside the majority {@code core}, whose members notice that at once by
-     * their liveness links.
+     * Cuts a node off from the majority {@code core}. In runs with partly healed partitions a
+     * leader crashes first, which the others notice at once by their liveness links, and the cut
+     * may be in one direction only: a node that can only send must not disturb the others.
      */
-    private void endLeaderOutside(final List<SimulatedNode> core) {
-        for (final SimulatedNode node : sim.nodes) {
-            if (node.isLeader() && !core.contains(node)
-                    && sim.has(Fault.HALF_MENDED)
-                    && sim.cluster.canRestart()) {
-                node.crash(false);
+    private void leaveOut(final SimulatedNode other, final List<SimulatedNode> core) {
+        if (sim.has(Fault.HALF_MENDED) && other.isLeader() && sim.cluster.canRestart()) {
+            other.crash(false);
+        }
+        final int ways = !sim.has(Fault.HALF_MENDED) ? 2
+                : new SeededRandom(sim.faults.random(Fault.HALF_MENDED).seed() + other.id())
+                        .below(3);
+        for (final SimulatedNode member : core) {
+            if (ways != 0) {
+                sim.network.cut(other.id(), member.id());
             }
-        }
-    }
-
-    private void cutOffFrom(final List<SimulatedNode> core) {
-        for (final SimulatedNode other : sim.nodes) {
-            for (final SimulatedNode member : core) {
-                if (!core.contains(other)) {
-                    cutOff(other, member);
-                }
+            if (ways != 1) {
+                sim.network.cut(member.id(), other.id());
             }
-        }
-    }
-
-    /**
-     * Cuts a node off from a member, in one direction or both: a node that can only send must not
-     * disturb the others.
-     */
-    private void cutOff(final SimulatedNode other, final SimulatedNode member) {
-        final int ways = sim.has(Fault.HALF_MENDED)
-                ? new SeededRandom(sim.faults.random(Fault.HALF_MENDED).seed()
-                        + other.id()).below(3) : 2;
-        if (ways != 0) {
-            sim.network.cut(other.id(), member.id());
-        }
-        if (ways != 1) {
-            sim.network.cut(member.id(), other.id());
         }
     }
 
@@ -176,7 +156,7 @@ public final class LivenessChecker {
             if (load.isReadServed(read)) {
                 return;
             }
-            pass(timeoutNs / ATTEMPTS);
+            sim.time.runFor(timeoutNs / ATTEMPTS);
         }
         throw new RuleViolation("I13 liveness: with trouble over, {} attempts to read were"
                 + " refused: {}", ATTEMPTS, sim.describe());
@@ -211,10 +191,6 @@ public final class LivenessChecker {
             }
         }
         return true;
-    }
-
-    void pass(final long durationNs) {
-        sim.time.runUntil(sim.time.nowNs() + durationNs);
     }
 
     /** Waits for a condition, and restarts the timeout whenever a log grows. */

@@ -35,8 +35,7 @@ public final class ReadChecker {
     /**
      * Checks all reads against {@code states}, each key's value after each index that changed it.
      */
-    public void check(final Map<String, NavigableMap<Long,
-            Long>> states) {
+    public void check(final Map<String, NavigableMap<Long, Long>> states) {
         for (final Seen seen : all) {
             final Map.Entry<Long, Long> state =
                     states.getOrDefault(seen.key, new TreeMap<>()).floorEntry(seen.index);

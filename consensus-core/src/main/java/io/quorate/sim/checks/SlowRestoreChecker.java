@@ -19,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
  */
 final class SlowRestoreChecker {
     private static final int ATTEMPTS = 20;
-    private static final int GRACE_TIMEOUTS = 100;
 
     private final SimulationContext sim;
     private final LivenessChecker liveness;
@@ -41,10 +40,10 @@ final class SlowRestoreChecker {
                 .min(Comparator.comparingInt(Configuration.Member::priority)).orElseThrow().id());
         final List<SimulatedNode> others = sim.nodes.stream().filter(n -> n != member).toList();
         change(others, member, MembershipChange.of(all, 0).remove(member.id()));
-        liveness.pass(2 * timeoutNs);                    // the leader sends it no more
+        sim.time.runFor(2 * timeoutNs);                    // the leader sends it no more
         liveness.goesOn(others);
         others.forEach(node -> node.agent().takeSnapshot());
-        liveness.pass(2 * timeoutNs);
+        sim.time.runFor(2 * timeoutNs);
         sim.slowRestores.choose(member);
         change(others, member, MembershipChange.of(all, 0));
         sim.slowRestores.choose(null);
@@ -59,7 +58,8 @@ final class SlowRestoreChecker {
             final CompletableFuture<ChangeAnswer> answer = leader.change(
                     new MembershipChange(leader.agent().membership().index(), wanted.members()));
             liveness.await("the end of a change of members",
-                    GRACE_TIMEOUTS + (int) (SlowRestores.RESTORE_NS_MAX / timeoutNs),
+                    LivenessChecker.GRACE_TIMEOUTS
+                            + (int) (SlowRestores.RESTORE_NS_MAX / timeoutNs),
                     answer::isDone);
             if (answer.join().isDone()) {
                 return;
@@ -68,7 +68,7 @@ final class SlowRestoreChecker {
                 throw new RuleViolation("restore: with trouble over, a change was aborted while"
                         + " node {} restored its snapshot", member.id());
             }
-            liveness.pass(timeoutNs);
+            sim.time.runFor(timeoutNs);
         }
         throw new RuleViolation("I13 liveness: with trouble over, {} attempts to remove or add"
                 + " node {} have failed: {}", ATTEMPTS, member.id(), sim.describe());

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * snapshot goes on as if it had been fed all that came before.
  */
 final class StateMachineSafetyChecker {
-    private record Applied(long index, long term, int crc, int reply) {
+    private record Applied(long term, int crc, int reply) {
     }
 
     private final SimulationContext sim;
@@ -51,14 +51,14 @@ final class StateMachineSafetyChecker {
         final SimulatedEntry entry = node.disk().log().live().get(index);
         if (expected == null) {
             requireNoneSkipped(node, index);
-            applied.put(index, new Applied(index, entry.term(), entry.crc(), reply));
+            applied.put(index, new Applied(entry.term(), entry.crc(), reply));
             return true;
         }
         final Applied first = applied.get(expected);
-        if (first.index != index || first.term != entry.term() || first.crc != entry.crc()) {
+        if (expected != index || first.term != entry.term() || first.crc != entry.crc()) {
             throw new RuleViolation("I5 state machine safety: node {} applied the entry at {} of"
                     + " term {} where others applied the one at {} of term {}", node.id(), index,
-                    entry.term(), first.index, first.term);
+                    entry.term(), expected, first.term);
         }
         if (first.reply != reply) {
             throw new RuleViolation("I5 state machine safety: the state machine of node {} replied"

@@ -49,14 +49,12 @@ public final class CommandClients implements Clients {
     }
 
     private SimulatedNode target() {
-        return leaderHint > 0 && random.chance(0.9) ? sim.node(leaderHint)
-                : sim.anyNode(random);
+        return leaderHint > 0 && random.chance(0.9) ? sim.node(leaderHint) : sim.anyNode(random);
     }
 
     /** Submits a read to one of those nodes at random; returns the read's number, or 0 for none. */
     public int readAtOneOf(final List<SimulatedNode> members) {
-        final Workload.Read read =
-                workload.read(reads + 1, ReadLevel.LINEARIZABLE);
+        final Workload.Read read = workload.read(reads + 1, ReadLevel.LINEARIZABLE);
         return read == null ? 0 : ask(members.get(random.below(members.size())), read);
     }
 

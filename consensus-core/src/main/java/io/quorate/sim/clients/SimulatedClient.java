@@ -43,17 +43,13 @@ public final class SimulatedClient extends SimulatedClientChannel {
         super(sim);
         this.workload = workload;
         random = sim.faults.random(Fault.CLIENT);
-        client = connect();
-    }
-
-    private QuorateClient connect() {
         final var builder = QuorateClient.builder(SimulatedNetwork.CLUSTER_ID).window(WINDOW)
                 .callTimeout(Duration.ofSeconds(random.logUniform(2, 60)))
                 .responseTimeout(Duration.ofNanos(2 * sim.cluster.electionNsMax()));
         for (int id = 1; id <= sim.cluster.nodes(); id++) {
             builder.member(id, "");
         }
-        return builder.connect(this, sim.time::nowNs);
+        client = builder.connect(this, sim.time::nowNs);
     }
 
     /** Joins the clients of the run; no node may have started yet. */

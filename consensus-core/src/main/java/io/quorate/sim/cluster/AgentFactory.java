@@ -26,7 +26,7 @@ final class AgentFactory {
         sim.fullState.limit(next);
         sim.owners.secure(node, next, wire, counters);
         next.watchHealth(sim.health);
-        next.watchDisk(sim.probes.of(node));
+        next.watchDisk(sim.probes.apply(node));
         next.watchProcesses(sim.links.of(node));
         next.connectAlsoTo(sim.network.addresses.file(node.id()));
         return next;

@@ -84,12 +84,11 @@ public final class CrashPoints {
 
     private void stand() {
         final Object life = node.agent();
-        final long untilNs = sim.time.nowNs() + standsNs;
         sim.checks.withinCycle(node);
         sim.struck(Fault.PAUSE_WITHIN_CYCLE, node);
         node.stand(standsNs, false);
         onPaused.run();
-        sim.time.runUntil(untilNs);
+        sim.time.runFor(standsNs);
         if (node.agent() != life) {                      // it was ended as it stood
             throw new SimulatedCrash();
         }

@@ -8,13 +8,11 @@ import java.util.Queue;
  * nothing is left to chance. Time moves only from one event to the next.
  */
 public final class EventQueue {
-    private record Planned(long timeNs, long sequence, Runnable event)
-            implements
-                Comparable<Planned> {
+    private record Planned(long timeNs, long order, Runnable event) implements Comparable<Planned> {
         @Override
         public int compareTo(final Planned other) {
             return timeNs != other.timeNs ? Long.compare(timeNs, other.timeNs)
-                    : Long.compare(sequence, other.sequence);
+                    : Long.compare(order, other.order);
         }
     }
 
@@ -59,6 +57,11 @@ public final class EventQueue {
         while (next(untilNs)) {
             // each event may plan more
         }
+    }
+
+    /** Runs all events of the next {@code durationNs}. */
+    public void runFor(final long durationNs) {
+        runUntil(nowNs + durationNs);
     }
 
     /** How many events have happened. */

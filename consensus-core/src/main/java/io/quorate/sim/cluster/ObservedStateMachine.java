@@ -71,28 +71,24 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
             return type.cast(sim.fullState.sizeOf(node));
         }
         if (type == SenderListener.class && sim.owners.isOn()) {
-            return type.cast(senderObserver(machine.ability(SenderListener.class)));
+            final SenderListener within = machine.ability(SenderListener.class);
+            return type.cast((SenderListener) name -> {
+                sender = name;
+                if (within != null) {
+                    within.onSender(name);
+                }
+            });
         }
-        if (type != TimedStateMachine.class || !sim.checks.dates.isOn()) {
-            return super.ability(type);
+        if (type == TimedStateMachine.class && sim.checks.dates.isOn()) {
+            final TimedStateMachine within = machine.ability(TimedStateMachine.class);
+            return type.cast((TimedStateMachine) timeMs -> {
+                dateMs = timeMs;
+                if (within != null) {
+                    within.onTime(timeMs);
+                }
+            });
         }
-        final TimedStateMachine within = machine.ability(TimedStateMachine.class);
-        final TimedStateMachine observer = timeMs -> {
-            dateMs = timeMs;
-            if (within != null) {
-                within.onTime(timeMs);
-            }
-        };
-        return type.cast(observer);
-    }
-
-    private SenderListener senderObserver(final SenderListener within) {
-        return name -> {
-            sender = name;
-            if (within != null) {
-                within.onSender(name);
-            }
-        };
+        return super.ability(type);
     }
 
     /**

@@ -7,7 +7,6 @@ import io.quorate.port.Durability;
 import io.quorate.port.StateMachine;
 import io.quorate.raft.RaftConfig;
 import io.quorate.sim.clients.RehearsalClientChannel;
-import io.quorate.sim.disk.SimulatedDiskProbes;
 import io.quorate.sim.faults.MembershipChurn;
 import io.quorate.sim.network.SimulatedLiveness;
 import io.quorate.sim.settings.FaultSwitches;
@@ -41,7 +40,6 @@ public final class ScriptedCluster {
         sim.settings.leadAs(raft);
         sim.ingress = ingress;
         sim.links = new SimulatedLiveness(sim, new SeededRandom(seed), 0);
-        sim.probes = new SimulatedDiskProbes(sim, new SeededRandom(~seed), 0);
         sim.churn = new MembershipChurn(sim, random.fork(), false);
     }
 

@@ -240,8 +240,7 @@ public final class SimulatedNode {
     }
 
     private void startLater() {
-        sim.time.after(random.exponential(2 * sim.cluster.electionNsMax()),
-                this::startIfDown);
+        sim.time.after(random.exponential(2 * sim.cluster.electionNsMax()), this::startIfDown);
     }
 
     public void startIfDown() {

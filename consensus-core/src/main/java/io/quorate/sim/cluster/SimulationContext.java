@@ -3,6 +3,7 @@ package io.quorate.sim.cluster;
 import io.quorate.detector.Detection;
 import io.quorate.node.HealthLimits;
 import io.quorate.node.IngressConfig;
+import io.quorate.port.DiskProbe;
 import io.quorate.port.StateMachine;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
@@ -15,7 +16,6 @@ import io.quorate.sim.checks.InvariantChecker;
 import io.quorate.sim.checks.ReplyChecker;
 import io.quorate.sim.clients.Clients;
 import io.quorate.sim.clients.OversizedReplies;
-import io.quorate.sim.disk.SimulatedDiskProbes;
 import io.quorate.sim.faults.JointConfigTrigger;
 import io.quorate.sim.faults.LongOutages;
 import io.quorate.sim.faults.MembershipChurn;
@@ -80,7 +80,7 @@ public final class SimulationContext {
     /** By which processes watch each other. */
     public SimulatedLiveness links;
     /** By which nodes ask their disks. */
-    public SimulatedDiskProbes probes;
+    public Function<SimulatedNode, DiskProbe> probes = node -> DiskProbe.NONE;
     /** Who comes and goes. */
     public MembershipChurn churn;
     /** What waits for members to change; null where nothing does. */

@@ -195,8 +195,8 @@ public final class DiskReplacements extends SwitchedFault {
     private void speakLate(final Absence absence, final SimulatedNode leader) {
         if (absence.heldUp != null && random.chance(0.5)) {
             for (int i = 1; i <= LATE_MESSAGES; i++) {
-                sim.time.after(i * RunParameters.MILLIS, () -> sim.network.arriveLate(
-                        absence.node.id(), leader.id(), absence.heldUp));
+                sim.time.after(i * RunParameters.MILLIS, () -> sim.network.arrive(
+                        absence.node.id(), leader.id(), absence.heldUp, false));
             }
         }
     }

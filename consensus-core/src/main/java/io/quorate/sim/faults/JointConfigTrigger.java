@@ -4,6 +4,7 @@ import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
+import java.util.BitSet;
 
 /**
  * Injects a fault as soon as a node enters a joint configuration, which lasts only a round trip or
@@ -13,14 +14,13 @@ public final class JointConfigTrigger {
     private final SimulationContext sim;
     private final SeededRandom random;
     private final Nemesis nemesis;
-    private final boolean[] wasJoint;                    // by id
+    private final BitSet wasJoint = new BitSet();        // by id
 
     public JointConfigTrigger(final SimulationContext sim, final SeededRandom random,
             final Nemesis nemesis) {
         this.sim = sim;
         this.random = random;
         this.nemesis = nemesis;
-        wasJoint = new boolean[sim.cluster.nodes() + 1];
     }
 
     /**
@@ -29,12 +29,11 @@ public final class JointConfigTrigger {
      */
     public void afterCycle(final SimulatedNode node) {
         final boolean isJoint = node.raft().configuration().isJoint();
-        final boolean isNews = isJoint && !wasJoint[node.id()];
-        wasJoint[node.id()] = isJoint;
+        final boolean isNews = isJoint && !wasJoint.get(node.id());
+        wasJoint.set(node.id(), isJoint);
         if (isNews && !sim.isHealed && random.chance(0.5)) {
             final RunParameters.Network wires = sim.conditions.network();
-            final SimulatedNode victim = random.chance(0.7) ? node
-                    : sim.anyNode(random);
+            final SimulatedNode victim = random.chance(0.7) ? node : sim.anyNode(random);
             sim.time.after(random.between(0, wires.delayNs() + wires.jitterNs()),
                     () -> nemesis.strikeNow(random, victim));
         }

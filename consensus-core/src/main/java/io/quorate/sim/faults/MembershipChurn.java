@@ -34,8 +34,7 @@ public final class MembershipChurn {
         this.sim = sim;
         this.random = random;
         transfers = sim.faults.random(Fault.TRANSFER);
-        priorities = sim.has(Fault.PRIORITIES)
-                ? sim.faults.random(Fault.PRIORITIES).fork() : null;
+        priorities = sim.has(Fault.PRIORITIES) ? sim.faults.random(Fault.PRIORITIES).fork() : null;
         final int nodes = sim.cluster.nodes();
         this.isOn = isOn && nodes > 1;
         voters = !this.isOn ? nodes : growsStandalone() ? 1 : 1 + random.below(nodes);
@@ -60,8 +59,7 @@ public final class MembershipChurn {
 
     public void begin() {
         if (isOn) {
-            sim.time.after(random.exponential(8 * sim.cluster.electionNsMax()),
-                    this::strike);
+            sim.time.after(random.exponential(8 * sim.cluster.electionNsMax()), this::strike);
         }
     }
 
@@ -88,8 +86,7 @@ public final class MembershipChurn {
 
     /** Transfers leadership to a voter that the change removes, while new members catch up. */
     private void handOver(final SimulatedNode leader, final MembershipChange change) {
-        if (!leader.isLeader()
-                || leader.raft().changeState() != ChangeState.CATCHING_UP) {
+        if (!leader.isLeader() || leader.raft().changeState() != ChangeState.CATCHING_UP) {
             return;
         }
         for (final Configuration.Member member : leader.raft().configuration().members()) {

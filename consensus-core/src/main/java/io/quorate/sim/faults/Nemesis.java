@@ -105,15 +105,10 @@ public final class Nemesis {
             case NO_ROOM -> victim.disk().fill(durationNs);
             case PAUSE -> victim.stand(durationNs, false);
             case SUSPENSION -> victim.stand(durationNs, true);
-            case TRANSFER -> transfer(victim);
+            case TRANSFER -> sim.transfer(victim, random.chance(0.5) ? 0 : sim.anyNode(random)
+                    .id());
             default -> throw new IllegalArgumentException("no trouble of its own: " + kind);
         }
-    }
-
-    /** Asks for a transfer to a random member or to the best one; the leader may refuse. */
-    private void transfer(final SimulatedNode victim) {
-        final int to = random.chance(0.5) ? 0 : 1 + random.below(sim.nodes.size());
-        sim.transfer(victim, to);
     }
 
     private void crash(final SimulatedNode victim, final boolean isPowerLost,
@@ -152,9 +147,9 @@ public final class Nemesis {
 
     private void refuse(final SimulatedNode from, final long durationNs) {
         final boolean toAll = random.chance(0.5);
-        final int one = 1 + random.below(sim.nodes.size());
+        final SimulatedNode one = sim.anyNode(random);
         for (final SimulatedNode to : sim.nodes) {
-            if (toAll || to.id() == one) {
+            if (toAll || to == one) {
                 sim.network.refuse(from.id(), to.id(), durationNs);
             }
         }

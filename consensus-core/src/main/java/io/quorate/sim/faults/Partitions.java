@@ -20,13 +20,11 @@ final class Partitions {
 
     private final SimulationContext sim;
     private final SeededRandom random;
-    private final int nodes;
     private final SeededRandom ofHalves;
 
     Partitions(final SimulationContext sim, final SeededRandom random) {
         this.sim = sim;
         this.random = random;
-        nodes = sim.cluster.nodes();
         ofHalves = sim.faults.random(Fault.HALF_MENDED);
     }
 
@@ -46,10 +44,19 @@ final class Partitions {
         }
     }
 
+    /** Cuts a node off for exactly that time, as a part of another fault. */
+    void isolate(final SimulatedNode node, final long durationNs) {
+        if (!sim.isHealed) {
+            final List<Cut> cuts = cuts(cut -> cut.touches(node.id()));
+            cuts.forEach(cut -> sim.network.cut(cut.from, cut.to));
+            sim.time.after(durationNs, () -> mend(cuts));
+        }
+    }
+
     /** Returns a random set of the members other than {@code but}, with one bit for each id. */
     private int halfOf(final int but) {
         int half = 0;
-        for (int id = 1; id <= nodes; id++) {
+        for (int id = 1; id <= sim.nodes.size(); id++) {
             half |= id != but && random.chance(0.5) ? 1 << id : 0;
         }
         return half;
@@ -60,8 +67,8 @@ final class Partitions {
     }
 
     private boolean crossesRing(final Cut cut) {
-        final int apart = Math.floorMod(cut.from - cut.to, nodes);
-        return apart > 1 && apart < nodes - 1;
+        final int apart = Math.floorMod(cut.from - cut.to, sim.nodes.size());
+        return apart > 1 && apart < sim.nodes.size() - 1;
     }
 
     /** All directions between two members that belong to a shape. */
@@ -92,12 +99,14 @@ final class Partitions {
         if (!stay.isEmpty()) {
             sim.coverage.count(Fault.HALF_MENDED);
             sim.time.after(ofHalves.logUniform(sim.cluster.electionNsMin(),
-                    20 * sim.cluster.electionNsMax()), () -> mend(sim.isHealed ? List.of() : stay));
+                    20 * sim.cluster.electionNsMax()), () -> mend(stay));
         }
     }
 
     private void mend(final List<Cut> cuts) {
-        cuts.forEach(cut -> sim.network.mend(cut.from, cut.to));
+        if (!sim.isHealed) {
+            cuts.forEach(cut -> sim.network.mend(cut.from, cut.to));
+        }
     }
 
     /** Returns the direction of a two-way cut that is healed later; empty for a one-way cut. */

@@ -15,25 +15,18 @@ public final class ProcessPauses {
 
     private final SimulationContext sim;
     private final SeededRandom random;
-    private final boolean isOn;
-    private final long calmNs;
+    private final Partitions partitions;
 
-    public ProcessPauses(final SimulationContext sim, final SeededRandom random,
-            final Boolean isWanted) {
+    public ProcessPauses(final SimulationContext sim, final SeededRandom random) {
         this.sim = sim;
         this.random = random;
-        final boolean isDrawn = random.chance(0.4);
-        isOn = isWanted == null ? isDrawn : isWanted;
-        calmNs = Math.min(2 * sim.conditions.calmNs(),
-                random.logUniform(300 * RunParameters.MILLIS, 8 * RunParameters.SECONDS));
-    }
-
-    public boolean isOn() {
-        return isOn;
+        partitions = new Partitions(sim, random);
     }
 
     public void begin() {
-        sim.repeat(random, calmNs, this::strike);
+        final long calmNs = random.logUniform(300 * RunParameters.MILLIS,
+                8 * RunParameters.SECONDS);
+        sim.repeat(random, Math.min(2 * sim.conditions.calmNs(), calmNs), this::strike);
     }
 
     private void strike() {
@@ -74,24 +67,7 @@ public final class ProcessPauses {
         final RunParameters.Network wires = sim.conditions.network();
         final long afterNs = 4 * (wires.delayNs() + wires.jitterNs());
         final long awakeNs = sim.cluster.electionNsMin();
-        sim.time.after(afterNs, () -> cut(sleeper.id(), Math.max(1, sleepsNs - afterNs)
-                + random.between(0, awakeNs)));
-    }
-
-    private void cut(final int id, final long durationNs) {
-        if (!sim.isHealed) {
-            for (final SimulatedNode other : sim.nodes) {
-                sim.network.cut(id, other.id());
-                sim.network.cut(other.id(), id);
-            }
-            sim.time.after(durationNs, () -> mend(id));
-        }
-    }
-
-    private void mend(final int id) {
-        for (int other = 1; !sim.isHealed && other <= sim.nodes.size(); other++) {
-            sim.network.mend(id, other);
-            sim.network.mend(other, id);
-        }
+        sim.time.after(afterNs, () -> partitions.isolate(sleeper,
+                Math.max(1, sleepsNs - afterNs) + random.between(0, awakeNs)));
     }
 }

@@ -75,8 +75,7 @@ public final class RestoredDisks extends SwitchedFault {
                 && copy.content.hardState.promiseNs() == node.stored().hardState.promiseNs()
                 && isExpendable(node);
         if (isWhole) {
-            struck(node, "has its disk put back to its life",
-                    copy.content.openings);
+            struck(node, "has its disk put back to its life", copy.content.openings);
             node.crash(true);
             node.disk().replace(copy.content);
             node.start();

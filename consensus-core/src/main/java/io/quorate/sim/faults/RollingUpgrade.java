@@ -44,16 +44,14 @@ public final class RollingUpgrade extends SwitchedFault {
         sim.builds.install(node, asOld);
         if (node.isUp() && sim.builds.isOld(node) != asOld
                 && !node.stored().hardState.isUpgraded()) {
-            sim.announce(node.id(),
-                    asOld ? "goes back to the old build" : "gets the new build", 0);
+            sim.announce(node.id(), asOld ? "goes back to the old build" : "gets the new build", 0);
             node.restart();
         }
     }
 
     private void ask(final SimulatedNode leader) {
         sim.announce(leader.id(), "is asked to upgrade", 0);
-        final var unused =
-                leader.agent().upgrade().thenRun(() -> struck(leader));
+        final var unused = leader.agent().upgrade().thenRun(() -> struck(leader));
         leader.wakeSoon();
         while (random.chance(0.5)) {
             final SimulatedNode late = sim.anyNode(random);

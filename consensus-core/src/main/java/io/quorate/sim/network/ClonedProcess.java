@@ -90,7 +90,7 @@ public final class ClonedProcess {
 
         /** No checker looks at what a clone sends, and the network refuses it nothing. */
         @Override
-        boolean offer(final int to, final Message message, final DirectBuffer body,
+        public boolean send(final int to, final Message message, final DirectBuffer body,
                 final int offset, final int length) {
             if (hosts.containsKey(to)) {
                 sim.network.carry(node, to, message,

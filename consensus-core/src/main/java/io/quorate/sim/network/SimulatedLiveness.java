@@ -64,8 +64,7 @@ public final class SimulatedLiveness {
         }
         gone.add(ended.id());
         for (final SimulatedNode other : sim.nodes) {
-            if (other != ended && other.isUp()
-                    && !sim.network.isCut(ended.id(), other.id())) {
+            if (other != ended && other.isUp() && !sim.network.isCut(ended.id(), other.id())) {
                 final Link link = links.get(other.id());
                 sim.time.after(random.between(1, NEWS_NS_MAX), () -> {
                     link.lost.addInt(ended.id());

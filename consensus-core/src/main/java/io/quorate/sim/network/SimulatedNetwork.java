@@ -158,11 +158,6 @@ public final class SimulatedNetwork {
         return newestReplies[from];
     }
 
-    /** Delivers a delayed frame now, even if its sender has ended. */
-    public void arriveLate(final int from, final int to, final byte[] frame) {
-        arrive(from, to, frame, false);
-    }
-
     private void lose(final SimulatedNode from, final int to) {
         sim.note(Event.LOSE, from, to, 0);
     }
@@ -233,7 +228,8 @@ public final class SimulatedNetwork {
         sim.time.at(arrivalNs, () -> arrive(from, to, frame, isBulk));
     }
 
-    private void arrive(final int from, final int to, final byte[] frame, final boolean isBulk) {
+    /** Delivers a frame now, even if its sender has ended. */
+    public void arrive(final int from, final int to, final byte[] frame, final boolean isBulk) {
         final int host = SimulatedTransport.hostOf(frame);
         if (hostsOfClones.contains(host)) {
             throw new RuleViolation("addresses: node {} sends to a clone of node {}, at an address"

@@ -57,16 +57,11 @@ public class SimulatedTransport implements Transport {
 
     @Override
     public boolean send(final int to, final Message message) {
-        return offer(to, message, null, 0, 0);
+        return send(to, message, null, 0, 0);
     }
 
     @Override
     public boolean send(final int to, final Message message, final DirectBuffer body,
-            final int offset, final int length) {
-        return offer(to, message, body, offset, length);
-    }
-
-    boolean offer(final int to, final Message message, final DirectBuffer body,
             final int offset, final int length) {
         node.crashPoints().onPortCall();
         if (!hosts.containsKey(to)) {

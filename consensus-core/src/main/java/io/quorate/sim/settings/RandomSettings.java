@@ -46,6 +46,12 @@ public final class RandomSettings {
                 : random.logUniform(cluster.heartbeatNs(), 2 * cluster.electionNsMax());
     }
 
+    /** Draws how often members probe their disks: 0, for never, in most runs. */
+    public static long probeNs(final SeededRandom random, final RunParameters.Cluster cluster) {
+        return random.chance(0.75) ? 0
+                : random.logUniform(cluster.heartbeatNs(), 10 * cluster.electionNsMax());
+    }
+
     /**
      * Draws a detector and a schedule of elections. Each suspects a dead leader within a few
      * election timeouts, so that what is asked of liveness is asked of all alike.
