@@ -2,16 +2,16 @@ package io.quorate.client;
 
 import io.quorate.node.Outcome;
 import io.quorate.wire.ClientReply;
-import io.quorate.wire.ClientRequest;
+import java.util.Deque;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * One call, from its submission to its one answer, with what is known of its attempts. A call of a
- * {@link CallPool} is reused after {@link #release}.
+ * pool is reused after {@link #release}.
  */
 final class Call {
-    private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
+    private static final ClientReply NO_REPLY = ClientReply.allocated();
 
     /**
      * Whether the command may have been executed. An attempt that was not refused may be executed
@@ -35,20 +35,16 @@ final class Call {
     /** Receives the one answer. */
     @FunctionalInterface
     interface ResultHandler {
-        /**
-         * Receives a call's result. The bytes of {@code reply} are valid only until this method
-         * returns.
-         */
-        void onResult(Call call, Outcome outcome, long index, int leaderId, DirectBuffer reply,
-                int offset, int length);
+        /** Receives a call's result. The reply is valid only during the call; it may be empty. */
+        void onResult(Call call, Outcome outcome, ClientReply reply);
     }
 
     private final ResultHandler handler;
-    private final CallPool pool;         // null if it is used once
+    private final Deque<Call> pool;      // null if it is used once
     /** The command or query: {@link #length} bytes from 0 on. */
     final UnsafeBuffer body;
     int length;
-    final int kind;
+    final CallKind kind;
     final int level;
     long deadlineNs;
     /** The submitter's id of a call from a pool. */
@@ -59,10 +55,10 @@ final class Call {
     long round;
     long sentNs;
     boolean isDone;
-    private byte[] overload;             // the body of the last overload refusal
+    private ClientReply overload;        // the last refusal for overload
 
     /** A call that is used once; its bytes are not copied. */
-    Call(final int kind, final int level, final byte[] bytes, final long deadlineNs,
+    Call(final CallKind kind, final int level, final byte[] bytes, final long deadlineNs,
             final ResultHandler handler) {
         this.kind = kind;
         this.level = level;
@@ -74,8 +70,8 @@ final class Call {
     }
 
     /** A call of a pool; {@link #begin} gives it a command. */
-    Call(final CallPool pool, final ResultHandler handler) {
-        kind = ClientRequest.COMMAND;
+    Call(final Deque<Call> pool, final ResultHandler handler) {
+        kind = CallKind.COMMAND;
         level = 0;
         body = new UnsafeBuffer(new byte[0]);
         this.handler = handler;
@@ -157,26 +153,19 @@ final class Call {
     // ---- answer ---------------------------------------------------------------------------------
 
     void done(final Outcome outcome) {
-        end(outcome, 0, 0, NOTHING, 0, 0);
-    }
-
-    void done(final Outcome outcome, final ClientReply reply) {
-        end(outcome, reply.index(), reply.leaderId(), reply.buffer(), ClientReply.bodyOffset(),
-                reply.bodyLength());
+        done(outcome, NO_REPLY);
     }
 
     /**
      * Ends the call and invokes its handler. An exception from the handler is reported, not thrown,
      * so that other calls still end.
      */
-    private void end(final Outcome outcome, final long index, final int leaderId,
-            final DirectBuffer reply, final int offset, final int replyLength) {
+    void done(final Outcome outcome, final ClientReply reply) {
         isDone = true;
         try {
-            handler.onResult(this, outcome, index, leaderId, reply, offset, replyLength);
+            handler.onResult(this, outcome, reply);
         } catch (final RuntimeException | Error thrown) {
-            final Thread thread = Thread.currentThread();
-            thread.getUncaughtExceptionHandler().uncaughtException(thread, thrown);
+            ClientAgent.report(thrown);
         }
     }
 
@@ -194,17 +183,20 @@ final class Call {
 
     /** Keeps the details of an overload refusal, for {@link #giveUp}. */
     void overloaded(final ClientReply reply) {
-        overload = new byte[reply.bodyLength()];
-        reply.buffer().getBytes(ClientReply.bodyOffset(), overload);
+        overload = new ClientReply().fill(reply.outcome(), 0, 0, 0, reply.buffer(),
+                ClientReply.bodyOffset(), reply.bodyLength());
     }
 
     /**
-     * Ends an unanswered call. If it was certainly not executed, the outcome is
+     * Ends the call unless it has ended. If it was certainly not executed, the outcome is
      * {@code ifNotExecuted}, or a recorded overload refusal; otherwise the call is in doubt.
      */
     void giveUp(final Outcome ifNotExecuted) {
+        if (isDone) {
+            return;
+        }
         if (isNotExecuted() && overload != null) {
-            end(Outcome.OVERLOADED, 0, 0, new UnsafeBuffer(overload), 0, overload.length);
+            done(Outcome.OVERLOADED, overload);
         } else {
             done(isNotExecuted() ? ifNotExecuted : Outcome.INDETERMINATE);
         }
@@ -213,7 +205,7 @@ final class Call {
     /** Returns the call to its pool, if it has one. */
     void release() {
         if (pool != null) {
-            pool.giveBack(this);
+            pool.push(this);
         }
     }
 }

@@ -39,7 +39,7 @@ record CallExceptions(CallKind kind, Reply reply, MemberAnswerLog asked, int tar
      * never in doubt.
      */
     private Outcome outcome(final boolean isClosed) {
-        if (reply.outcome() == Outcome.INDETERMINATE && kind.remedyInDoubt() == null) {
+        if (reply.outcome() == Outcome.INDETERMINATE && kind.isRepeatable) {
             return isClosed ? Outcome.STOPPED : Outcome.NOT_LEADER;
         }
         return reply.outcome();

@@ -2,42 +2,35 @@ package io.quorate.client;
 
 import io.quorate.wire.ClientRequest;
 
-/** The kinds of calls, as error messages name them. */
+/** The kinds of calls, as error messages name them, and what to do if one ends in doubt. */
 enum CallKind {
-    COMMAND(ClientRequest.COMMAND, "command"),
-    READ(ClientRequest.READ, "read"),
-    CHECK(ClientRequest.READ, "check before a typed command"),
-    STATUS(ClientRequest.STATUS, "request for the status"),
-    MEMBERS(ClientRequest.MEMBERS, "request for the members"),
-    SNAPSHOT(ClientRequest.SNAPSHOT, "request for a snapshot"),
-    BACKUP(ClientRequest.BACKUP, "request for a back-up"),
-    CHANGE(ClientRequest.CHANGE, "change of members"),
-    TRANSFER(ClientRequest.TRANSFER, "transfer of leadership"),
-    FOUND(ClientRequest.FOUND, "order to found the cluster"),
-    UPGRADE(ClientRequest.UPGRADE, "upgrade"),
-    SKIP(ClientRequest.SKIP, "skip of an entry");
+    READ(ClientRequest.READ, "read", null),
+    CHECK(ClientRequest.READ, "check before a typed command", null),
+    STATUS(ClientRequest.STATUS, "request for the status", null),
+    MEMBERS(ClientRequest.MEMBERS, "request for the members", null),
+    SNAPSHOT(ClientRequest.SNAPSHOT, "request for a snapshot", null),
+    BACKUP(ClientRequest.BACKUP, "request for a back-up", null),
+    COMMAND(ClientRequest.COMMAND, "command", "read the state before you submit it again"),
+    CHANGE(ClientRequest.CHANGE, "change of members", "look at the members before you ask again"),
+    TRANSFER(ClientRequest.TRANSFER, "transfer of leadership", CallKind.LOOK_AT_STATUS),
+    FOUND(ClientRequest.FOUND, "order to found the cluster", CallKind.LOOK_AT_STATUS),
+    SKIP(ClientRequest.SKIP, "skip of an entry", CallKind.LOOK_AT_STATUS),
+    UPGRADE(ClientRequest.UPGRADE, "upgrade", "ask again, which does no harm");
+
+    private static final String LOOK_AT_STATUS = "look at the members' status before you ask again";
 
     /** The kind of its {@link ClientRequest}. */
     final int code;
+    /** Whether executing it twice does no harm, so that it is never in doubt. */
+    final boolean isRepeatable;
+    final String remedyInDoubt;
     private final String label;
 
-    CallKind(final int code, final String label) {
+    CallKind(final int code, final String label, final String remedyInDoubt) {
         this.code = code;
         this.label = label;
-    }
-
-    /**
-     * Returns advice for a call of this kind whose outcome is unknown; null if repeating it is
-     * harmless.
-     */
-    String remedyInDoubt() {
-        return switch (this) {
-            case COMMAND -> "read the state before you submit it again";
-            case CHANGE -> "look at the members before you ask again";
-            case TRANSFER, FOUND, SKIP -> "look at the members' status before you ask again";
-            case UPGRADE -> "ask again, which does no harm";
-            case READ, CHECK, STATUS, MEMBERS, SNAPSHOT, BACKUP -> null;
-        };
+        this.remedyInDoubt = remedyInDoubt;
+        isRepeatable = remedyInDoubt == null;
     }
 
     @Override

@@ -4,7 +4,9 @@ import io.quorate.Idle;
 import io.quorate.WaitingIdleStrategy;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
+import io.quorate.wire.ClientReply;
 import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -22,10 +24,12 @@ import org.agrona.concurrent.NanoClock;
 final class ClientAgent implements Agent {
     /** The longest wait in the kernel: timeouts are checked at least this often. */
     private static final long POLL_NS = 1_000_000;
+    private static final int QUEUE = 1 << 14;
 
-    private final ManyToOneConcurrentArrayQueue<Call> submitted;
+    private final ManyToOneConcurrentArrayQueue<Call> submitted =
+            new ManyToOneConcurrentArrayQueue<>(QUEUE);
     private final ArrayDeque<Call> offered = new ArrayDeque<>();
-    private final CallPool pool;                 // null unless there is a listener
+    private final Deque<Call> pool;              // free calls to offer; null without a listener
     private final MemberAnswerLog asked;
     private final ClusterConnection connection;
     private final Consumer<Call> take;
@@ -41,26 +45,35 @@ final class ClientAgent implements Agent {
     private volatile Runnable waker;
     private volatile boolean isClosed;
 
-    ClientAgent(final Channel channel, final ClientSettings settings, final int queue,
+    ClientAgent(final Channel channel, final ClientSettings settings,
             final CommandListener listener, final Executor callbacks, final NanoClock clock) {
         this.clock = clock;
         this.callbacks = callbacks;
         name = "quorate-client-" + settings.clusterId();
         workedNs = clock.nanoTime();
-        pool = listener == null ? null : new CallPool(2 * settings.window(), listener);
+        pool = listener == null ? null : poolOf(2 * settings.window(), listener);
         asked = new MemberAnswerLog(settings, channel, clock);
         connection = new ClusterConnection(channel, settings, asked, workedNs);
         take = connection::add;
-        submitted = new ManyToOneConcurrentArrayQueue<>(queue);
         callNs = settings.callNs();
         pauseNs = settings.responseNs() / 4 * 3;
         idle = new WaitingIdleStrategy(channel, this::idleNs, Idle.BACKOFF.strategy());
         waker = idle::wake;
     }
 
+    private static Deque<Call> poolOf(final int calls, final CommandListener listener) {
+        final Deque<Call> pool = new ArrayDeque<>(calls);
+        while (pool.size() < calls) {
+            pool.push(new Call(pool, (call, outcome, reply) -> listener.onAnswer(call.correlationId,
+                    outcome, reply.index(), reply.buffer(), ClientReply.bodyOffset(),
+                    reply.bodyLength())));
+        }
+        return pool;
+    }
+
     /** Gives the client a thread of its own. */
     void startThread() {
-        runner = new AgentRunner(idle, ClientAgent::fatal, null, this);
+        runner = new AgentRunner(idle, ClientAgent::report, null, this);
         AgentRunner.startOnThread(runner, task -> {
             thread = new Thread(task, name);
             thread.setDaemon(true);
@@ -68,8 +81,8 @@ final class ClientAgent implements Agent {
         });
     }
 
-    /** Reports an error of the client itself; {@link Call} reports what handlers throw. */
-    private static void fatal(final Throwable thrown) {
+    /** Reports what the client or a handler has thrown, and lets the thread go on. */
+    static void report(final Throwable thrown) {
         final Thread thread = Thread.currentThread();
         thread.getUncaughtExceptionHandler().uncaughtException(thread, thrown);
     }
@@ -80,7 +93,7 @@ final class ClientAgent implements Agent {
      */
     CompletableFuture<Reply> future(final CallKind kind, final int level, final byte[] body) {
         final ReplyFuture<Reply> future = new ReplyFuture<>(() -> thread);
-        begin(kind.code, level, body, reply -> {
+        begin(kind, level, body, reply -> {
             final boolean isWhole = reply.outcome().isDone()
                     && reply.outcome() != Outcome.ANSWER_TOO_LONG;
             future.completeOn(callbacks, reply, isWhole ? null
@@ -91,13 +104,13 @@ final class ClientAgent implements Agent {
     }
 
     /** Starts a call whose reply goes to {@code onReply}. Any thread may call this. */
-    void begin(final int kind, final int level, final byte[] body,
+    void begin(final CallKind kind, final int level, final byte[] body,
             final Consumer<Reply> onReply) {
         final Call call = new Call(kind, level, body, clock.nanoTime() + callNs,
-                (ended, outcome, index, leaderId, reply, offset, length) -> {
-                    final byte[] bytes = new byte[length];
-                    reply.getBytes(offset, bytes);
-                    onReply.accept(Reply.of(outcome, index, leaderId, bytes));
+                (ended, outcome, reply) -> {
+                    final byte[] bytes = new byte[reply.bodyLength()];
+                    reply.buffer().getBytes(ClientReply.bodyOffset(), bytes);
+                    onReply.accept(Reply.of(outcome, reply.index(), reply.leaderId(), bytes));
                 });
         if (isClosed) {
             call.giveUp(Outcome.STOPPED);
@@ -118,7 +131,7 @@ final class ClientAgent implements Agent {
                     + " inline(listener) to offer commands");
         }
         command.boundsCheck(offset, length);
-        final Call call = isClosed ? null : pool.take();
+        final Call call = isClosed ? null : pool.poll();
         if (call == null) {
             return false;
         }
@@ -140,11 +153,11 @@ final class ClientAgent implements Agent {
         try {
             return doWork();
         } catch (final AgentTerminationException e) {
-            fatal(e);
+            report(e);
             close();
             return 0;
         } catch (final RuntimeException e) {
-            fatal(e);
+            report(e);
             return 0;
         } finally {
             thread = null;

@@ -23,8 +23,6 @@ import org.agrona.concurrent.SystemNanoClock;
 
 /** Sets up a {@link QuorateClient} and connects it. For one thread at a time. */
 public final class ClientBuilder {
-    private static final int QUEUE = 1 << 14;
-
     private final long clusterId;
     private final Map<Integer, String> members = new TreeMap<>();
     private final Map<String, String> options = new HashMap<>();
@@ -211,9 +209,8 @@ public final class ClientBuilder {
     /** Connects to members that run in this process, given by their ids. */
     public QuorateClient connect(final Map<Integer, RaftNode> nodes) {
         nodes.keySet().forEach(id -> members.put(id, ""));
-        final ClientSettings settings = settings();
-        return new QuorateClient(new LocalChannel(nodes, window + 16), settings, QUEUE, isInline,
-                listener, callbacks, SystemNanoClock.INSTANCE);
+        return start(settings(), new LocalChannel(nodes, window + 16), SystemNanoClock.INSTANCE,
+                isInline);
     }
 
     /**
@@ -243,8 +240,7 @@ public final class ClientBuilder {
             final Channel channel = new NetworkChannel(opened, processes, keyring, clusterId,
                     new KnownMembers(peers, isLearning && opened.canChangeMembers()),
                     settings.responseNs(), SystemNanoClock.INSTANCE);
-            return new QuorateClient(channel, settings, QUEUE, isInline, listener, callbacks,
-                    SystemNanoClock.INSTANCE);
+            return start(settings, channel, SystemNanoClock.INSTANCE, isInline);
         } catch (final RuntimeException e) {
             processes.close();
             throw e;
@@ -265,11 +261,20 @@ public final class ClientBuilder {
      * client has no thread: the caller runs {@link QuorateClient#doWork}.
      */
     public QuorateClient connect(final Channel channel, final NanoClock clock) {
-        return new QuorateClient(channel, settings(), QUEUE, true, listener, callbacks, clock);
+        return start(settings(), channel, clock, true);
+    }
+
+    private QuorateClient start(final ClientSettings settings, final Channel channel,
+            final NanoClock clock, final boolean isRunByCaller) {
+        final ClientAgent agent = new ClientAgent(channel, settings, listener, callbacks, clock);
+        if (!isRunByCaller) {
+            agent.startThread();
+        }
+        return new QuorateClient(agent, responseTimeout);
     }
 
     private ClientSettings settings() {
-        return new ClientSettings(clusterId, members, transport, options, window,
+        return new ClientSettings(clusterId, members, window,
                 callTimeout.toNanos(), responseTimeout.toNanos(), pause.toNanos(),
                 deadTimeoutMin.toNanos(), deadTimeoutMax.toNanos(), retriesOverload);
     }

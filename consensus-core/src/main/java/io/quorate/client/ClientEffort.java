@@ -11,12 +11,10 @@ import java.util.concurrent.atomic.AtomicLongArray;
  * for a while. The client's thread writes; any thread may read.
  */
 public final class ClientEffort {
-    private static final Outcome[] OUTCOMES = Outcome.values();
-
     private final AtomicLong sent = new AtomicLong();
     private final AtomicLong repeated = new AtomicLong();
     private final AtomicLong rests = new AtomicLong();
-    private final AtomicLongArray refusals = new AtomicLongArray(OUTCOMES.length);
+    private final AtomicLongArray refusals = new AtomicLongArray(Outcome.values().length + 1);
 
     ClientEffort() {
     }
@@ -32,9 +30,8 @@ public final class ClientEffort {
         rests.lazySet(rests.get() + 1);
     }
 
-    @SuppressWarnings("EnumOrdinal")
     void refused(final Outcome outcome) {
-        refusals.lazySet(outcome.ordinal(), refusals.get(outcome.ordinal()) + 1);
+        refusals.lazySet(outcome.code(), refusals.get(outcome.code()) + 1);
     }
 
     /** Returns how many commands were sent, counting each attempt. */
@@ -55,12 +52,11 @@ public final class ClientEffort {
     }
 
     /** How many replies led to another attempt, by outcome; without those that never occurred. */
-    @SuppressWarnings("EnumOrdinal")
     public Map<Outcome, Long> refusals() {
         final Map<Outcome, Long> counted = new TreeMap<>();
-        for (final Outcome outcome : OUTCOMES) {
-            if (refusals.get(outcome.ordinal()) > 0) {
-                counted.put(outcome, refusals.get(outcome.ordinal()));
+        for (final Outcome outcome : Outcome.values()) {
+            if (refusals.get(outcome.code()) > 0) {
+                counted.put(outcome, refusals.get(outcome.code()));
             }
         }
         return counted;

@@ -3,33 +3,59 @@ package io.quorate.client;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.wire.ClientReply;
+import io.quorate.wire.ClientRequest;
+import java.util.Deque;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The client's session: its id and limits, from the reply that opened it, and whether the cluster
- * has ended it. A session that has ended executes no more commands; later replies still tell which
- * ones it had executed.
+ * The client's session: it asks for one when commands wait, sends them, and keeps it open. A
+ * session that the cluster has ended executes no more commands; later replies still tell which ones
+ * it had executed.
  */
 final class ClientSession {
-    private long id;                     // 0 while there is none
-    private long round;
+    private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
+
+    /** The index of the entry that opened it; 0 while there is no session. */
+    long id;
+    /** The round in which it was opened; earlier rounds belong to earlier sessions. */
+    long round;
+    /** Whether the cluster has ended it, at {@link #endedNs}. */
+    boolean isEnded;
+    long endedNs;
+    /** Whether a request that opens the session or keeps it open is neither answered nor lost. */
+    boolean awaitsReply;
+    /** The time of the last reply about the session or one of its commands. */
+    long repliedNs;
+
+    private final ClientRequest request;
+    private final Channel channel;
+    private final CommandWindow window;
+    private final CommandSender commands;
+    private int unansweredMax;
     private long timeoutNs;
-    private int window;
-    private boolean isEnded;
-    private long endedNs;
-    private boolean awaitsReply;         // to a request that opens the session or keeps it open
     private long requestedNs;
     private long lastSentNs;
 
-    /** Records a new session; requests sent in round {@code inRound} or later may belong to it. */
-    void open(final ClientReply reply, final long inRound, final int windowMax,
-            final long nowNs) {
-        lastSentNs = nowNs;
+    ClientSession(final ClientRequest request, final Channel channel, final CommandWindow window,
+            final CommandSender commands, final long nowNs) {
+        this.request = request;
+        this.channel = channel;
+        this.window = window;
+        this.commands = commands;
+        repliedNs = nowNs;
+    }
+
+    /** Takes the id and the limits of a new session from the reply that opened it. */
+    void open(final ClientReply reply, final int windowMax, final long nowNs) {
         final int at = ClientReply.bodyOffset();
         id = reply.index();
-        round = inRound;
+        round = window.round();
         timeoutNs = reply.buffer().getLong(at, LITTLE_ENDIAN) * 1_000_000;
-        window = Math.min(windowMax, reply.buffer().getInt(at + Long.BYTES, LITTLE_ENDIAN));
+        unansweredMax = Math.min(windowMax, reply.buffer().getInt(at + Long.BYTES, LITTLE_ENDIAN));
         isEnded = false;
+        lastSentNs = nowNs;
+        window.begin();
     }
 
     /** Records that the cluster has ended the session. */
@@ -44,75 +70,52 @@ final class ClientSession {
     void clear() {
         id = 0;
         isEnded = false;
-    }
-
-    boolean exists() {
-        return id != 0;
-    }
-
-    boolean isEnded() {
-        return isEnded;
-    }
-
-    /** Whether commands can be sent. */
-    boolean isOpen() {
-        return id != 0 && !isEnded;
-    }
-
-    /** Returns whether the session ended more than {@code limitNs} ago. */
-    boolean hasEndedBefore(final long nowNs, final long limitNs) {
-        return isEnded && nowNs - endedNs > limitNs;
-    }
-
-    /**
-     * Returns the session's id, the index of the entry that opened it; 0 if there is no session.
-     */
-    long id() {
-        return id;
-    }
-
-    /**
-     * Returns the send round in which the session was opened; earlier rounds belong to earlier
-     * sessions.
-     */
-    long round() {
-        return round;
-    }
-
-    /** Records that commands were sent, which keeps the session open. */
-    void onSent(final long nowNs) {
-        lastSentNs = nowNs;
-    }
-
-    /** Records that a request to open, keep or close the session was sent. */
-    void onRequested(final long nowNs) {
-        awaitsReply = true;
-        requestedNs = nowNs;
-        lastSentNs = nowNs;
-    }
-
-    /** Forgets the pending request, which was answered or given up. */
-    void forgetRequest() {
         awaitsReply = false;
     }
 
-    /** Returns whether the pending session request has waited longer than {@code limitNs}. */
+    /** Moves waiting commands into the window, and sends what is due; returns how much. */
+    int sendDue(final Deque<Call> waiting, final int target, final long nowNs) {
+        if (isEnded) {
+            return 0;
+        }
+        if (id == 0) {
+            return awaitsReply || waiting.isEmpty() ? 0
+                    : send(ClientRequest.OPEN_SESSION, target, nowNs);
+        }
+        while (!waiting.isEmpty() && window.size() < unansweredMax) {
+            window.add(waiting.remove());
+        }
+        final int sent = commands.send(target, id, nowNs);
+        if (sent > 0) {
+            lastSentNs = nowNs;
+            return sent;
+        }
+        return awaitsReply || nowNs - lastSentNs <= timeoutNs / 3 ? 0
+                : send(ClientRequest.KEEP_ALIVE, target, nowNs);
+    }
+
+    /** Asks the cluster to end the session, if one is open. */
+    void close(final int target, final long nowNs) {
+        if (id != 0 && !isEnded) {
+            send(ClientRequest.CLOSE_SESSION, target, nowNs);
+        }
+    }
+
+    private int send(final int kind, final int target, final long nowNs) {
+        request.kind(kind, 0).correlation(CommandSender.ofSession(window.round()))
+                .session(id).seq(0, window.first()).body(NOTHING, 0, 0);
+        if (!channel.send(target, request, NOTHING, 0, 0)) {
+            return 0;
+        }
+        awaitsReply = true;
+        requestedNs = nowNs;
+        lastSentNs = nowNs;
+        return 1;
+    }
+
+    /** Whether a request has waited longer than {@code limitNs}, and none had a reply meanwhile. */
     boolean isOverdue(final long nowNs, final long limitNs) {
-        return awaitsReply && nowNs - requestedNs > limitNs;
-    }
-
-    /** Returns whether the client may request a session now, given that none is open. */
-    boolean mayBeOpened() {
-        return !isEnded && !awaitsReply;
-    }
-
-    /** Returns whether a keep-alive is due, so that the cluster does not end the session. */
-    boolean needsKeepAlive(final long nowNs) {
-        return !awaitsReply && nowNs - lastSentNs > timeoutNs / 3;
-    }
-
-    /** How many commands may be unanswered at a time. */
-    int window() {
-        return window;
+        return nowNs - repliedNs > limitNs && (awaitsReply && nowNs - requestedNs > limitNs
+                || window.isOverdue(nowNs, limitNs));
     }
 }

@@ -9,8 +9,6 @@ import java.util.TreeMap;
  *
  * @param clusterId  the members' {@code cluster.id}
  * @param members    addresses by member id
- * @param transport  {@code loopback}, {@code aeron-ipc}, {@code aeron-udp}; "" in process
- * @param options    keys under {@code transport.}, without that prefix
  * @param window     how many commands may be unanswered
  * @param callNs     the time after which a call fails
  * @param responseNs the silence after which another member is asked
@@ -19,12 +17,10 @@ import java.util.TreeMap;
  * @param deadNsMax  the same after many failures
  * @param retriesOverload  whether calls that an overloaded leader refuses are resent
  */
-record ClientSettings(long clusterId, Map<Integer, String> members, String transport,
-        Map<String, String> options, int window, long callNs, long responseNs, long pauseNs,
-        long deadNsMin, long deadNsMax, boolean retriesOverload) {
+record ClientSettings(long clusterId, Map<Integer, String> members, int window, long callNs,
+        long responseNs, long pauseNs, long deadNsMin, long deadNsMax, boolean retriesOverload) {
     ClientSettings {
         members = new TreeMap<>(members);
-        options = Map.copyOf(options);
         require(!members.isEmpty(), "a client needs at least one member to ask; add it by"
                 + " member(id, address)");
         require(window >= 1 && window <= 1 << 16, "window must be 1 to 65536, not " + window);

@@ -5,8 +5,7 @@ import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
+import java.util.Map;
 
 /**
  * Sends a client's calls to the leader and completes them. It finds the leader, keeps one session
@@ -20,23 +19,21 @@ import org.agrona.concurrent.UnsafeBuffer;
  * For one thread, which passes the time to {@link #doWork}.
  */
 final class ClusterConnection {
-    private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
-
     private final Channel channel;
     private final ClientSettings settings;
     private final MemberAnswerLog asked;
-    private final ClientRequest request;
     private final SessionlessCalls sessionless;
     private final ClientEffort effort = new ClientEffort();
     private final Deque<Call> waiting = new ArrayDeque<>();
     private final CommandWindow window;
-    private final CommandSender commands;
     private final RetryDelay retryDelay;
     private final Channel.ReplyHandler onReply = this::onReply;
-    private final TargetMemberChooser members;
-    private final ClientSession session = new ClientSession();
-    private final ReplyTimeoutTracker replies;
+    private final MemberChooser members;
+    private final ClientSession session;
+    private Map<Integer, String> addresses;      // as the channel last had them
+    private int target;
     private long nowNs;
+    private long heardNs;                // the target's last reply, or when it was chosen
     private long targetRound = 1;        // the round in which the target was chosen
 
     ClusterConnection(final Channel channel, final ClientSettings settings,
@@ -46,13 +43,16 @@ final class ClusterConnection {
         this.settings = settings;
         this.nowNs = nowNs;
         retryDelay = new RetryDelay(settings.pauseNs(), nowNs);
-        members = new TargetMemberChooser(channel, settings, nowNs);
-        request = requestOf(settings);
+        heardNs = nowNs;
+        addresses = channel.members();
+        members = new MemberChooser(settings.members().keySet(), settings.deadNsMin(),
+                settings.deadNsMax());
+        target = members.nextAfter(0, nowNs);
         window = new CommandWindow(settings.window());
-        commands = new CommandSender(requestOf(settings), channel, window, effort);
-        sessionless = new SessionlessCalls(request, channel, settings.retriesOverload());
-        replies = new ReplyTimeoutTracker(settings.responseNs(), session, window, sessionless,
-                nowNs);
+        session = new ClientSession(requestOf(settings), channel, window,
+                new CommandSender(requestOf(settings), channel, window, effort), nowNs);
+        sessionless = new SessionlessCalls(requestOf(settings), channel,
+                settings.retriesOverload(), nowNs);
     }
 
     private static ClientRequest requestOf(final ClientSettings settings) {
@@ -63,7 +63,7 @@ final class ClusterConnection {
 
     /** Queues a call; a command waits for a place in the window. */
     void add(final Call call) {
-        if (call.kind == ClientRequest.COMMAND) {
+        if (call.kind == CallKind.COMMAND) {
             waiting.add(call);
         } else {
             sessionless.add(call);
@@ -85,16 +85,13 @@ final class ClusterConnection {
             work += sessionless.expire(now);       // calls end in time even if the channel fails
             expireCalls();
         }
-        final int other = members.followMembers(now);
-        if (other != 0) {
-            switchTo(other);
-        }
+        followMembers();
         checkTarget();
-        if (session.hasEndedBefore(now, settings.responseNs())) {
+        if (session.isEnded && now - session.endedNs > settings.responseNs()) {
             leaveSession(true);
         }
         if (retryDelay.isOver(now)) {
-            work += sendDue();
+            work += sessionless.sendDue(target, now) + session.sendDue(waiting, target, now);
         }
         channel.flush();
         return work;
@@ -109,21 +106,21 @@ final class ClusterConnection {
         }
         asked.answered(nowNs);
         final long correlation = reply.correlation();
-        final boolean isSessionless = SessionlessCalls.ownsCorrelation(correlation);
-        replies.onReply(isSessionless, nowNs);
-        if (isSessionless) {
+        heardNs = nowNs;
+        if (SessionlessCalls.ownsCorrelation(correlation)) {
             if (sessionless.awaits(correlation)) {
-                members.onAnswer();
+                members.answered(target);
             }
-            if (!sessionless.onReply(outcome, reply)) {
+            if (!sessionless.onReply(outcome, reply, nowNs)) {
                 retryAfter(outcome, reply);
             }
             return;
         }
+        session.repliedNs = nowNs;
         final long round = CommandSender.round(correlation, window.round());
         final boolean isOfTarget = round >= targetRound;
         if (isOfTarget) {
-            members.onAnswer();
+            members.answered(target);
         }
         if (!CommandSender.isOfSession(correlation)) {
             onCommand(CommandSender.seq(correlation, window.first()), round, outcome, reply);
@@ -134,16 +131,20 @@ final class ClusterConnection {
 
     /** Switches to the leader that a member named after forwarding a command to it. */
     private void followLeader(final int leader) {
-        if (members.isWorthFollowing(leader, nowNs) && sessionless.areAllQueries()) {
+        if (isOtherMember(leader) && !members.isDead(leader, nowNs)
+                && sessionless.areAllQueries()) {
             switchTo(leader);
         }
     }
 
+    private boolean isOtherMember(final int id) {
+        return id != target && members.isMember(id);
+    }
+
     private void onSession(final Outcome outcome, final ClientReply reply) {
-        session.forgetRequest();
-        if (outcome == Outcome.COMMITTED && !session.exists()) {
-            session.open(reply, window.round(), window.capacity(), nowNs);
-            window.begin();
+        session.awaitsReply = false;
+        if (outcome == Outcome.COMMITTED && session.id == 0) {
+            session.open(reply, settings.window(), nowNs);
             followLeader(reply.leaderId());
         } else if (outcome == Outcome.SESSION_EXPIRED) {
             onSessionEnded();
@@ -161,11 +162,11 @@ final class ClusterConnection {
 
     private void onCommand(final long seq, final long round, final Outcome outcome,
             final ClientReply reply) {
-        if (!window.contains(seq) || round < session.round() || window.call(seq).isDone) {
+        if (!window.contains(seq) || round < session.round || window.call(seq).isDone) {
             return;
         }
         final Call call = window.call(seq);
-        final boolean isNewest = window.isNewest(seq, round);
+        final boolean isNewest = call.round == round;
         if (outcome == Outcome.COMMITTED || outcome == Outcome.ANSWER_TOO_LONG) {
             retryDelay.reset();
             call.done(outcome, reply);
@@ -206,29 +207,43 @@ final class ClusterConnection {
     /** Tries again after a refusal: at the named leader at once, or elsewhere after a delay. */
     private void retryAfter(final Outcome outcome, final ClientReply reply) {
         effort.refused(outcome);
-        asked.refused(target(), outcome);
+        asked.refused(target, outcome);
         final int hint = reply.leaderId();
-        if (outcome == Outcome.NOT_LEADER && members.isWorthTrying(hint, nowNs)) {
+        if (outcome == Outcome.NOT_LEADER && isOtherMember(hint)
+                && !members.hasJustFailed(hint, nowNs, settings.responseNs())) {
             switchTo(hint);
             return;
         }
         if (outcome == Outcome.NOT_LEADER || outcome == Outcome.STOPPED) {
-            switchTo(members.afterRefusal(nowNs));
+            switchTo(members.nextAfterRefusal(target, nowNs));
         }
         retryDelay.begin(nowNs, outcome);
     }
 
     private void switchTo(final int member) {
-        members.switchTo(member);
+        target = member;
+        channel.forgetRestart(member);
         resendCommands();
-        replies.restart(nowNs);
+        heardNs = nowNs;
         sessionless.resendAll();
+    }
+
+    /** Takes over the members that the channel has learned of; the target may have left. */
+    @SuppressWarnings("ReferenceEquality")       // the channel keeps the object until they change
+    private void followMembers() {
+        if (channel.members() != addresses) {
+            addresses = channel.members();
+            members.members(addresses.keySet());
+            if (!members.isMember(target)) {
+                switchTo(members.nextAfter(0, nowNs));
+            }
+        }
     }
 
     private void resendCommands() {
         window.resendAll();
         targetRound = window.round();
-        session.forgetRequest();
+        session.awaitsReply = false;
     }
 
     /**
@@ -237,7 +252,7 @@ final class ClusterConnection {
      */
     void resume(final long now) {
         nowNs = now;
-        replies.restart(now);
+        heardNs = now;
         if (unanswered() > 0) {
             resendCommands();
             sessionless.resendRepeatable();
@@ -263,7 +278,6 @@ final class ClusterConnection {
         }
         session.clear();
         targetRound = window.beginRound();
-        session.forgetRequest();
         window.clear((call, seq) -> {
             if (!call.isDone && seq >= firstNotExecuted) {
                 call.forgetAttempts();
@@ -297,22 +311,29 @@ final class ClusterConnection {
         window.expire(nowNs);
     }
 
-    /** Switches to another member if the target has failed, or resends what was lost. */
+    /**
+     * Switches to another member if the target is gone or replies to nothing. If it replies to
+     * requests of one kind only, those of the other were lost, and are resent.
+     */
     private void checkTarget() {
-        if (channel.isGone(target()) && unanswered() > 0 || replies.isSilent(nowNs)) {
-            asked.silent(target());
+        final long limitNs = settings.responseNs();
+        final boolean isOverdue =
+                session.isOverdue(nowNs, limitNs) || sessionless.isOverdue(nowNs, limitNs);
+        if (channel.isGone(target) && unanswered() > 0 || isOverdue && nowNs - heardNs > limitNs) {
+            asked.silent(target);
             effort.rested();
-            if (session.isEnded()) {
+            if (session.isEnded) {
                 leaveSession(true);              // the replies are lost with that member
             }
-            switchTo(members.afterFailure(nowNs));
-            if (members.haveAllFailed(nowNs)) {
+            members.failed(target, nowNs);
+            switchTo(members.nextAfter(target, nowNs));
+            if (members.isDead(target, nowNs)) {         // so all are
                 retryDelay.begin(nowNs, Outcome.NOT_LEADER);
             } else {
                 retryDelay.end(nowNs);
             }
-        } else if (replies.isAnyOverdue(nowNs)) {
-            switchTo(target());
+        } else if (isOverdue) {
+            switchTo(target);
         }
     }
 
@@ -321,42 +342,9 @@ final class ClusterConnection {
         return unanswered() > 0 && !retryDelay.isOver(nowNs) && retryDelay.isOver(nowNs + waitNs);
     }
 
-    // ---- requests -------------------------------------------------------------------------------
-
-    private int sendDue() {
-        int count = sessionless.sendDue(target(), nowNs);
-        if (!session.isOpen()) {
-            return count + (!session.mayBeOpened() || waiting.isEmpty() ? 0
-                    : sendSessionRequest(ClientRequest.OPEN_SESSION));
-        }
-        while (!waiting.isEmpty() && window.size() < session.window()) {
-            window.add(waiting.remove());
-        }
-        final int sent = commands.send(target(), session.id(), nowNs);
-        count += sent;
-        if (sent > 0) {
-            session.onSent(nowNs);
-        } else if (session.needsKeepAlive(nowNs)) {
-            count += sendSessionRequest(ClientRequest.KEEP_ALIVE);
-        }
-        return count;
-    }
-
-    private int sendSessionRequest(final int kind) {
-        request.kind(kind, 0).correlation(CommandSender.ofSession(window.round()))
-                .session(session.id()).seq(0, window.first()).body(NOTHING, 0, 0);
-        if (!channel.send(target(), request, NOTHING, 0, 0)) {
-            return 0;
-        }
-        session.onRequested(nowNs);
-        return 1;
-    }
-
     /** Asks the cluster to end the session, if there is one, and fails all calls. */
     void close() {
-        if (session.isOpen()) {
-            sendSessionRequest(ClientRequest.CLOSE_SESSION);
-        }
+        session.close(target, nowNs);
         window.giveUp(Outcome.STOPPED);
         refuseAll(Outcome.STOPPED);
         sessionless.close();
@@ -369,6 +357,6 @@ final class ClusterConnection {
 
     /** The member to which requests go: the leader, as far as this client knows. */
     int target() {
-        return members.target();
+        return target;
     }
 }

@@ -16,7 +16,6 @@ import org.agrona.BitUtil;
  * was sent last.
  */
 final class CommandWindow {
-    private final int capacity;
     private final Call[] calls;          // by number, modulo a power of two
     private long first = 1;
     private long next = 1;
@@ -25,7 +24,6 @@ final class CommandWindow {
 
     /** A window of that many commands. */
     CommandWindow(final int capacity) {
-        this.capacity = capacity;
         calls = new Call[BitUtil.findNextPositivePowerOfTwo(capacity)];
     }
 
@@ -53,10 +51,6 @@ final class CommandWindow {
     /** The lowest unanswered sequence number. */
     long first() {
         return first;
-    }
-
-    int capacity() {
-        return capacity;
     }
 
     int size() {
@@ -110,14 +104,6 @@ final class CommandWindow {
         }
     }
 
-    /**
-     * Returns whether a reply of round {@code ofRound} answers the newest attempt of command
-     * {@code seq}.
-     */
-    boolean isNewest(final long seq, final long ofRound) {
-        return call(seq).round == ofRound;
-    }
-
     /** Marks all commands for resending, as their replies may be lost. */
     void resendAll() {
         due = first;
@@ -137,7 +123,7 @@ final class CommandWindow {
     /** Fails the commands whose deadline has passed. */
     void expire(final long nowNs) {
         for (long seq = first; seq < next && nowNs - call(seq).deadlineNs >= 0; seq++) {
-            giveUp(call(seq), Outcome.NOT_LEADER);
+            call(seq).giveUp(Outcome.NOT_LEADER);
         }
         removeAnswered();
     }
@@ -148,13 +134,7 @@ final class CommandWindow {
      */
     void giveUp(final Outcome ifNotExecuted) {
         for (long seq = first; seq < next; seq++) {
-            giveUp(call(seq), ifNotExecuted);
-        }
-    }
-
-    private static void giveUp(final Call call, final Outcome ifNotExecuted) {
-        if (!call.isDone) {
-            call.giveUp(ifNotExecuted);
+            call(seq).giveUp(ifNotExecuted);
         }
     }
 

@@ -11,6 +11,6 @@ public final class InDoubtException extends ClientException {
 
     InDoubtException(final CallKind kind, final MemberAnswerLog asked) {
         super(Outcome.INDETERMINATE, "the " + kind + " may have been executed or not; "
-                + kind.remedyInDoubt() + "; " + asked);
+                + kind.remedyInDoubt + "; " + asked);
     }
 }

@@ -16,32 +16,19 @@ final class KnownMember {
     private long askedNs;
     private int failedTries;
 
-    private KnownMember(final int id, final String given, final String inLog) {
+    KnownMember(final int id, final String given, final String inLog) {
         this.id = id;
         this.given = given;
         this.inLog = inLog;
         address = given != null ? given : inLog;
     }
 
-    static KnownMember given(final int id, final String address) {
-        return new KnownMember(id, address, null);
-    }
-
-    static KnownMember learned(final int id, final String address) {
-        return new KnownMember(id, null, address);
-    }
-
-    /**
-     * Sets the member's address as the log records it; returns whether that changes the address in
-     * use.
-     */
-    boolean recordedAt(final String next) {
-        final boolean isOutdated = !address.equals(given) && !address.equals(next);
+    /** Sets the member's address as the log records it, and leaves one that is outdated. */
+    void recordedAt(final String next) {
         inLog = next;
-        if (isOutdated) {
+        if (!address.equals(given) && !address.equals(next)) {
             goTo(next);
         }
-        return isOutdated;
     }
 
     /** Notes that a request was sent which a running member would answer at once. */

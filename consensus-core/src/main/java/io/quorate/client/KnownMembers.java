@@ -17,9 +17,9 @@ import java.util.TreeMap;
  */
 final class KnownMembers {
     private final boolean isLearning;
-    private final List<KnownMember> all = new ArrayList<>();     // by ascending id
+    /** By ascending id. Call {@link #publish} after a change of an address. */
+    final List<KnownMember> all = new ArrayList<>();
     private long configurationIndex;
-    private boolean hasChanged;
     private volatile Map<Integer, String> addresses;
 
     /**
@@ -29,14 +29,13 @@ final class KnownMembers {
      */
     KnownMembers(final List<Peer> given, final boolean isLearning) {
         this.isLearning = isLearning;
-        given.forEach(member -> add(KnownMember.given(member.id(), member.address())));
-        takeChange();
+        given.forEach(member -> add(new KnownMember(member.id(), member.address(), null)));
+        publish();
     }
 
     private void add(final KnownMember member) {
         all.add(member);
         all.sort(Comparator.comparingInt(known -> known.id));
-        hasChanged = true;
     }
 
     /**
@@ -52,11 +51,12 @@ final class KnownMembers {
             configurationIndex = reply.index();
             follow(Configuration.decode(reply.buffer(), ClientReply.bodyOffset(),
                     reply.bodyLength()));
+            publish();
         }
     }
 
     private void follow(final Configuration configuration) {
-        hasChanged |= all.removeIf(known -> !known.isGiven()
+        all.removeIf(known -> !known.isGiven()
                 && configuration.member(known.id) == null);
         for (final Configuration.Member member : configuration.members()) {
             if (member.isVoter() || find(member.id()) != null) {
@@ -72,41 +72,29 @@ final class KnownMembers {
                 && (leader == null || !leader.isRecorded())) {
             learn(reply.leaderId(), reply.buffer().getStringWithoutLengthUtf8(
                     ClientReply.bodyOffset(), reply.bodyLength()));
+            publish();
         }
     }
 
     private void learn(final int id, final String address) {
         final KnownMember known = find(id);
         if (known == null) {
-            add(KnownMember.learned(id, address));
+            add(new KnownMember(id, null, address));
         } else {
-            hasChanged |= known.recordedAt(address);
+            known.recordedAt(address);
         }
     }
 
-    /**
-     * Switches the member to its other address if its answer is overdue; returns whether it
-     * switched.
-     */
-    boolean tryOtherAddress(final KnownMember member, final long nowNs, final long responseNs) {
-        final boolean hasMoved = member.tryOtherAddress(nowNs, responseNs);
-        hasChanged |= hasMoved;
-        return hasMoved;
-    }
-
-    /** Whether members or addresses have changed since the last call; renews {@link #addresses}. */
-    boolean takeChange() {
-        if (!hasChanged) {
-            return false;
-        }
-        hasChanged = false;
+    /** Renews {@link #addresses} if members or addresses have changed. */
+    void publish() {
         final Map<Integer, String> now = new TreeMap<>();
         all.forEach(member -> now.put(member.id, member.address()));
-        addresses = Collections.unmodifiableMap(now);
-        return true;
+        if (!now.equals(addresses)) {
+            addresses = Collections.unmodifiableMap(now);
+        }
     }
 
-    /** The address of each member, by ascending id. Any thread. */
+    /** The address of each member, by ascending id; one object until they change. Any thread. */
     Map<Integer, String> addresses() {
         return addresses;
     }
@@ -119,13 +107,5 @@ final class KnownMembers {
             }
         }
         return null;
-    }
-
-    int size() {
-        return all.size();
-    }
-
-    KnownMember get(final int index) {
-        return all.get(index);
     }
 }

@@ -1,10 +1,10 @@
 package io.quorate.client;
 
-import io.quorate.node.Answer;
 import io.quorate.node.AnswerHandler;
 import io.quorate.node.Outcome;
 import io.quorate.node.RaftNode;
 import io.quorate.node.Submitter;
+import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +28,10 @@ final class LocalChannel implements Channel {
     private final List<Submitter> all = new ArrayList<>();
     private final LongArrayList tooLarge = new LongArrayList();
     private final LocalReply reply = new LocalReply();
-    private final AnswerHandler onAnswer = this::onAnswer;
+    private final ClientReply refusal =
+            ClientReply.allocated().outcome(Outcome.TOO_LARGE.code(), 0);
     private ReplyHandler handler;
+    private final AnswerHandler onAnswer = answer -> reply.keep(answer).tell(handler);
 
     LocalChannel(final Map<Integer, RaftNode> members, final int window) {
         this.window = window;
@@ -68,17 +70,13 @@ final class LocalChannel implements Channel {
         handler = replyHandler;
         int answers = tooLarge.size();
         for (int i = 0; i < tooLarge.size(); i++) {
-            reply.refuse(Outcome.TOO_LARGE, tooLarge.getLong(i), handler);
+            handler.onReply(refusal.correlation(tooLarge.getLong(i)));
         }
         tooLarge.clear();
         for (int i = 0; i < all.size(); i++) {
             answers += all.get(i).poll(onAnswer, LIMIT);
         }
         return answers;
-    }
-
-    private void onAnswer(final Answer answer) {
-        reply.keep(answer).tell(handler);
     }
 
     @Override

@@ -77,10 +77,14 @@ final class MemberListPoller {
         lookedNs = nowNs;
         final boolean isRound = beginsRound(nowNs);
         request.cluster(cluster, true);
-        for (int i = 0; i < members.size(); i++) {
-            final KnownMember member = members.get(i);
+        for (int i = 0; i < members.all.size(); i++) {
+            final KnownMember member = members.all.get(i);
             member.onPause(pauseNs);
-            if (members.tryOtherAddress(member, nowNs, responseNs) || isRound) {
+            final boolean hasMoved = member.tryOtherAddress(nowNs, responseNs);
+            if (hasMoved) {
+                members.publish();
+            }
+            if (hasMoved || isRound) {
                 due.add(member.id);              // at the next look, when the transport knows
             } else if (due.contains(member.id)) {
                 ask(member, nowNs);

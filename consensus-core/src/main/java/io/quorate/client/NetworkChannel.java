@@ -39,6 +39,7 @@ final class NetworkChannel implements Channel {
     private final ClientReplies replies = new ClientReplies();
     private final ClientReply reply = new ClientReply();
     private final Transport.FrameHandler onFrame = this::onFrame;
+    private Map<Integer, String> connected;      // the members that the transport knows
     private ReplyHandler handler;
     private long cluster;                // its identity; 0 until a member has told it
     private int leader;                  // as the newest reply named it
@@ -58,6 +59,7 @@ final class NetworkChannel implements Channel {
         this.links = links;
         this.clusterId = clusterId;
         this.members = members;
+        connected = members.addresses();
         standby = new MemberListPoller(transport, clusterId, members, responseNs, clock);
         onLost = lost::add;
         links.wakeBy(transport::wake);
@@ -96,18 +98,19 @@ final class NetworkChannel implements Channel {
     }
 
     /** Tells transport and links of members that are new, have moved or have left. */
+    @SuppressWarnings("ReferenceEquality")
     private void followMembers() {
-        final Map<Integer, String> before = members.addresses();
-        if (!members.takeChange()) {
+        if (members.addresses() == connected) {
             return;
         }
         final List<Peer> peers = new ArrayList<>();
         members.addresses().forEach((id, address) -> {
             peers.add(new Peer(id, address));
-            if (!address.equals(before.get(id))) {
+            if (!address.equals(connected.get(id))) {
                 lost.remove(id);                 // that was the process at the other address
             }
         });
+        connected = members.addresses();
         transport.members(peers);
         links.peers(peers);
         standby.askSoon();

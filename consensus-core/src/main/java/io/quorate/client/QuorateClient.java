@@ -22,15 +22,12 @@ import io.quorate.node.health.ReportCodec;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MembershipChange;
 import io.quorate.security.SecurityStatus;
-import io.quorate.wire.ClientRequest;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -53,14 +50,9 @@ public final class QuorateClient implements AutoCloseable {
     private final ClientAgent agent;
     private final Duration responseTimeout;
 
-    QuorateClient(final Channel channel, final ClientSettings settings, final int queue,
-            final boolean isInline, final CommandListener listener, final Executor callbacks,
-            final NanoClock clock) {
-        agent = new ClientAgent(channel, settings, queue, listener, callbacks, clock);
-        responseTimeout = Duration.ofNanos(settings.responseNs());
-        if (!isInline) {
-            agent.startThread();
-        }
+    QuorateClient(final ClientAgent agent, final Duration responseTimeout) {
+        this.agent = agent;
+        this.responseTimeout = responseTimeout;
     }
 
     /**
@@ -120,7 +112,7 @@ public final class QuorateClient implements AutoCloseable {
      *         but not wait for them there: use {@code thenCompose}
      */
     public CompletableFuture<Reply> submit(final byte[] command) {
-        return future(CallKind.COMMAND, 0, command);
+        return agent.future(CallKind.COMMAND, 0, command);
     }
 
     /**
@@ -129,7 +121,7 @@ public final class QuorateClient implements AutoCloseable {
      * @param onReply called once, by the client's thread; it may submit commands
      */
     public void submit(final byte[] command, final Consumer<Reply> onReply) {
-        agent.begin(ClientRequest.COMMAND, 0, command, onReply);
+        agent.begin(CallKind.COMMAND, 0, command, onReply);
     }
 
     /**
@@ -150,17 +142,17 @@ public final class QuorateClient implements AutoCloseable {
 
     /** Runs a query on the state machine, which must not change it. */
     public CompletableFuture<Reply> read(final ReadLevel level, final byte[] query) {
-        return future(CallKind.READ, level.code(), query);
+        return agent.future(CallKind.READ, level.code(), query);
     }
 
     /** Runs a query; the client's thread passes the reply to the handler, whatever the outcome. */
     public void read(final ReadLevel level, final byte[] query, final Consumer<Reply> onReply) {
-        agent.begin(ClientRequest.READ, level.code(), query, onReply);
+        agent.begin(CallKind.READ, level.code(), query, onReply);
     }
 
     /** Requests the status of the member that this client talks to: the leader, if known. */
     public CompletableFuture<MemberStatus> status() {
-        return future(CallKind.STATUS, 0, NOTHING)
+        return agent.future(CallKind.STATUS, 0, NOTHING)
                 .thenApply(reply -> MemberStatus.of(reply.bytes()));
     }
 
@@ -169,7 +161,7 @@ public final class QuorateClient implements AutoCloseable {
      * member whose build is too old returns its status and no findings.
      */
     public CompletableFuture<Explanation> explain() {
-        return future(CallKind.STATUS, ExplanationCodec.LEVEL, NOTHING)
+        return agent.future(CallKind.STATUS, ExplanationCodec.LEVEL, NOTHING)
                 .thenApply(reply -> ExplanationCodec.decode(reply.bytes()));
     }
 
@@ -178,25 +170,25 @@ public final class QuorateClient implements AutoCloseable {
      * the member's build is too old.
      */
     public CompletableFuture<Map<String, Long>> counters() {
-        return future(CallKind.STATUS, ReportCodec.COUNTERS_LEVEL, NOTHING)
+        return agent.future(CallKind.STATUS, ReportCodec.COUNTERS_LEVEL, NOTHING)
                 .thenApply(reply -> ReportCodec.decodeCounters(reply.bytes()));
     }
 
     /** Requests the security status of the member that this client talks to. */
     public CompletableFuture<SecurityStatus> security() {
-        return future(CallKind.STATUS, SecurityStatusCodec.LEVEL, NOTHING)
+        return agent.future(CallKind.STATUS, SecurityStatusCodec.LEVEL, NOTHING)
                 .thenApply(reply -> SecurityStatusCodec.decode(reply.bytes()));
     }
 
     /** Requests process details for a bug report from the member that this client talks to. */
     public CompletableFuture<ProcessReport> report() {
-        return future(CallKind.STATUS, ReportCodec.REPORT_LEVEL, NOTHING)
+        return agent.future(CallKind.STATUS, ReportCodec.REPORT_LEVEL, NOTHING)
                 .thenApply(reply -> ReportCodec.decode(reply.bytes()));
     }
 
     /** Requests the cluster's configuration from the member that this client talks to. */
     public CompletableFuture<MembershipView> members() {
-        return future(CallKind.MEMBERS, 0, NOTHING).thenApply(reply -> new MembershipView(
+        return agent.future(CallKind.MEMBERS, 0, NOTHING).thenApply(reply -> new MembershipView(
                 Configuration.decode(new UnsafeBuffer(reply.bytes()), 0, reply.bytes().length),
                 reply.index()));
     }
@@ -206,7 +198,7 @@ public final class QuorateClient implements AutoCloseable {
      * never resent: if the leader is lost meanwhile, it ends as {@link Outcome#INDETERMINATE}.
      */
     public CompletableFuture<Reply> change(final MembershipChange change) {
-        return future(CallKind.CHANGE, 0, change.encode());
+        return agent.future(CallKind.CHANGE, 0, change.encode());
     }
 
     /**
@@ -217,7 +209,7 @@ public final class QuorateClient implements AutoCloseable {
     public CompletableFuture<Reply> transfer(final int toId) {
         final byte[] body = new byte[Integer.BYTES];
         new UnsafeBuffer(body).putInt(0, toId, LITTLE_ENDIAN);
-        return future(CallKind.TRANSFER, 0, body);
+        return agent.future(CallKind.TRANSFER, 0, body);
     }
 
     /**
@@ -227,7 +219,7 @@ public final class QuorateClient implements AutoCloseable {
      */
     public CompletableFuture<Reply> found() {
         // The order is never resent, so a request that is finds the member first.
-        return status().thenCompose(status -> future(CallKind.FOUND, 0, NOTHING));
+        return status().thenCompose(status -> agent.future(CallKind.FOUND, 0, NOTHING));
     }
 
     /**
@@ -238,7 +230,7 @@ public final class QuorateClient implements AutoCloseable {
     public CompletableFuture<Reply> upgrade() {
         // An old build would not answer the request, so its status tells first.
         return status().thenCompose(status -> status.upgrade() != UpgradeState.OLD_BUILD
-                ? future(CallKind.UPGRADE, 0, NOTHING)
+                ? agent.future(CallKind.UPGRADE, 0, NOTHING)
                 : CompletableFuture.failedFuture(new NotAllowedException("the cluster was not"
                         + " upgraded: member " + status.id() + " runs an old build; start every"
                         + " member with the new build, or remove it, and ask again")));
@@ -251,13 +243,19 @@ public final class QuorateClient implements AutoCloseable {
      *         status tells when it is complete
      */
     public CompletableFuture<Reply> snapshot() {
-        return future(CallKind.SNAPSHOT, 0, NOTHING);
+        return agent.future(CallKind.SNAPSHOT, 0, NOTHING);
+    }
+
+    /** Runs a local read on behalf of a typed command; its errors say so. */
+    @Internal
+    public CompletableFuture<Reply> checkCommand(final byte[] query) {
+        return agent.future(CallKind.CHECK, ReadLevel.LOCAL.code(), query);
     }
 
     /** Sends one request on behalf of {@code io.quorate.backup.Backup}. */
     @Internal
     public CompletableFuture<Reply> backupRequest(final int level, final byte[] body) {
-        return future(CallKind.BACKUP, level, body);
+        return agent.future(CallKind.BACKUP, level, body);
     }
 
     /**
@@ -282,12 +280,7 @@ public final class QuorateClient implements AutoCloseable {
     private CompletableFuture<Reply> skip(final long index, final int length) {
         final byte[] body = new byte[length];
         new UnsafeBuffer(body).putLong(0, index, LITTLE_ENDIAN);
-        return future(CallKind.SKIP, 0, body);
-    }
-
-    CompletableFuture<Reply> future(final CallKind kind, final int level,
-            final byte[] body) {
-        return agent.future(kind, level, body);
+        return agent.future(CallKind.SKIP, 0, body);
     }
 
     /**

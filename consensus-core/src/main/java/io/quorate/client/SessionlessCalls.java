@@ -23,9 +23,11 @@ final class SessionlessCalls {
     private final Deque<Call> due = new ArrayDeque<>();
     private final Long2ObjectHashMap<Call> unanswered = new Long2ObjectHashMap<>();
     private long number = MARK;
+    private long repliedNs;
 
     SessionlessCalls(final ClientRequest request, final Channel channel,
-            final boolean retriesOverload) {
+            final boolean retriesOverload, final long nowNs) {
+        repliedNs = nowNs;
         this.retriesOverload = retriesOverload;
         this.request = request;
         this.channel = channel;
@@ -53,7 +55,7 @@ final class SessionlessCalls {
     /** Whether all unanswered calls are queries, which may wait long and go to any member. */
     boolean areAllQueries() {
         return size() == 0 || Stream.concat(due.stream(), unanswered.values().stream())
-                .allMatch(call -> call.kind == ClientRequest.READ);
+                .allMatch(call -> call.kind.code == ClientRequest.READ);
     }
 
     /**
@@ -70,7 +72,7 @@ final class SessionlessCalls {
 
     private boolean send(final int target, final Call call, final long nowNs) {
         number++;
-        request.kind(call.kind, call.level).correlation(number).session(0).seq(0, 0)
+        request.kind(call.kind.code, call.level).correlation(number).session(0).seq(0, 0)
                 .body(call.body, 0, call.length);
         if (!channel.send(target, request, call.body, 0, call.length)) {
             return false;
@@ -81,7 +83,8 @@ final class SessionlessCalls {
     }
 
     /** Completes the call that the reply answers. Returns false if it will be resent instead. */
-    boolean onReply(final Outcome outcome, final ClientReply reply) {
+    boolean onReply(final Outcome outcome, final ClientReply reply, final long nowNs) {
+        repliedNs = nowNs;
         final Call call = unanswered.remove(reply.correlation());
         if (call == null) {
             return true;
@@ -106,22 +109,16 @@ final class SessionlessCalls {
     private static boolean isRetried(final Call call, final Outcome outcome) {
         return switch (outcome) {
             case NOT_LEADER, BACK_PRESSURED, OVERLOADED -> true;
-            case INDETERMINATE, STOPPED -> isRepeatable(call);
+            case INDETERMINATE, STOPPED -> call.kind.isRepeatable;
             default -> false;
         };
     }
 
     private void requeue(final Call call) {
-        if (isRepeatable(call)) {
+        if (call.kind.isRepeatable) {
             call.forgetAttempts();
         }
         due.add(call);
-    }
-
-    private static boolean isRepeatable(final Call call) {
-        return call.kind == ClientRequest.READ || call.kind == ClientRequest.STATUS
-                || call.kind == ClientRequest.MEMBERS || call.kind == ClientRequest.SNAPSHOT
-                || call.kind == ClientRequest.BACKUP;
     }
 
     /**
@@ -142,18 +139,21 @@ final class SessionlessCalls {
         if (unanswered.isEmpty()) {
             return;                      // most often, and a failover waits for what follows
         }
-        unanswered.values().stream().filter(SessionlessCalls::isRepeatable).toList()
+        unanswered.values().stream().filter(call -> call.kind.isRepeatable).toList()
                 .forEach(this::requeue);
-        unanswered.values().removeIf(SessionlessCalls::isRepeatable);
+        unanswered.values().removeIf(call -> call.kind.isRepeatable);
     }
 
     /**
-     * Whether a read or status request has waited longer than {@code limitNs}. Changes have no such
-     * limit.
+     * Whether a read or status request has waited longer than {@code limitNs}, and no call has had
+     * a reply meanwhile. Changes have no such limit.
      */
     boolean isOverdue(final long nowNs, final long limitNs) {
+        if (nowNs - repliedNs <= limitNs) {
+            return false;
+        }
         for (final Call call : unanswered.values()) {
-            if (isRepeatable(call) && nowNs - call.sentNs > limitNs) {
+            if (call.kind.isRepeatable && nowNs - call.sentNs > limitNs) {
                 return true;
             }
         }

@@ -1,7 +1,6 @@
 package io.quorate.typed;
 
 import io.quorate.client.QuorateClient;
-import io.quorate.client.TypedCommandPrecheck;
 import io.quorate.node.ClusterConfig;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
@@ -73,8 +72,7 @@ public final class TypedClient implements AutoCloseable {
         final Set<Object> used = new HashSet<>();
         final byte[] payload = encode(command, used);
         final CompletableFuture<?> check = checked.containsAll(used) ? null
-                : TypedCommandPrecheck.send(client,
-                        RequestFormat.check(StoredNames.of(type), payload))
+                : client.checkCommand(RequestFormat.check(StoredNames.of(type), payload))
                         .thenAccept(answer -> onChecked(answer, used));
         return order.submit(wrap.apply(RequestFormat.call(StoredNames.of(type), payload)), check)
                 .thenApply(answer -> decode(unwrap.apply(answer.bytes()), reply));

@@ -38,9 +38,7 @@ public final class AddressReport extends Message {
 
     /** Creates a message with a buffer of its own, to be filled and sent. */
     public static AddressReport allocated() {
-        final AddressReport message = new AddressReport();
-        message.allocate();
-        return message;
+        return withOwnBuffer(new AddressReport());
     }
 
     /** The number of the probe that this report answers, or {@link #UNASKED}. */

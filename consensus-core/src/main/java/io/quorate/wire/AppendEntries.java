@@ -37,9 +37,7 @@ public final class AppendEntries extends Message {
 
     /** Creates a message with a buffer of its own, to be filled and sent. */
     public static AppendEntries allocated() {
-        final AppendEntries message = new AppendEntries();
-        message.allocate();
-        return message;
+        return withOwnBuffer(new AppendEntries());
     }
 
     /** The index of the entry just before the first one sent. */

@@ -42,9 +42,7 @@ public final class AppendReply extends Message {
 
     /** Creates a message with a buffer of its own, to be filled and sent. */
     public static AppendReply allocated() {
-        final AppendReply message = new AppendReply();
-        message.allocate();
-        return message;
+        return withOwnBuffer(new AppendReply());
     }
 
     /** Whether the follower lacks the entry that the leader's message named as its predecessor. */

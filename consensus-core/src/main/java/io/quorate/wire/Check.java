@@ -26,9 +26,7 @@ public final class Check extends Message {
 
     /** Creates a message with a buffer of its own, to be filled and sent. */
     public static Check allocated() {
-        final Check message = new Check();
-        message.allocate();
-        return message;
+        return withOwnBuffer(new Check());
     }
 
     /** Whether a leader checks a follower; otherwise a follower checks its leader. */

@@ -27,9 +27,7 @@ public final class CheckReply extends Message {
 
     /** Creates a message with a buffer of its own, to be filled and sent. */
     public static CheckReply allocated() {
-        final CheckReply message = new CheckReply();
-        message.allocate();
-        return message;
+        return withOwnBuffer(new CheckReply());
     }
 
     /** Whether this is the reply of a follower to its leader. */

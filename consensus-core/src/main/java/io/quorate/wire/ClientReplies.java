@@ -6,7 +6,6 @@ import io.quorate.Internal;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * All replies that one duty cycle of a member has for a client.
@@ -32,14 +31,14 @@ public final class ClientReplies extends Message {
     static final int LENGTH_FIXED = 48;
     private static final int BODY_CRC = 40;
     private static final int ALIGNMENT = 8;
-    private static final int HEAD_LENGTH = ClientReply.LENGTH_FIXED - LENGTH_FIXED;
-    private static final int CORRELATION = 8;                // offsets in a record
+    private static final int HEAD_LENGTH = 32;
+    private static final int OUTCOME = 0;                    // offsets in a record
+    private static final int LEADER_ID = 4;
+    private static final int CORRELATION = 8;
     private static final int INDEX = 16;
     private static final int REPLY_LENGTH = 24;
     private static final int MORE = 28;
     private static final int MORE_MAX = 0xFFFF;
-
-    private final UnsafeBuffer answer = new UnsafeBuffer(new byte[0]);
 
     /** Creates a flyweight that wraps received frames. */
     public ClientReplies() {
@@ -48,9 +47,7 @@ public final class ClientReplies extends Message {
 
     /** Creates a message with a buffer of its own, to be filled and sent. */
     public static ClientReplies allocated() {
-        final ClientReplies message = new ClientReplies();
-        message.allocate();
-        return message;
+        return withOwnBuffer(new ClientReplies());
     }
 
     /**
@@ -58,19 +55,18 @@ public final class ClientReplies extends Message {
      * message.
      */
     public boolean isSound() {
-        return buffer().getInt(BODY_CRC, LITTLE_ENDIAN)
-                == Crc32c.of(buffer(), LENGTH_FIXED, bodyLength()) && isWhole();
+        return getInt(BODY_CRC) == bodyCrc() && isWhole();
     }
 
     private boolean isWhole() {
         int left = bodyLength();
         while (left >= HEAD_LENGTH) {
             final int at = buffer().capacity() - left;
-            final int length = buffer().getInt(at + REPLY_LENGTH, LITTLE_ENDIAN);
-            final int more = buffer().getInt(at + MORE, LITTLE_ENDIAN);
+            final int length = getInt(at + REPLY_LENGTH);
+            final int more = getInt(at + MORE);
             if (length < 0 || length > left - HEAD_LENGTH || more < 0 || more > MORE_MAX
                     || (more + 1L) * padded(length) > left - HEAD_LENGTH
-                    || !ClientReply.isSound(buffer(), at)) {
+                    || getInt(at + OUTCOME) <= 0 || getInt(at + LEADER_ID) < 0) {
                 return false;
             }
             left -= next(at) - at;
@@ -94,7 +90,10 @@ public final class ClientReplies extends Message {
     public static int write(final MutableDirectBuffer body, final int at, final int outcome,
             final int leaderId, final long correlation, final long index,
             final DirectBuffer reply, final int length) {
-        ClientReply.write(body, at, outcome, leaderId, correlation, index);
+        body.putInt(at + OUTCOME, outcome, LITTLE_ENDIAN);
+        body.putInt(at + LEADER_ID, leaderId, LITTLE_ENDIAN);
+        body.putLong(at + CORRELATION, correlation, LITTLE_ENDIAN);
+        body.putLong(at + INDEX, index, LITTLE_ENDIAN);
         body.putLong(at + REPLY_LENGTH, length, LITTLE_ENDIAN);
         body.putBytes(at + HEAD_LENGTH, reply, 0, length);
         return at + lengthOf(length);
@@ -112,7 +111,8 @@ public final class ClientReplies extends Message {
         return index != 0 && body.getLong(record + INDEX, LITTLE_ENDIAN) + count == index
                 && body.getLong(record + CORRELATION, LITTLE_ENDIAN) + count == correlation
                 && body.getInt(record + REPLY_LENGTH, LITTLE_ENDIAN) == length
-                && count <= MORE_MAX && ClientReply.isSame(body, record, outcome, leaderId);
+                && count <= MORE_MAX && body.getInt(record + OUTCOME, LITTLE_ENDIAN) == outcome
+                && body.getInt(record + LEADER_ID, LITTLE_ENDIAN) == leaderId;
     }
 
     /**
@@ -127,7 +127,7 @@ public final class ClientReplies extends Message {
 
     /** Sets the checksum of the records that will be sent with this message. */
     public void body(final DirectBuffer body, final int length) {
-        buffer().putInt(BODY_CRC, Crc32c.of(body, 0, length), LITTLE_ENDIAN);
+        putInt(BODY_CRC, Crc32c.of(body, 0, length));
     }
 
     /** Where the first record starts. */
@@ -141,12 +141,12 @@ public final class ClientReplies extends Message {
     }
 
     private int length(final int at) {
-        return buffer().getInt(at + REPLY_LENGTH, LITTLE_ENDIAN);
+        return getInt(at + REPLY_LENGTH);
     }
 
     /** Returns the number of replies in the record at {@code at}; 1 to 65536. */
     public int count(final int at) {
-        return buffer().getInt(at + MORE, LITTLE_ENDIAN) + 1;
+        return getInt(at + MORE) + 1;
     }
 
     /** Whether there is a record at {@code at}. */
@@ -160,15 +160,8 @@ public final class ClientReplies extends Message {
      */
     public void read(final int at, final int nth, final ClientReply reply) {
         final int length = length(at);
-        final int needed = ClientReply.LENGTH_FIXED + length;
-        if (answer.capacity() < needed) {
-            answer.wrap(new byte[needed]);
-        }
-        answer.putBytes(LENGTH_FIXED, buffer(), at, HEAD_LENGTH);
-        answer.putBytes(ClientReply.LENGTH_FIXED, buffer(),
-                at + HEAD_LENGTH + nth * padded(length), length);
-        reply.wrap(answer, 0, needed);
-        reply.correlation(reply.correlation() + nth);
-        reply.index(reply.index() + nth);
+        reply.fill(getInt(at + OUTCOME), getInt(at + LEADER_ID), getLong(at + CORRELATION) + nth,
+                getLong(at + INDEX) + nth, buffer(), at + HEAD_LENGTH + nth * padded(length),
+                length);
     }
 }

@@ -1,9 +1,7 @@
 package io.quorate.wire;
 
-import static java.nio.ByteOrder.LITTLE_ENDIAN;
-
+import io.quorate.Internal;
 import org.agrona.DirectBuffer;
-import org.agrona.MutableDirectBuffer;
 
 /**
  * The reply to a {@link ClientRequest}. A leader sends it to the member that forwarded the request;
@@ -25,6 +23,8 @@ public final class ClientReply extends Message {
     private static final int INDEX = 64;
     private static final int BODY_CRC = 72;
 
+    private byte[] filled = {};
+
     /** Creates a flyweight that wraps received frames. */
     public ClientReply() {
         super(MessageType.CLIENT_REPLY, LENGTH_FIXED);
@@ -32,49 +32,24 @@ public final class ClientReply extends Message {
 
     /** Creates a message with a buffer of its own, to be filled and sent. */
     public static ClientReply allocated() {
-        final ClientReply message = new ClientReply();
-        message.allocate();
-        return message;
+        return withOwnBuffer(new ClientReply());
     }
 
     /**
      * Whether the body is intact and all fields are valid. Call this before reading the message.
      */
     public boolean isSound() {
-        return outcome() > 0 && leaderId() >= 0 && buffer().getInt(BODY_CRC, LITTLE_ENDIAN)
-                == Crc32c.of(buffer(), LENGTH_FIXED, bodyLength());
-    }
-
-    /** Whether the reply record at {@code at} has a valid outcome and leader id. */
-    static boolean isSound(final DirectBuffer records, final int at) {
-        return records.getInt(at, LITTLE_ENDIAN) > 0
-                && records.getInt(at + LEADER_ID - OUTCOME, LITTLE_ENDIAN) >= 0;
-    }
-
-    /** Whether the reply record at {@code at} has this {@code outcome} and {@code leaderId}. */
-    static boolean isSame(final DirectBuffer records, final int at, final int outcome,
-            final int leaderId) {
-        return records.getInt(at, LITTLE_ENDIAN) == outcome
-                && records.getInt(at + LEADER_ID - OUTCOME, LITTLE_ENDIAN) == leaderId;
-    }
-
-    /** Writes the first fields of a record in a message of replies. */
-    static void write(final MutableDirectBuffer records, final int at, final int outcome,
-            final int leaderId, final long correlation, final long index) {
-        records.putInt(at, outcome, LITTLE_ENDIAN);
-        records.putInt(at + LEADER_ID - OUTCOME, leaderId, LITTLE_ENDIAN);
-        records.putLong(at + CORRELATION - OUTCOME, correlation, LITTLE_ENDIAN);
-        records.putLong(at + INDEX - OUTCOME, index, LITTLE_ENDIAN);
+        return outcome() > 0 && leaderId() >= 0 && getInt(BODY_CRC) == bodyCrc();
     }
 
     /** The result of the request, as a code of the node's outcomes; 1 or more. */
     public int outcome() {
-        return buffer().getInt(OUTCOME, LITTLE_ENDIAN);
+        return getInt(OUTCOME);
     }
 
     /** The leader, as the sender knows it; 0 if it does not. */
     public int leaderId() {
-        return buffer().getInt(LEADER_ID, LITTLE_ENDIAN);
+        return getInt(LEADER_ID);
     }
 
     /** The correlation id of the request that this reply answers. */
@@ -94,8 +69,8 @@ public final class ClientReply extends Message {
 
     /** Sets {@link #outcome} and {@link #leaderId}. */
     public ClientReply outcome(final int outcome, final int leaderId) {
-        buffer().putInt(OUTCOME, outcome, LITTLE_ENDIAN);
-        buffer().putInt(LEADER_ID, leaderId, LITTLE_ENDIAN);
+        putInt(OUTCOME, outcome);
+        putInt(LEADER_ID, leaderId);
         return this;
     }
 
@@ -113,7 +88,24 @@ public final class ClientReply extends Message {
 
     /** Sets the checksum of the body that will be sent with this message. */
     public ClientReply body(final DirectBuffer body, final int offset, final int length) {
-        buffer().putInt(BODY_CRC, Crc32c.of(body, offset, length), LITTLE_ENDIAN);
+        putInt(BODY_CRC, Crc32c.of(body, offset, length));
         return this;
+    }
+
+    /**
+     * Makes this a reply that a client has received, with a copy of the body and without a header.
+     * Allocates only for a longer body than ever before.
+     */
+    @Internal
+    public ClientReply fill(final int outcome, final int leaderId, final long correlation,
+            final long index, final DirectBuffer body, final int offset, final int length) {
+        if (filled.length < LENGTH_FIXED + length) {
+            filled = new byte[LENGTH_FIXED + length];
+        }
+        if (buffer().byteArray() != filled || bodyLength() != length) {
+            buffer().wrap(filled, 0, LENGTH_FIXED + length);
+        }
+        body.getBytes(offset, filled, LENGTH_FIXED, length);
+        return outcome(outcome, leaderId).correlation(correlation).index(index);
     }
 }

@@ -76,9 +76,7 @@ public final class ClientRequest extends Message {
 
     /** Creates a message with a buffer of its own, to be filled and sent. */
     public static ClientRequest allocated() {
-        final ClientRequest message = new ClientRequest();
-        message.allocate();
-        return message;
+        return withOwnBuffer(new ClientRequest());
     }
 
     /**
@@ -88,8 +86,7 @@ public final class ClientRequest extends Message {
         return kind() >= OPEN_SESSION && (kind() <= UPGRADE || kind() == FOUND || kind() == BACKUP
                 || kind() == ON_BEHALF) && level() >= 0
                 && session() >= 0 && seq() >= 0 && firstOutstanding() >= 0
-                && buffer().getInt(BODY_CRC, LITTLE_ENDIAN)
-                        == Crc32c.of(buffer(), LENGTH_FIXED, bodyLength())
+                && getInt(BODY_CRC) == bodyCrc()
                 && (kind() != COMMANDS
                         || CommandRun.isWhole(buffer(), LENGTH_FIXED, bodyLength()));
     }
@@ -104,12 +101,12 @@ public final class ClientRequest extends Message {
 
     /** What is requested: {@link #OPEN_SESSION} and so on. */
     public int kind() {
-        return buffer().getInt(KIND, LITTLE_ENDIAN);
+        return getInt(KIND);
     }
 
     /** The consistency level of a read. */
     public int level() {
-        return buffer().getInt(LEVEL, LITTLE_ENDIAN);
+        return getInt(LEVEL);
     }
 
     /** The correlation id that the sender chose for this request. */
@@ -145,8 +142,8 @@ public final class ClientRequest extends Message {
 
     /** Sets {@link #kind} and {@link #level}. */
     public ClientRequest kind(final int kind, final int level) {
-        buffer().putInt(KIND, kind, LITTLE_ENDIAN);
-        buffer().putInt(LEVEL, level, LITTLE_ENDIAN);
+        putInt(KIND, kind);
+        putInt(LEVEL, level);
         return this;
     }
 
@@ -171,7 +168,7 @@ public final class ClientRequest extends Message {
 
     /** Sets the checksum of the body that will be sent with this message. */
     public ClientRequest body(final DirectBuffer body, final int offset, final int length) {
-        buffer().putInt(BODY_CRC, Crc32c.of(body, offset, length), LITTLE_ENDIAN);
+        putInt(BODY_CRC, Crc32c.of(body, offset, length));
         return this;
     }
 }

@@ -39,9 +39,7 @@ public final class InstallSnapshot extends Message {
 
     /** Creates a message with a buffer of its own, to be filled and sent. */
     public static InstallSnapshot allocated() {
-        final InstallSnapshot message = new InstallSnapshot();
-        message.allocate();
-        return message;
+        return withOwnBuffer(new InstallSnapshot());
     }
 
     /** The index of the snapshot's last entry. */
@@ -83,8 +81,7 @@ public final class InstallSnapshot extends Message {
 
     /** Whether the chunk is intact. */
     public boolean isBodySound() {
-        return getLong(BODY_CRC) == Integer.toUnsignedLong(
-                Crc32c.of(buffer(), LENGTH_FIXED, bodyLength()));
+        return getLong(BODY_CRC) == Integer.toUnsignedLong(bodyCrc());
     }
 
     /** Sets the checksum of the chunk that will be sent with this message. */

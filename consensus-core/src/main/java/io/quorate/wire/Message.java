@@ -259,6 +259,25 @@ public abstract class Message {
         putFlags(on ? flags() | bit : flags() & ~bit);
     }
 
+    /** Returns the message, with a zeroed buffer of its own. */
+    static <M extends Message> M withOwnBuffer(final M message) {
+        message.allocate();
+        return message;
+    }
+
+    /** Computes the checksum of a received body. */
+    final int bodyCrc() {
+        return Crc32c.of(buffer, fixedLength, bodyLength());
+    }
+
+    final int getInt(final int at) {
+        return buffer.getInt(at, LITTLE_ENDIAN);
+    }
+
+    final void putInt(final int at, final int value) {
+        buffer.putInt(at, value, LITTLE_ENDIAN);
+    }
+
     /** Reads a fixed field. */
     protected final long getLong(final int at) {
         return buffer.getLong(at, LITTLE_ENDIAN);

@@ -25,9 +25,7 @@ public final class ReadReply extends Message {
 
     /** Creates a message with a buffer of its own, to be filled and sent. */
     public static ReadReply allocated() {
-        final ReadReply message = new ReadReply();
-        message.allocate();
-        return message;
+        return withOwnBuffer(new ReadReply());
     }
 
     /** The number of the read request that this reply answers. */

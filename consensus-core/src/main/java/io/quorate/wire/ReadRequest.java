@@ -26,9 +26,7 @@ public final class ReadRequest extends Message {
 
     /** Creates a message with a buffer of its own, to be filled and sent. */
     public static ReadRequest allocated() {
-        final ReadRequest message = new ReadRequest();
-        message.allocate();
-        return message;
+        return withOwnBuffer(new ReadRequest());
     }
 
     /** Whether the leader may answer by its lease; otherwise it needs a heartbeat round. */

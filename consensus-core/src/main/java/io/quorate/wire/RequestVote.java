@@ -34,9 +34,7 @@ public final class RequestVote extends Message {
 
     /** Creates a message with a buffer of its own, to be filled and sent. */
     public static RequestVote allocated() {
-        final RequestVote message = new RequestVote();
-        message.allocate();
-        return message;
+        return withOwnBuffer(new RequestVote());
     }
 
     /**

@@ -31,9 +31,7 @@ public final class SnapshotReply extends Message {
 
     /** Creates a message with a buffer of its own, to be filled and sent. */
     public static SnapshotReply allocated() {
-        final SnapshotReply message = new SnapshotReply();
-        message.allocate();
-        return message;
+        return withOwnBuffer(new SnapshotReply());
     }
 
     /** The index of the snapshot's last entry. */

@@ -24,9 +24,7 @@ public final class TimeoutNow extends Message {
 
     /** Creates a message with a buffer of its own, to be filled and sent. */
     public static TimeoutNow allocated() {
-        final TimeoutNow message = new TimeoutNow();
-        message.allocate();
-        return message;
+        return withOwnBuffer(new TimeoutNow());
     }
 
     /**

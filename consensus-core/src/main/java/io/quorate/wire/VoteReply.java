@@ -33,9 +33,7 @@ public final class VoteReply extends Message {
 
     /** Creates a message with a buffer of its own, to be filled and sent. */
     public static VoteReply allocated() {
-        final VoteReply message = new VoteReply();
-        message.allocate();
-        return message;
+        return withOwnBuffer(new VoteReply());
     }
 
     /** Whether this is the reply to a pre-vote. */

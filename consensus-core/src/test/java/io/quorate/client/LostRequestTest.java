@@ -44,8 +44,8 @@ class LostRequestTest extends ScriptedClient {
     }
 
     private void read() {
-        client.add(new Call(ClientRequest.READ, 0, new byte[1], nowNs + 30_000 * MS,
-                (call, outcome, index, leader, reply, at, length) -> {}));
+        client.add(new Call(CallKind.READ, 0, new byte[1], nowNs + 30_000 * MS,
+                (call, outcome, reply) -> {}));
         run();
     }
 }

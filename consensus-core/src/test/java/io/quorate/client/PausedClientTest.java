@@ -4,14 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** An inline client whose owner did something else for seconds. */
 class PausedClientTest extends ScriptedClient {
     private final QuorateClient paused =
-            new QuorateClient(script, settings(true), 16, true, null, Runnable::run,
-                    () -> nowNs);
+            new QuorateClient(new ClientAgent(script, settings(true), null, Runnable::run,
+                    () -> nowNs), Duration.ofSeconds(1));
 
     @Override
     void submit() {

@@ -155,7 +155,7 @@ class ResendingTest {
         for (int seed = 1; seed <= 10; seed++) {
             final Member member = new Member(new SplittableRandom(seed), refused, lost,
                     runCapacity);
-            final ClientSettings settings = new ClientSettings(7, Map.of(1, ""), "", Map.of(),
+            final ClientSettings settings = new ClientSettings(7, Map.of(1, ""),
                     WINDOW, 30_000 * MS, 1_000 * MS, MS, Duration.ofMinutes(1).toNanos(),
                     Duration.ofMinutes(30).toNanos(), true);
             final ClusterConnection client = new ClusterConnection(member, settings,
@@ -175,8 +175,8 @@ class ResendingTest {
         for (int submitted = 0; answered < COMMANDS; nowNs += MS / 10) {
             assertTrue(nowNs < endNs, answered + " were answered in an hour");
             for (; submitted < COMMANDS && client.unanswered() < WINDOW; submitted++) {
-                client.add(new Call(ClientRequest.COMMAND, 0, new byte[1], Long.MAX_VALUE,
-                        (call, outcome, index, leader, reply, at, length) -> {
+                client.add(new Call(CallKind.COMMAND, 0, new byte[1], Long.MAX_VALUE,
+                        (call, outcome, reply) -> {
                             assertEquals(Outcome.COMMITTED, outcome);
                             answered++;
                         }));

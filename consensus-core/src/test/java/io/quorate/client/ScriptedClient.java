@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.node.Outcome;
 import io.quorate.wire.ClientReply;
-import io.quorate.wire.ClientRequest;
 import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,15 +29,15 @@ abstract class ScriptedClient {
     }
 
     static ClientSettings settings(final boolean retriesOverload) {
-        return new ClientSettings(7, Map.of(1, "", 2, "", 3, ""), "", Map.of(), 4, 30_000 * MS,
+        return new ClientSettings(7, Map.of(1, "", 2, "", 3, ""), 4, 30_000 * MS,
                 1_000 * MS, 10 * MS, Duration.ofMinutes(1).toNanos(),
                 Duration.ofMinutes(30).toNanos(), retriesOverload);
     }
 
     void submit() {
         final int number = ++submitted;
-        client.add(new Call(ClientRequest.COMMAND, 0, new byte[1], nowNs + 30_000 * MS,
-                (call, outcome, index, leader, reply, at, length) ->
+        client.add(new Call(CallKind.COMMAND, 0, new byte[1], nowNs + 30_000 * MS,
+                (call, outcome, reply) ->
                         outcomes.add(number + " " + outcome)));
     }
 

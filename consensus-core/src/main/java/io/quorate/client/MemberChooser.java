@@ -1,0 +1,115 @@
+package io.quorate.client;
+
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * Chooses the member that a client asks next, and avoids those that have failed. After its n-th
+ * failure in a row, counted from 0, a member is dead for {@code min x 2^(n/2)}, at most
+ * {@code max}, as in Elasticsearch's client; any reply from it ends that.
+ *
+ * <p>If all members are dead, the one whose last failure is oldest is asked, so that each is tried
+ * in turn. A reply after all have failed clears the whole list, since the failures had a common
+ * cause. A dead member that another one names as leader is asked, unless it has failed just now.
+ */
+final class MemberChooser {
+    private final long minNs;
+    private final long maxNs;
+    private List<Member> members = List.of();
+
+    private static final class Member {
+        private final int id;
+        private int failures;                    // in a row
+        private long failedNs;
+        private long deadUntilNs;
+
+        Member(final int id) {
+            this.id = id;
+        }
+    }
+
+    MemberChooser(final Collection<Integer> ids, final long minNs, final long maxNs) {
+        this.minNs = minNs;
+        this.maxNs = maxNs;
+        members(ids);
+    }
+
+    /** Sets the members to choose from. Those that stay keep their failures. */
+    void members(final Collection<Integer> ids) {
+        members = ids.stream().map(id -> isMember(id) ? find(id) : new Member(id)).toList();
+    }
+
+    boolean isMember(final int id) {
+        return indexOf(id) >= 0;
+    }
+
+    /** Records that the member did not answer in time, or is gone. */
+    void failed(final int id, final long nowNs) {
+        final Member member = find(id);
+        member.failedNs = nowNs;
+        member.deadUntilNs = nowNs
+                + Math.min(maxNs, (long) ((double) minNs * Math.pow(2, member.failures / 2.0)));
+        member.failures++;
+    }
+
+    /** Records a reply of the member. */
+    void answered(final int id) {
+        final Member member = find(id);
+        if (member.failures > 0 && members.stream().allMatch(each -> each.failures > 0)) {
+            members.forEach(each -> each.failures = 0);
+        }
+        member.failures = 0;
+    }
+
+    boolean isDead(final int id, final long nowNs) {
+        return find(id).failures > 0 && nowNs - find(id).deadUntilNs < 0;
+    }
+
+    /**
+     * Whether the member failed within the last {@code freshNs}. If so, members that name it as
+     * leader may be wrong.
+     */
+    boolean hasJustFailed(final int id, final long nowNs, final long freshNs) {
+        return find(id).failures > 0 && nowNs - find(id).failedNs < freshNs;
+    }
+
+    /** Returns the member to ask after member {@code id}; an id of 0 starts at the first. */
+    int nextAfter(final int id, final long nowNs) {
+        return choose(indexOf(id) + 1, members.size(), nowNs);
+    }
+
+    /**
+     * Returns the member to ask after member {@code id}, which does not lead and knows no leader:
+     * another one, even if all others are dead. They may be healthy, as one member alone is no
+     * majority: they failed only because they forwarded requests to a failed leader.
+     */
+    int nextAfterRefusal(final int id, final long nowNs) {
+        return choose(indexOf(id) + 1, members.size() - 1, nowNs);
+    }
+
+    /** The first of {@code count} members that is not dead, or the one with the oldest failure. */
+    private int choose(final int from, final int count, final long nowNs) {
+        Member best = members.get(from % members.size());
+        for (int i = 0; i < count; i++) {
+            final Member next = members.get((from + i) % members.size());
+            if (!isDead(next.id, nowNs)) {
+                return next.id;
+            }
+            best = next.failedNs - best.failedNs < 0 ? next : best;
+        }
+        return best.id;
+    }
+
+    private Member find(final int id) {
+        return members.get(indexOf(id));
+    }
+
+    private int indexOf(final int id) {
+        for (int i = 0; i < members.size(); i++) {
+            if (members.get(i).id == id) {
+                return i;
+            }
+        }
+        return -1;
+    }
+}
