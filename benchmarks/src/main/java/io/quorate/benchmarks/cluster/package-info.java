@@ -3,10 +3,10 @@
  *
  * <pre>
  *   ClusterUnderTest   is struck by a Fault, observed by its counters, and connected to
- *     rig.ClusterRig              members of this JVM
- *     process.ProcessCluster      processes of this host
- *     scenario.RemoteMembers      members that run elsewhere
- *     scenario.SimulatedCluster   virtual time, by a seed
+ *     rig.ClusterRig                  members of this JVM
+ *     process.ProcessCluster          processes of this host
+ *     scenario.RemoteScenarioCluster  members that run elsewhere
+ *     scenario.SimulatedCluster       virtual time, by a seed
  * </pre>
  */
 package io.quorate.benchmarks.cluster;

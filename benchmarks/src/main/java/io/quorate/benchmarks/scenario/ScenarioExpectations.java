@@ -2,6 +2,7 @@ package io.quorate.benchmarks.scenario;
 
 import static io.quorate.benchmarks.scenario.ClientImpact.text;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.node.ClusterHealth;
 import io.quorate.node.config.ShardCountFile;
 import java.util.ArrayList;
@@ -29,8 +30,10 @@ public final class ScenarioExpectations {
 
     private final List<Function<Observations, Finding>> checks = new ArrayList<>();
     private final Optional<ClusterHealth> end;
+    private final JsonNode written;                      // all that the checks are made of
 
     ScenarioExpectations(final TomlTable table, final boolean hasShards) {
+        written = table.node();
         end = table.word("end", ScenarioExpectations::health);
         expectHealth(end, ClusterEventLog::health, "health in the end is %s");
         expectHealth(table.word("worst", ScenarioExpectations::health), ClusterEventLog::worst,
@@ -119,5 +122,15 @@ public final class ScenarioExpectations {
                 ? Stream.of(new Finding(true, "no acknowledged write is lost"))
                 : seen.lost().stream().map(sentence -> new Finding(false, sentence));
         return Stream.concat(writes, checks.stream().map(check -> check.apply(seen))).toList();
+    }
+
+    @Override
+    public boolean equals(final Object other) {
+        return other instanceof ScenarioExpectations that && written.equals(that.written);
+    }
+
+    @Override
+    public int hashCode() {
+        return written.hashCode();
     }
 }

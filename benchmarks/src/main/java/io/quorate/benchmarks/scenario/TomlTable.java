@@ -36,6 +36,10 @@ final class TomlTable {
         }
     }
 
+    JsonNode node() {
+        return node;
+    }
+
     private JsonNode value(final String key) {
         known.add(key);
         return node.path(key);
