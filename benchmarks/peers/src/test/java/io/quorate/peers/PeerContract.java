@@ -45,6 +45,10 @@ abstract class PeerContract {
             assertTrue(leader(peer) != killed, "member " + killed + " still leads");
             peer.restart(killed);
             goesOn(peer);
+            Deadline.await("the restarted node to take part", () -> {
+                peer.poll(answers::addLong);
+                return peer.isComplete();
+            });
         }
     }
 

@@ -142,7 +142,7 @@ public final class MemberProcess extends ChildProcess {
     /** Reads a counter of any shard. */
     @SuppressWarnings("EnumOrdinal")                     // as counters are published
     public long counter(final int shard, final NodeCounter counter) {
-        return counters[shard] == null ? 0 : counters[shard].getCounterValue(counter.ordinal());
+        return hasCounters(shard) ? counters[shard].getCounterValue(counter.ordinal()) : 0;
     }
 
     /** Describes the member's progress, for error messages. */
