@@ -4,11 +4,7 @@ import io.quorate.benchmarks.AnswersQuestion;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -44,33 +40,20 @@ public class StartUpBenchmark {
     @Param({"on", "off"})
     public String archive;
 
-    private List<String> launcher;
+    private ServerLauncher launcher;
     private ProcessCluster cluster;
 
     @Setup(Level.Trial)
     public void prepare() throws IOException, InterruptedException {
-        launcher = List.of("env", "QUORATE_CLASS_ARCHIVE=" + archive,
-                "JAVA_HOME=" + System.getProperty("java.home"),
-                Path.of(System.getProperty("quorate.home", ""), "server/target/quorate/bin/quorate")
-                        .toString());
-        run("--prepare");
+        launcher = ServerLauncher.prepared(archive);
     }
 
     @Benchmark
     public void firstPut() throws IOException, InterruptedException {
-        cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(MEMBERS).launcher(launcher));
-        run("client", cluster.remote().file().toString(), "--timeout", "60s", "put", "key", "1");
-    }
-
-    private void run(final String... words) throws IOException, InterruptedException {
-        final Process process =
-                new ProcessBuilder(Stream.concat(launcher.stream(), Stream.of(words)).toList())
-                        .redirectErrorStream(true).start();
-        final String said =
-                new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (process.waitFor() != 0) {
-            throw new IllegalStateException("quorate " + words[0] + " failed: " + said);
-        }
+        cluster = new ProcessCluster(
+                ProcessClusterPlan.ofExamples(MEMBERS).launcher(launcher.command()));
+        launcher.run("client", cluster.remote().file().toString(), "--timeout", "60s",
+                "put", "key", "1");
     }
 
     @TearDown(Level.Iteration)
