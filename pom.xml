@@ -409,6 +409,8 @@
               <arg>-Xlint:all</arg>
               <!-- A third party's manifest may name siblings that we exclude. -->
               <arg>-Xlint:-path</arg>
+              <!-- Else each process generates and compiles a hundred classes to join its strings. -->
+              <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
           </configuration>
         </plugin>
