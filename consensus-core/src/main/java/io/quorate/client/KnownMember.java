@@ -8,9 +8,9 @@ final class KnownMember {
     private static final int DOUBLINGS_MAX = 2;
 
     final int id;
-    private final String given;          // null if only the log names the member
-    private String inLog;                // null while unknown
-    private String address;
+    final String given;                  // null if only the log names the member
+    String inLog;                        // null while unknown
+    String address;                      // where requests go now
     private boolean hasAnswered;         // at this address, since it was last asked
     private boolean isAsked;
     private long askedNs;
@@ -78,18 +78,5 @@ final class KnownMember {
     /** Whether the member has two addresses and has not answered at the one in use. */
     boolean isInDoubt() {
         return !hasAnswered && hasChoice();
-    }
-
-    boolean isGiven() {
-        return given != null;
-    }
-
-    boolean isRecorded() {
-        return inLog != null;
-    }
-
-    /** Where requests go now. */
-    String address() {
-        return address;
     }
 }

@@ -56,7 +56,7 @@ final class KnownMembers {
     }
 
     private void follow(final Configuration configuration) {
-        all.removeIf(known -> !known.isGiven()
+        all.removeIf(known -> known.given == null
                 && configuration.member(known.id) == null);
         for (final Configuration.Member member : configuration.members()) {
             if (member.isVoter() || find(member.id()) != null) {
@@ -69,7 +69,7 @@ final class KnownMembers {
     void onRefusal(final ClientReply reply) {
         final KnownMember leader = find(reply.leaderId());
         if (isLearning && reply.leaderId() > 0 && reply.bodyLength() > 0
-                && (leader == null || !leader.isRecorded())) {
+                && (leader == null || leader.inLog == null)) {
             learn(reply.leaderId(), reply.buffer().getStringWithoutLengthUtf8(
                     ClientReply.bodyOffset(), reply.bodyLength()));
             publish();
@@ -88,7 +88,7 @@ final class KnownMembers {
     /** Renews {@link #addresses} if members or addresses have changed. */
     void publish() {
         final Map<Integer, String> now = new TreeMap<>();
-        all.forEach(member -> now.put(member.id, member.address()));
+        all.forEach(member -> now.put(member.id, member.address));
         if (!now.equals(addresses)) {
             addresses = Collections.unmodifiableMap(now);
         }

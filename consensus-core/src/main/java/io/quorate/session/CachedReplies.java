@@ -134,21 +134,15 @@ final class CachedReplies {
     private void copyIn(final int first, final DirectBuffer reply, final int offset,
             final int length) {
         int block = first;
-        int room = BLOCK - DATA;
-        int from = DATA;
-        int done = 0;
+        int done = Math.min(BLOCK - DATA, length);
+        page(block).putBytes(at(block) + DATA, reply, offset, done);
         while (done < length) {
-            if (room == 0) {
-                final int more = newBlock();
-                putInt(block, MORE, more);
-                block = more;
-                from = MORE_DATA;
-                room = BLOCK - MORE_DATA;
-            }
-            final int part = Math.min(room, length - done);
-            page(block).putBytes(at(block) + from, reply, offset + done, part);
+            final int more = newBlock();
+            putInt(block, MORE, more);
+            block = more;
+            final int part = Math.min(BLOCK - MORE_DATA, length - done);
+            page(block).putBytes(at(block) + MORE_DATA, reply, offset + done, part);
             done += part;
-            room = 0;
         }
     }
 
@@ -161,11 +155,6 @@ final class CachedReplies {
             release(heads[slot]);
             heads[slot] = next;
         }
-    }
-
-    /** Frees all replies of a session. */
-    void clear(final int slot) {
-        freeBelow(slot, Long.MAX_VALUE);
     }
 
     private void release(final int first) {

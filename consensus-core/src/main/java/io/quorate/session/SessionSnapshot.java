@@ -1,5 +1,6 @@
 package io.quorate.session;
 
+import static io.quorate.session.SessionRegistry.NONE;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.port.SnapshotSink;
@@ -29,14 +30,13 @@ import org.agrona.MutableDirectBuffer;
  * MB and takes about as many milliseconds.
  */
 final class SessionSnapshot implements SnapshotView {
-    static final int HEAD = 1;
-    static final int SESSION = 2;
-    static final int ANSWER = 3;
-    static final int SKIPPED = 4;
-    static final int KEPT_BYTES = 18;
-    static final int OWNER = 19;
-    static final int LENGTH = 4;
-    static final int ANSWER_LENGTH = 24;
+    private static final int HEAD = 1;
+    private static final int SESSION = 2;
+    private static final int ANSWER = 3;
+    private static final int SKIPPED = 4;
+    private static final int KEPT_BYTES = 18;
+    private static final int OWNER = 19;
+    private static final int ANSWER_LENGTH = 24;
     private static final int HEAD_LENGTH = 32;
     private static final int SESSION_LENGTH = 40;
     private static final int SKIPPED_LENGTH = 16;
@@ -70,146 +70,101 @@ final class SessionSnapshot implements SnapshotView {
         at = length;
     }
 
-    static int kindAt(final DirectBuffer image, final int item) {
-        return image.getInt(item, LITTLE_ENDIAN);
-    }
-
-    static int lengthAt(final DirectBuffer image, final int item) {
-        return switch (kindAt(image, item)) {
+    private static int lengthAt(final DirectBuffer items, final int at) {
+        final int kind = items.getInt(at, LITTLE_ENDIAN);
+        final int length = items.getInt(at + 4, LITTLE_ENDIAN);
+        return switch (kind) {
             case HEAD -> HEAD_LENGTH;
             case SESSION -> SESSION_LENGTH;
             case SKIPPED -> SKIPPED_LENGTH;
             case KEPT_BYTES -> KEPT_BYTES_LENGTH;
-            case OWNER -> OWNER_LENGTH + image.getInt(item + LENGTH, LITTLE_ENDIAN);
-            default -> ANSWER_LENGTH + Math.max(0, image.getInt(item + LENGTH, LITTLE_ENDIAN));
+            case OWNER -> OWNER_LENGTH + length;
+            case ANSWER -> ANSWER_LENGTH + Math.max(0, length);
+            default -> throw new IllegalStateException(
+                    "a snapshot of sessions has an item of unknown kind " + kind);
         };
     }
 
-    // ---- writing --------------------------------------------------------------------------------
-
-    static int writeHead(final MutableDirectBuffer target, final SessionLimits limits,
-            final int maxReply, final long nowMs) {
-        target.putInt(0, HEAD, LITTLE_ENDIAN);
-        target.putInt(4, limits.maxSessions(), LITTLE_ENDIAN);
-        target.putInt(8, limits.window(), LITTLE_ENDIAN);
-        target.putInt(12, maxReply + 1, LITTLE_ENDIAN);
-        target.putLong(16, nowMs, LITTLE_ENDIAN);
-        target.putLong(24, limits.timeoutMs(), LITTLE_ENDIAN);
-        return HEAD_LENGTH;
-    }
-
     /**
-     * Writes the limit on the bytes of cached replies. Writes nothing for 0, which means no limit,
-     * as old builds do not know the item.
+     * Writes all items from offset 0 on, and returns their length. A limit of bytes and an owner
+     * are written only where there is one, as old builds do not know these items.
      */
-    static int writeKeptBytes(final int bytes, final MutableDirectBuffer target, final int at) {
-        if (bytes == 0) {
-            return at;
+    static int write(final SessionTable table, final SessionLimits limits,
+            final MutableDirectBuffer out) {
+        int at = putInts(out, 0, HEAD, limits.maxSessions());
+        at = putInts(out, at, limits.window(), table.maxReply() + 1);
+        at = putLongs(out, at, table.nowMs, limits.timeoutMs());
+        if (table.keptBytesMax != 0) {
+            at = putInts(out, at, KEPT_BYTES, table.keptBytesMax);
         }
-        target.putInt(at, KEPT_BYTES, LITTLE_ENDIAN);
-        target.putInt(at + 4, bytes, LITTLE_ENDIAN);
-        return at + KEPT_BYTES_LENGTH;
-    }
-
-    static int writeSkipped(final long[] skipped, final MutableDirectBuffer target,
-            final int begin) {
-        int at = begin;
-        for (final long index : skipped) {
-            target.putInt(at, SKIPPED, LITTLE_ENDIAN);
-            target.putInt(at + 4, 0);
-            target.putLong(at + 8, index, LITTLE_ENDIAN);
-            at += SKIPPED_LENGTH;
+        for (final long index : table.skipped) {
+            at = putLongs(out, at, SKIPPED, index);
         }
-        return at;
-    }
-
-    static int writeSessions(final SessionRegistry roster, final CachedReplies answers,
-            final MutableDirectBuffer target, final int begin) {
-        int at = begin;
-        for (int slot = roster.oldest(); slot != SessionRegistry.NONE; slot =
-                roster.newerThan(slot)) {
-            target.putInt(at, SESSION, LITTLE_ENDIAN);
-            target.putInt(at + 4, 0);
-            target.putLong(at + 8, roster.id(slot), LITTLE_ENDIAN);
-            target.putLong(at + 16, roster.heardMs(slot), LITTLE_ENDIAN);
-            target.putLong(at + 24, roster.firstOutstanding(slot), LITTLE_ENDIAN);
-            target.putLong(at + 32, roster.lastExecuted(slot), LITTLE_ENDIAN);
-            at = writeAnswers(answers, answers.firstFrom(slot, roster.firstOutstanding(slot)),
-                    target, writeOwner(roster.owner(slot), target, at + SESSION_LENGTH));
+        final SessionRegistry sessions = table.sessions;
+        for (int slot = sessions.oldest(); slot != NONE; slot = sessions.newer[slot]) {
+            at = putInts(out, at, SESSION, 0);
+            at = putLongs(out, at, sessions.ids[slot], sessions.heardMs[slot]);
+            at = putLongs(out, at, sessions.firstOutstanding[slot], sessions.lastExecuted[slot]);
+            final String owner = sessions.owner(slot);
+            if (!owner.isEmpty()) {
+                at = putInts(out, at, OWNER, owner.length());
+                at += out.putStringWithoutLengthAscii(at, owner);
+            }
+            at = writeReplies(table.replies,
+                    table.replies.firstFrom(slot, sessions.firstOutstanding[slot]), out, at);
         }
         return at;
     }
 
-    /**
-     * Writes a session's owner. Writes nothing if there is no owner, as old builds do not know the
-     * item.
-     */
-    private static int writeOwner(final String owner, final MutableDirectBuffer target,
-            final int at) {
-        if (owner.isEmpty()) {
-            return at;
-        }
-        target.putInt(at, OWNER, LITTLE_ENDIAN);
-        target.putInt(at + LENGTH, owner.length(), LITTLE_ENDIAN);
-        return at + OWNER_LENGTH + target.putStringWithoutLengthAscii(at + OWNER_LENGTH, owner);
-    }
-
-    private static int writeAnswers(final CachedReplies answers, final int first,
-            final MutableDirectBuffer target, final int begin) {
+    private static int writeReplies(final CachedReplies replies, final int first,
+            final MutableDirectBuffer out, final int begin) {
         int at = begin;
-        for (int a = first; a != CachedReplies.NONE; a = answers.next(a)) {
-            target.putInt(at, ANSWER, LITTLE_ENDIAN);
-            target.putInt(at + LENGTH, answers.length(a), LITTLE_ENDIAN);
-            target.putLong(at + 8, answers.seq(a), LITTLE_ENDIAN);
-            target.putLong(at + 16, answers.index(a), LITTLE_ENDIAN);
-            answers.copyTo(a, target, at + ANSWER_LENGTH);
-            at += lengthAt(target, at);
+        for (int reply = first; reply != CachedReplies.NONE; reply = replies.next(reply)) {
+            at = putInts(out, at, ANSWER, replies.length(reply));
+            at = putLongs(out, at, replies.seq(reply), replies.index(reply));
+            replies.copyTo(reply, out, at);
+            at += Math.max(0, replies.length(reply));
         }
         return at;
     }
 
-    // ---- reading --------------------------------------------------------------------------------
-
-    static SessionLimits limits(final DirectBuffer image, final int item) {
-        return new SessionLimits(image.getInt(item + 4, LITTLE_ENDIAN),
-                image.getInt(item + 8, LITTLE_ENDIAN), image.getLong(item + 24, LITTLE_ENDIAN));
+    private static int putInts(final MutableDirectBuffer out, final int at, final int first,
+            final int second) {
+        out.putInt(at, first, LITTLE_ENDIAN);
+        out.putInt(at + Integer.BYTES, second, LITTLE_ENDIAN);
+        return at + 2 * Integer.BYTES;
     }
 
-    /** The longest reply that is kept; less than 0 if the log has not set it. */
-    static int maxReply(final DirectBuffer image, final int item) {
-        return image.getInt(item + 12, LITTLE_ENDIAN) - 1;
+    private static int putLongs(final MutableDirectBuffer out, final int at, final long first,
+            final long second) {
+        out.putLong(at, first, LITTLE_ENDIAN);
+        out.putLong(at + Long.BYTES, second, LITTLE_ENDIAN);
+        return at + 2 * Long.BYTES;
     }
 
-    static int keptBytes(final DirectBuffer image, final int item) {
-        return image.getInt(item + 4, LITTLE_ENDIAN);
-    }
-
-    static long nowMs(final DirectBuffer image, final int item) {
-        return image.getLong(item + 16, LITTLE_ENDIAN);
-    }
-
-    static long skipped(final DirectBuffer image, final int item) {
-        return image.getLong(item + 8, LITTLE_ENDIAN);
-    }
-
-    /** Adds the session of an item, and returns its slot. */
-    static int readSession(final SessionRegistry roster, final DirectBuffer image, final int item) {
-        final int slot = roster.add(image.getLong(item + 8, LITTLE_ENDIAN),
-                image.getLong(item + 16, LITTLE_ENDIAN));
-        roster.firstOutstanding(slot, image.getLong(item + 24, LITTLE_ENDIAN));
-        roster.lastExecuted(slot, image.getLong(item + 32, LITTLE_ENDIAN));
-        return slot;
-    }
-
-    static String owner(final DirectBuffer image, final int item) {
-        return image.getStringWithoutLengthAscii(item + OWNER_LENGTH,
-                image.getInt(item + LENGTH, LITTLE_ENDIAN));
-    }
-
-    static void readAnswer(final CachedReplies answers, final int slot, final DirectBuffer image,
-            final int item) {
-        answers.append(slot, image.getLong(item + 8, LITTLE_ENDIAN), 0,
-                image.getLong(item + 16, LITTLE_ENDIAN), image, item + ANSWER_LENGTH,
-                image.getInt(item + LENGTH, LITTLE_ENDIAN));
+    /** Adds the item at {@code at} to the table; returns where the next one begins. */
+    static int read(final SessionTable table, final DirectBuffer in, final int at) {
+        final int next = at + lengthAt(in, at);
+        final int value = in.getInt(at + 4, LITTLE_ENDIAN);
+        switch (in.getInt(at, LITTLE_ENDIAN)) {
+            case HEAD -> {
+                table.areLimitsOfLog = true;
+                table.limits = new SessionLimits(value, in.getInt(at + 8, LITTLE_ENDIAN),
+                        in.getLong(at + 24, LITTLE_ENDIAN));
+                table.limitReplies(in.getInt(at + 12, LITTLE_ENDIAN) - 1);
+                table.nowMs = in.getLong(at + 16, LITTLE_ENDIAN);
+            }
+            case SESSION -> {
+                table.add(in.getLong(at + 8, LITTLE_ENDIAN), in.getLong(at + 16, LITTLE_ENDIAN));
+                table.sessions.firstOutstanding[table.slot] = in.getLong(at + 24, LITTLE_ENDIAN);
+                table.sessions.lastExecuted[table.slot] = in.getLong(at + 32, LITTLE_ENDIAN);
+            }
+            case OWNER -> table.own(in.getStringWithoutLengthAscii(at + OWNER_LENGTH, value));
+            case KEPT_BYTES -> table.limitKeptBytes(value);
+            case SKIPPED -> table.skipped(in.getLong(at + 8, LITTLE_ENDIAN));
+            default -> table.replies.append(table.slot, in.getLong(at + 8, LITTLE_ENDIAN), 0,
+                    in.getLong(at + 16, LITTLE_ENDIAN), in, at + ANSWER_LENGTH, value);
+        }
+        return next;
     }
 }

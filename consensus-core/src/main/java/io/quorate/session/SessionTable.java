@@ -36,27 +36,24 @@ public final class SessionTable implements SnapshotPart {
     public static final int NOT_KEPT = -3;
     private static final int COMMANDS_PER_CLEARANCE = 1024;
 
-    private final SessionRegistry sessions;
-    private final CachedReplies replies;
-    private long nowMs = Long.MIN_VALUE;
-    private int maxSessions;
-    private int window;
-    private long timeoutMs;
-    private boolean areLimitsOfLog;      // else they are this member's own, and nothing uses them
+    final SessionRegistry sessions;
+    final CachedReplies replies;
+    long nowMs = Long.MIN_VALUE;
+    int keptBytesMax;                    // 0 for no limit
+    long[] skipped = {};                 // indexes, in rising order
+    int slot;                            // of the session whose entry was applied last
+    SessionLimits limits;
+    boolean areLimitsOfLog;              // else they are this member's own, and nothing uses them
+
     private int maxReply = SessionEntry.NO_MAX_REPLY;
-    private int keptBytesMax;            // 0 for no limit
-    private long[] skipped = {};         // indexes, in rising order
-    private int slot;                    // of the session whose entry was applied last
     private long seq;                    // of the command that was applied last
     private int repeatedReply;
 
     /** Creates an empty table with room for the maximum number of sessions. */
     public SessionTable(final SessionLimits limits) {
         sessions = new SessionRegistry(limits.maxSessions());
-        replies = new CachedReplies(sessions.capacity());
-        maxSessions = limits.maxSessions();
-        window = limits.window();
-        timeoutMs = limits.timeoutMs();
+        replies = new CachedReplies(sessions.ids.length);
+        this.limits = limits;
     }
 
     /**
@@ -83,11 +80,11 @@ public final class SessionTable implements SnapshotPart {
             return SessionAction.DONE;
         }
         sessions.touch(slot, nowMs);
-        sessions.firstOutstanding(slot, Math.max(sessions.firstOutstanding(slot),
-                SessionEntry.firstOutstanding(payload, at)));
+        sessions.firstOutstanding[slot] = Math.max(sessions.firstOutstanding[slot],
+                SessionEntry.firstOutstanding(payload, at));
         final boolean isCommand = type == EntryType.SESSION_COMMAND;
         if (!isCommand || replies.longBytes() > 0) {
-            replies.freeBelow(slot, sessions.firstOutstanding(slot));
+            replies.freeBelow(slot, sessions.firstOutstanding[slot]);
         }
         return isCommand ? classify(SessionEntry.seq(payload, at)) : SessionAction.DONE;
     }
@@ -100,12 +97,11 @@ public final class SessionTable implements SnapshotPart {
     private void updateLimits(final DirectBuffer payload, final int at) {
         areLimitsOfLog = true;
         final int max = SessionEntry.max(payload, at);
-        final int newWindow = SessionEntry.window(payload, at);
-        final long newTimeoutMs = SessionEntry.timeoutMs(payload, at);
-        if (SessionLimits.areSound(max, newWindow, newTimeoutMs)) {
-            maxSessions = max;
-            window = newWindow;
-            timeoutMs = newTimeoutMs;
+        final int window = SessionEntry.window(payload, at);
+        final long timeoutMs = SessionEntry.timeoutMs(payload, at);
+        if (SessionLimits.areSound(max, window, timeoutMs) && (max != limits.maxSessions()
+                || window != window() || timeoutMs != timeoutMs())) {
+            limits = new SessionLimits(max, window, timeoutMs);
         }
     }
 
@@ -150,23 +146,27 @@ public final class SessionTable implements SnapshotPart {
 
     private void expire() {
         for (int old = sessions.oldest(); old != SessionRegistry.NONE
-                && nowMs - sessions.heardMs(old) >= timeoutMs; old = sessions.oldest()) {
+                && nowMs - sessions.heardMs[old] >= timeoutMs(); old = sessions.oldest()) {
             remove(old);
         }
     }
 
     private void remove(final int session) {
-        replies.clear(session);
+        replies.freeBelow(session, Long.MAX_VALUE);
         sessions.remove(session);
     }
 
     private SessionAction open(final long index) {
-        if (sessions.size() >= maxSessions) {
+        if (sessions.size >= limits.maxSessions()) {
             return SessionAction.FULL;
         }
-        slot = sessions.add(index, nowMs);
-        replies.ensureCapacity(sessions.capacity());
+        add(index, nowMs);
         return SessionAction.OPENED;
+    }
+
+    void add(final long id, final long heardMs) {
+        slot = sessions.add(id, heardMs);
+        replies.ensureCapacity(sessions.ids.length);
     }
 
     /** Sets the owner of the session that was just opened; empty for none. */
@@ -181,8 +181,7 @@ public final class SessionTable implements SnapshotPart {
 
     /** The owner of a session; empty if it has none, or is not open. */
     public String ownerOf(final long session) {
-        final int found = sessions.find(session);
-        return found == SessionRegistry.NONE ? "" : sessions.owner(found);
+        return sessions.owner(sessions.find(session));
     }
 
     /**
@@ -191,9 +190,9 @@ public final class SessionTable implements SnapshotPart {
      */
     private SessionAction classify(final long number) {
         seq = number;
-        final long first = sessions.firstOutstanding(slot);
-        final long next = Math.max(sessions.lastExecuted(slot) + 1, first);
-        if (number < first || number > next || number - first >= window) {
+        final long first = sessions.firstOutstanding[slot];
+        final long next = Math.max(sessions.lastExecuted[slot] + 1, first);
+        if (number < first || number > next || number - first >= window()) {
             return SessionAction.OUT_OF_SEQUENCE;
         }
         if (number < next) {
@@ -211,8 +210,8 @@ public final class SessionTable implements SnapshotPart {
      */
     public int keepReply(final long index, final DirectBuffer reply, final int replyLength) {
         final int length = maxReply >= 0 && replyLength > maxReply ? TOO_LONG : replyLength;
-        final long settled = sessions.firstOutstanding(slot);
-        sessions.lastExecuted(slot, seq);
+        final long settled = sessions.firstOutstanding[slot];
+        sessions.lastExecuted[slot] = seq;
         replies.append(slot, seq, settled, index, reply, 0, hasRoom(length) ? length : NOT_KEPT);
         if (seq % COMMANDS_PER_CLEARANCE == 0) {
             replies.freeBelow(slot, settled);
@@ -255,7 +254,7 @@ public final class SessionTable implements SnapshotPart {
 
     /** The number of open sessions. */
     public int size() {
-        return sessions.size();
+        return sessions.size;
     }
 
     /** Returns the highest time stamp in the log so far, in milliseconds since the epoch. */
@@ -265,12 +264,12 @@ public final class SessionTable implements SnapshotPart {
 
     /** The maximum number of unanswered commands of a session. */
     public int window() {
-        return window;
+        return limits.window();
     }
 
     /** Returns how long a session may be inactive before it expires, in milliseconds. */
     public long timeoutMs() {
-        return timeoutMs;
+        return limits.timeoutMs();
     }
 
     /** The memory used, on and off the heap, in bytes. */
@@ -289,12 +288,7 @@ public final class SessionTable implements SnapshotPart {
      * Writes the whole table at offset 0, as one record that can be restored; returns its length.
      */
     public int encode(final MutableDirectBuffer target) {
-        final SessionLimits limits = areLimitsOfLog
-                ? new SessionLimits(maxSessions, window, timeoutMs) : SessionLimits.usual();
-        final int head = SessionSnapshot.writeHead(target, limits, maxReply, nowMs);
-        final int limit = SessionSnapshot.writeKeptBytes(keptBytesMax, target, head);
-        return SessionSnapshot.writeSessions(sessions, replies, target,
-                SessionSnapshot.writeSkipped(skipped, target, limit));
+        return SessionSnapshot.write(this, areLimitsOfLog ? limits : SessionLimits.usual(), target);
     }
 
     @Override
@@ -310,33 +304,10 @@ public final class SessionTable implements SnapshotPart {
 
     @Override
     public void restore(final DirectBuffer record, final int offset, final int length) {
-        for (int at = offset; at < offset + length; at += SessionSnapshot.lengthAt(record, at)) {
-            switch (SessionSnapshot.kindAt(record, at)) {
-                case SessionSnapshot.HEAD -> restoreHead(record, at);
-                case SessionSnapshot.SESSION -> {
-                    slot = SessionSnapshot.readSession(sessions, record, at);
-                    replies.ensureCapacity(sessions.capacity());
-                }
-                case SessionSnapshot.OWNER -> own(SessionSnapshot.owner(record, at));
-                case SessionSnapshot.ANSWER ->
-                    SessionSnapshot.readAnswer(replies, slot, record, at);
-                case SessionSnapshot.KEPT_BYTES ->
-                    keptBytesMax = SessionSnapshot.keptBytes(record, at);
-                case SessionSnapshot.SKIPPED -> skipped(SessionSnapshot.skipped(record, at));
-                default -> throw new IllegalStateException("a snapshot of sessions has an item of"
-                        + " unknown kind " + SessionSnapshot.kindAt(record, at));
-            }
+        int at = offset;
+        while (at < offset + length) {
+            at = SessionSnapshot.read(this, record, at);
         }
-    }
-
-    private void restoreHead(final DirectBuffer record, final int at) {
-        final SessionLimits limits = SessionSnapshot.limits(record, at);
-        nowMs = SessionSnapshot.nowMs(record, at);
-        areLimitsOfLog = true;
-        maxSessions = limits.maxSessions();
-        window = limits.window();
-        timeoutMs = limits.timeoutMs();
-        maxReply = SessionSnapshot.maxReply(record, at);
     }
 
     /** A hash that is equal on all members that have applied the same entries. Allocates. */

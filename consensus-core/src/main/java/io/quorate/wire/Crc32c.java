@@ -29,26 +29,10 @@ public final class Crc32c {
         return ~update(~0, buffer, offset, length);
     }
 
-    /** The checksum of two ranges of one buffer, as if they were adjacent. */
-    static int of(final DirectBuffer buffer, final int offset1, final int length1,
-            final int offset2, final int length2) {
-        return ~update(update(~0, buffer, offset1, length1), buffer, offset2, length2);
-    }
-
-    /** Starts a checksum that is computed in pieces. */
-    static int begin() {
-        return ~0;
-    }
-
-    /** Adds a piece to a checksum. */
-    static int proceed(final int state, final DirectBuffer buffer, final int offset,
+    /** The checksum of the bytes whose checksum is {@code crc}, followed by these. */
+    static int extend(final int crc, final DirectBuffer buffer, final int offset,
             final int length) {
-        return update(state, buffer, offset, length);
-    }
-
-    /** Completes a checksum that was computed in pieces. */
-    static int end(final int state) {
-        return ~state;
+        return ~update(~crc, buffer, offset, length);
     }
 
     private static int update(final int state, final DirectBuffer buffer, final int offset,

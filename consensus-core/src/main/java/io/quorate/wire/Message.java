@@ -121,7 +121,8 @@ public abstract class Message {
     }
 
     private static int checksum(final DirectBuffer frame, final int offset, final int fixed) {
-        return Crc32c.of(frame, offset, CRC, offset + CRC + 4, fixed - CRC - 4);
+        return Crc32c.extend(Crc32c.of(frame, offset, CRC), frame, offset + CRC + 4,
+                fixed - CRC - 4);
     }
 
     /** Wraps a frame that passed {@link #validate}, without copying it. */

@@ -87,7 +87,7 @@ public final class SnapshotBlock {
 
     /** Starts the checksum of a block with its header. */
     static int beginCrc(final DirectBuffer buffer, final int at) {
-        return Crc32c.proceed(Crc32c.begin(), buffer, at + SECTION, HEADER_LENGTH - SECTION);
+        return Crc32c.of(buffer, at + SECTION, HEADER_LENGTH - SECTION);
     }
 
     /** Adds a block's checksum to the digest of the blocks before it. */

@@ -4,7 +4,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.Internal;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.ExpandableArrayBuffer;
 
 /**
  * Encodes a snapshot in slices: {@link #buffer} contains the completed blocks since the last
@@ -13,9 +13,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 @Internal
 public final class SnapshotBuilder {
     private static final int NONE = -1;
-    private static final int FIRST_CAPACITY = 128 << 10;
 
-    private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
+    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
     private int begun = NONE;                // where the open block starts
     private int section;
     private int length;
@@ -46,9 +45,7 @@ public final class SnapshotBuilder {
 
     /** Adds the encoded configuration. */
     public void configuration(final DirectBuffer bytes, final int offset, final int byteCount) {
-        open(SnapshotBlock.CONFIGURATION);
-        putBytes(bytes, offset, byteCount);
-        seal();
+        copyBlock(SnapshotBlock.CONFIGURATION, bytes, offset, byteCount);
     }
 
     /** Adds a whole block of records from another snapshot. */
@@ -103,13 +100,11 @@ public final class SnapshotBuilder {
     }
 
     private void putInt(final int value) {
-        ensure(Integer.BYTES);
         buffer.putInt(length, value, LITTLE_ENDIAN);
         length += Integer.BYTES;
     }
 
     private void putBytes(final DirectBuffer bytes, final int offset, final int byteCount) {
-        ensure(byteCount);
         buffer.putBytes(length, bytes, offset, byteCount);
         length += byteCount;
     }
@@ -124,7 +119,6 @@ public final class SnapshotBuilder {
     }
 
     private void open(final int ofSection) {
-        ensure(SnapshotBlock.HEADER_LENGTH);
         section = ofSection;
         begun = length;
         length += SnapshotBlock.HEADER_LENGTH;
@@ -141,19 +135,8 @@ public final class SnapshotBuilder {
     }
 
     private void putLong(final long value) {
-        ensure(Long.BYTES);
         buffer.putLong(length, value, LITTLE_ENDIAN);
         length += Long.BYTES;
-    }
-
-    private void ensure(final int more) {
-        final int needed = length + more;
-        if (needed > buffer.capacity()) {
-            final int capacity = Math.max(FIRST_CAPACITY, needed + needed / 2);
-            final UnsafeBuffer larger = new UnsafeBuffer(new byte[capacity]);
-            larger.putBytes(0, buffer, 0, length);
-            buffer.wrap(larger);
-        }
     }
 
     /**

@@ -80,7 +80,7 @@ public final class SnapshotCheck {
         final int left = SnapshotBlock.HEADER_LENGTH + SnapshotBlock.bodyLength(block, 0)
                 - position;
         final int taken = Math.min(left, limit - at);
-        crc = Crc32c.proceed(crc, bytes, at, taken);
+        crc = Crc32c.extend(crc, bytes, at, taken);
         keep(bytes, at, taken);
         endBlockIfComplete();
         return taken;
@@ -101,7 +101,7 @@ public final class SnapshotCheck {
             return;
         }
         section = SnapshotBlock.section(block, 0);
-        isDamaged = Crc32c.end(crc) != SnapshotBlock.crc(block, 0) || !isAsPromised();
+        isDamaged = crc != SnapshotBlock.crc(block, 0) || !isAsPromised();
         digest = isEnded ? digest : SnapshotBlock.mix(digest, SnapshotBlock.crc(block, 0));
         position = 0;
         sequence++;

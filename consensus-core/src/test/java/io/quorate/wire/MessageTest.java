@@ -288,7 +288,7 @@ class MessageTest {
         direct.putBytes(0, digits);
         assertEquals(0xe3069283, Crc32c.of(new UnsafeBuffer(digits), 0, 9));   // RFC 3720 B.4
         assertEquals(0xe3069283, Crc32c.of(direct, 0, 9));
-        assertTrue(Crc32c.of(direct, 0, 9) == Crc32c.of(direct, 0, 4, 4, 5));
+        assertTrue(Crc32c.of(direct, 0, 9) == Crc32c.extend(Crc32c.of(direct, 0, 4), direct, 4, 5));
     }
 
     @Test

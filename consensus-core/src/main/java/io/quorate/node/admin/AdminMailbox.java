@@ -25,7 +25,7 @@ public final class AdminMailbox {
         if (isStopped) {
             stopPosted();
         }
-        return task.result();
+        return task.result;
     }
 
     /** Whether a task was posted since the last {@link #poll}. */
@@ -86,11 +86,11 @@ public final class AdminMailbox {
         if (task.equals(underWay(task.getClass()))) {
             task.poll();
         }
-        if (task.isDone()) {
+        if (task.isDone) {
             tasks.remove(task);
             size.decrementAndGet();
         }
-        return task.isDone();
+        return task.isDone;
     }
 
     /** Ends all tasks, as the node has stopped. */

@@ -17,6 +17,8 @@ import io.quorate.node.access.SecurityStatusCodec;
 import io.quorate.node.health.ExplanationCodec;
 import io.quorate.node.health.ProcessReportCollector;
 import io.quorate.node.health.ReportCodec;
+import io.quorate.node.membership.AddressChangeDetector;
+import io.quorate.node.membership.AddressChangeGuard;
 import io.quorate.node.membership.PeerAddresses;
 import io.quorate.node.replies.RequesterIds;
 import io.quorate.node.requests.IncomingRequest;
@@ -53,7 +55,9 @@ public final class AdminRequestHandler {
     private final NodeCounters counters;
     private final Supplier<Explanation> explanation;
     private final AdminMailbox mailbox = new AdminMailbox();
-    private final MembershipChangeQueue changes;
+    private final PeerAddresses addresses;
+    private final AddressChangeGuard moveGuard;
+    private final AddressChangeDetector movedMembers;
     private final BackupRequestHandler backups;
 
     public AdminRequestHandler(final int self, final Raft raft, final LogStorage log,
@@ -67,7 +71,9 @@ public final class AdminRequestHandler {
         this.snapshots = snapshots;
         this.counters = counters;
         this.explanation = explanation;
-        changes = new MembershipChangeQueue(raft, addresses, mailbox);
+        this.addresses = addresses;
+        moveGuard = new AddressChangeGuard(raft, addresses);
+        movedMembers = new AddressChangeDetector(raft, addresses);
         backups = new BackupRequestHandler(raft, snapshots, pipeline.router);
     }
 
@@ -76,17 +82,25 @@ public final class AdminRequestHandler {
         return mailbox;
     }
 
-    /** Runs the tasks; returns how much was done. Call it after {@link Raft#onTime}. */
+    /**
+     * Runs the tasks; returns how much was done. Between the changes that were asked for, a leader
+     * records members' new addresses. Call it after {@link Raft#onTime}.
+     */
+    @SuppressWarnings("FutureReturnValueIgnored")        // a refused move is tried again later
     public int runTasks(final long nowNs) {
         backups.onTime(nowNs);
         final long lastIndex = raft.lastIndex();
-        changes.recordMoves();
+        final MembershipChange moves =
+                mailbox.isRunning(MembershipChangeTask.class) ? null : movedMembers.poll();
+        if (moves != null) {
+            change(moves);
+        }
         return mailbox.poll() + (raft.lastIndex() == lastIndex ? 0 : 1);
     }
 
     /** Any thread: changes the members. */
     public CompletableFuture<ChangeAnswer> change(final MembershipChange change) {
-        return changes.ask(change);
+        return mailbox.post(new MembershipChangeTask(raft, addresses, moveGuard, change));
     }
 
     /** Any thread: transfers leadership. */
@@ -270,7 +284,7 @@ public final class AdminRequestHandler {
         final UpgradeTask task = new UpgradeTask(raft);
         return mailbox.post(task).handle((done, failure) -> failure == null
                 ? OutgoingReply.of(Outcome.ANSWERED)
-                : task.isLeader() ? refusal(failure)
+                : task.isLeader ? refusal(failure)
                 : OutgoingReply.of(Outcome.NOT_LEADER));
     }
 

@@ -8,8 +8,8 @@ import java.util.concurrent.CompletableFuture;
  * @param <T> its result
  */
 public abstract class AdminTask<T> {
-    private final CompletableFuture<T> result = new CompletableFuture<>();
-    private boolean isDone;                      // not the future's, which its user may cancel
+    final CompletableFuture<T> result = new CompletableFuture<>();
+    boolean isDone;                              // not the future's, which its user may cancel
 
     /** Begins or continues the task. Called in each cycle until it has completed or failed. */
     protected abstract void poll();
@@ -36,13 +36,5 @@ public abstract class AdminTask<T> {
     protected final void fail(final String reason) {
         isDone = true;
         result.completeExceptionally(new IllegalStateException(reason));
-    }
-
-    final boolean isDone() {
-        return isDone;
-    }
-
-    final CompletableFuture<T> result() {
-        return result;
     }
 }

@@ -45,7 +45,7 @@ final class BackupRequestHandler {
     /** Drops the snapshots that nobody fetches any more. Allocates nothing while none is held. */
     void onTime(final long timeNs) {
         nowNs = timeNs;
-        if (!exports.isEmpty() && nowNs - oldest().getValue().usedNs() > UNUSED_NS_MAX) {
+        if (!exports.isEmpty() && nowNs - oldest().getValue().usedNs > UNUSED_NS_MAX) {
             close(oldest().getKey());
         }
     }
@@ -80,11 +80,11 @@ final class BackupRequestHandler {
         }
         final SnapshotExport export =
                 exports.computeIfAbsent(number, absent -> new SnapshotExport(raft, snapshots));
-        export.onUsed(nowNs);
+        export.usedNs = nowNs;
         export.prepare(snapshots.appliedIndex());
-        final Snapshot snapshot = export.snapshot();
+        final Snapshot snapshot = export.snapshot;
         if (snapshot == null) {
-            return OutgoingReply.of(Outcome.ANSWERED, export.progress(), "");
+            return OutgoingReply.of(Outcome.ANSWERED, export.progress, "");
         }
         return OutgoingReply.of(Outcome.ANSWERED, snapshot.lastIndex(),
                 new BackupSnapshotOffer(snapshots.clusterId(), snapshot.lastIndex(),
@@ -94,11 +94,11 @@ final class BackupRequestHandler {
 
     private OutgoingReply read(final SnapshotExport export, final long position,
             final int pieceBytes) {
-        if (export == null || export.snapshot() == null) {
+        if (export == null || export.snapshot == null) {
             return OutgoingReply.of(Outcome.ANSWERED);
         }
-        export.onUsed(nowNs);
-        final Snapshot snapshot = export.snapshot();
+        export.usedNs = nowNs;
+        final Snapshot snapshot = export.snapshot;
         if (position < 0 || position >= snapshot.length()) {
             return OutgoingReply.refused("the snapshot has no byte " + position);
         }

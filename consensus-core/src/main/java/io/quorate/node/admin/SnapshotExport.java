@@ -13,17 +13,21 @@ import io.quorate.raft.Reads;
 final class SnapshotExport {
     private static final long UNKNOWN = -1;
 
+    /** Retained; null until there is one. */
+    Snapshot snapshot;
+    /** Rises whenever the snapshot makes progress. */
+    long progress;
+    /** The time of the client's last request. */
+    long usedNs;
+
     private final Raft raft;
     private final SnapshotManager snapshots;
     private long epoch = UNKNOWN;            // of the read number
     private long readNumber;
     private long readIndex = UNKNOWN;
     private boolean isAsked;
-    private Snapshot snapshot;               // retained; null until there is one
-    private long progress;
     private long seenIndex;
     private long seenBytes;
-    private long usedNs;
 
     SnapshotExport(final Raft raft, final SnapshotManager snapshots) {
         this.raft = raft;
@@ -67,25 +71,6 @@ final class SnapshotExport {
             seenBytes = bytes;
             progress++;
         }
-    }
-
-    /** Returns a counter that rises whenever the snapshot makes progress. */
-    long progress() {
-        return progress;
-    }
-
-    /** The snapshot; null while there is none. */
-    Snapshot snapshot() {
-        return snapshot;
-    }
-
-    /** Returns the time of the client's last request. */
-    long usedNs() {
-        return usedNs;
-    }
-
-    void onUsed(final long nowNs) {
-        usedNs = nowNs;
     }
 
     void close() {

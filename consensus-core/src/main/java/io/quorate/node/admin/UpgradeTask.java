@@ -5,9 +5,11 @@ import io.quorate.raft.Raft;
 
 /** One attempt to upgrade the cluster. It completes once the upgrade is committed. */
 final class UpgradeTask extends AdminTask<Void> {
+    /** False if the task has failed because this member does not lead. */
+    boolean isLeader = true;
+
     private final Raft raft;
     private FormatUpgradeAttempt attempt;
-    private boolean isLeader = true;
 
     UpgradeTask(final Raft raft) {
         this.raft = raft;
@@ -31,11 +33,6 @@ final class UpgradeTask extends AdminTask<Void> {
                         + " to upgrade the cluster");
             }
         }
-    }
-
-    /** Returns false if the task failed because this member is not the leader. */
-    boolean isLeader() {
-        return isLeader;
     }
 
     @Override

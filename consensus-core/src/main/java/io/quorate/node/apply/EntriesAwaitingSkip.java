@@ -6,6 +6,7 @@ import io.quorate.port.LogStorage;
 import io.quorate.session.SessionTable;
 import io.quorate.wire.EntryFrame;
 import io.quorate.wire.EntryType;
+import java.util.Arrays;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongHashSet;
@@ -24,16 +25,14 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class EntriesAwaitingSkip {
     private static final int RUN_BYTES = 64 << 10;
-    private static final long NONE = Long.MAX_VALUE;
 
     private final LogStorage log;
     private final SessionTable table;
     private final long[] held;
-    private final LongHashSet decided = new LongHashSet();
-    private final LongHashSet withTimers = new LongHashSet();    // those of them
+    private final LongHashSet decided = new LongHashSet();       // and not yet skipped here
+    private final LongHashSet withTimers = new LongHashSet();    // decided with their timers
     private final UnsafeBuffer run = new UnsafeBuffer(0, 0);
     private long seenIndex;                      // decisions up to this entry are known
-    private long next = NONE;                    // the next entry to be skipped
 
     EntriesAwaitingSkip(final LogStorage log, final SessionTable table, final List<Long> held) {
         this.log = log;
@@ -46,16 +45,12 @@ final class EntriesAwaitingSkip {
      * none does.
      */
     long limit(final long appliedIndex, final long commitIndex) {
-        next = NONE;
         for (final long index : held) {
-            if (index > appliedIndex && index <= commitIndex) {
-                if (!isDecided(index, commitIndex)) {
-                    return index - 1;
-                }
-                next = Math.min(next, index);
+            if (index > appliedIndex && index <= commitIndex && !isDecided(index, commitIndex)) {
+                return index - 1;
             }
         }
-        return NONE;
+        return Long.MAX_VALUE;
     }
 
     private boolean isDecided(final long index, final long commitIndex) {
@@ -82,19 +77,19 @@ final class EntriesAwaitingSkip {
         return payload.getLong(at, LITTLE_ENDIAN);
     }
 
-    /** The next entry that is skipped. */
-    long next() {
-        return next;
-    }
-
-    /** Notes that an entry is skipped; returns whether the timers that expire with it are too. */
-    boolean skip(final long index) {
-        table.skipped(index);
-        next = NONE;
-        for (final long other : held) {
-            next = other > index && decided.contains(other) ? Math.min(next, other) : next;
+    /**
+     * Skips an entry if it is held, and the timers that expire with it if that was decided too. The
+     * decision holds for any kind of entry, also for one that never reaches the state machine.
+     */
+    boolean skipIfHeld(final long index, final TimeAndTimerDispatcher time) {
+        if (held.length == 0 || Arrays.binarySearch(held, index) < 0 || !decided.remove(index)) {
+            return false;
         }
-        return withTimers.contains(index);
+        table.skipped(index);
+        if (withTimers.contains(index)) {
+            time.skipTimers(index);
+        }
+        return true;
     }
 
     /** Checks, when a decision to skip is applied, that this member has skipped the named entry. */

@@ -90,7 +90,7 @@ public final class EntryExecutor {
             } else if (type == EntryType.SKIP) {
                 held.onDecision(index, payload, at);
             }
-            skipIfHeld(index);
+            held.skipIfHeld(index, time);
         }
         if (type == EntryType.SESSION_OPEN || type == EntryType.NO_OP) {     // the upgrade is one
             limitReplies(index);
@@ -134,7 +134,7 @@ public final class EntryExecutor {
             case OUT_OF_SEQUENCE -> reply.set(Outcome.OUT_OF_SEQUENCE);
             case FULL -> reply.set(Outcome.SESSIONS_FULL);
         }
-        skipIfHeld(index);
+        held.skipIfHeld(index, time);
     }
 
     /** Executes a command without a session. Its reply is not kept. */
@@ -159,7 +159,7 @@ public final class EntryExecutor {
     /** Hands a command to the state machine; returns the length of its reply. */
     private int feed(final long index, final boolean isOfSession, final DirectBuffer frames,
             final int command, final int length) {
-        if (skipIfHeld(index)) {
+        if (held.skipIfHeld(index, time)) {
             return SessionTable.SKIPPED;
         }
         if (isTimed) {
@@ -182,18 +182,6 @@ public final class EntryExecutor {
         }
         executed++;
         return replied;
-    }
-
-    /**
-     * Skips a held entry and, if the cluster has agreed on that too, the timers that it expires.
-     * The decision holds for any kind of entry, also for one that never reaches the state machine.
-     */
-    private boolean skipIfHeld(final long index) {
-        final boolean isHeld = index == held.next();
-        if (isHeld && held.skip(index)) {
-            time.skipTimers(index);
-        }
-        return isHeld;
     }
 
     /** Tells the state machine the time of an entry, and lets timers expire. */

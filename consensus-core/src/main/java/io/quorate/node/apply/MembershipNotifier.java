@@ -19,7 +19,6 @@ final class MembershipNotifier {
     private final HistoryListener history;               // likewise
     private List<MembershipListener.Member> members = List.of();
     private DirectBuffer configuration = new UnsafeBuffer(new byte[0]);
-    private boolean isTold;
 
     MembershipNotifier(final StateMachine stateMachine) {
         listener = stateMachine.ability(MembershipListener.class);
@@ -33,7 +32,6 @@ final class MembershipNotifier {
     void onRestored(final DirectBuffer encoded) {
         members = List.of();
         configuration = encoded;
-        isTold = false;
     }
 
     /** A configuration was applied. One that an operator has forced begins a new history. */
@@ -41,7 +39,6 @@ final class MembershipNotifier {
         final UnsafeBuffer copy = new UnsafeBuffer(new byte[length]);
         copy.putBytes(0, buffer, offset, length);
         configuration = copy;
-        isTold = false;
         if (history != null && Configuration.decode(copy, 0, length).isForced()) {
             history.onNewHistory();
         }
@@ -55,10 +52,9 @@ final class MembershipNotifier {
 
     /** Reports the members if they have changed. */
     void tell() {
-        if (isTold || listener == null || configuration.capacity() == 0) {
+        if (listener == null || configuration.capacity() == 0) {
             return;
         }
-        isTold = true;
         final List<MembershipListener.Member> next =
                 Configuration.decode(configuration, 0, configuration.capacity()).members().stream()
                         .filter(member -> member.before() != MemberRole.NONE)

@@ -76,8 +76,9 @@ final class TimerTable {
     private void moveUp(final int free, final long id, final long deadlineMs) {
         int at = free;
         while (at > 0 && isBefore(id, deadlineMs, (at - 1) / 2)) {
-            copy((at - 1) / 2, at);
-            at = (at - 1) / 2;
+            final int parent = (at - 1) / 2;
+            put(at, ids[parent], deadlinesMs[parent]);
+            at = parent;
         }
         put(at, id, deadlineMs);
     }
@@ -87,7 +88,7 @@ final class TimerTable {
         int at = free;
         int child = first(2 * at + 1);
         while (child < size && !isBefore(id, deadlineMs, child)) {
-            copy(child, at);
+            put(at, ids[child], deadlinesMs[child]);
             at = child;
             child = first(2 * at + 1);
         }
@@ -103,10 +104,6 @@ final class TimerTable {
     private boolean isBefore(final long id, final long deadlineMs, final int other) {
         return deadlineMs < deadlinesMs[other]
                 || deadlineMs == deadlinesMs[other] && id < ids[other];
-    }
-
-    private void copy(final int from, final int to) {
-        put(to, ids[from], deadlinesMs[from]);
     }
 
     private void put(final int at, final long id, final long deadlineMs) {

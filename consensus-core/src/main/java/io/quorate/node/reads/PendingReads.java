@@ -57,7 +57,11 @@ public final class PendingReads {
     private final long stalenessNs;
     private final ExpandableRingBuffer waiting;
     private final MessageConsumer onReleased = this::onReleased;
-    private final MessageConsumer onRefused = this::onRefused;
+    private final MessageConsumer onRefused = (buffer, offset, length, headOffset) -> {
+        remove(buffer, offset, length);
+        refuse(Outcome.NOT_LEADER);
+        return true;
+    };
     private final ExpandableArrayBuffer record = new ExpandableArrayBuffer();
     private final HeldQueries held;
     private final ReadGate gate = new ReadGate();
@@ -226,13 +230,6 @@ public final class PendingReads {
         epoch = reads.epoch();
         gate.nextEpoch();
         return waiting.consume(onRefused, Integer.MAX_VALUE);
-    }
-
-    private boolean onRefused(final MutableDirectBuffer buffer, final int offset,
-            final int length, final int headOffset) {
-        remove(buffer, offset, length);
-        refuse(Outcome.NOT_LEADER);
-        return true;
     }
 
     private void refuse(final Outcome outcome) {

@@ -3,6 +3,7 @@ package io.quorate.node.requests;
 import io.quorate.port.Transport;
 import io.quorate.security.TrustedKey;
 import io.quorate.wire.ClientRequest;
+import org.agrona.AsciiSequenceView;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
@@ -19,6 +20,7 @@ final class ForwardedWriteCodec {
     private static final int NAMES_KEPT = 64;
 
     private final ExpandableArrayBuffer body = new ExpandableArrayBuffer();
+    private final AsciiSequenceView received = new AsciiSequenceView();
     private final String[] names = new String[NAMES_KEPT];       // by hash, to allocate none again
 
     /**
@@ -61,18 +63,9 @@ final class ForwardedWriteCodec {
             hash = 31 * hash + letter;
         }
         final int place = hash & (NAMES_KEPT - 1);
-        if (!isSame(names[place], bytes, at, length)) {
+        if (names[place] == null || !names[place].contentEquals(received.wrap(bytes, at, length))) {
             names[place] = bytes.getStringWithoutLengthAscii(at, length);
         }
         return names[place];
-    }
-
-    private static boolean isSame(final String name, final DirectBuffer bytes, final int at,
-            final int length) {
-        boolean isSame = name != null && name.length() == length;
-        for (int i = 0; isSame && i < length; i++) {
-            isSame = name.charAt(i) == bytes.getByte(at + i);
-        }
-        return isSame;
     }
 }

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.IntHashSet;
 
 /**
  * Checks each frame from another member and passes its message on: to Raft, or to the forwarded
@@ -39,7 +40,7 @@ public final class MessageReceiver implements FrameHandler {
     private final ForwardedRequests forwarded;
     private final CounterValues counters;
     private final long clusterId;
-    private int[] peers = {};
+    private final IntHashSet peers = new IntHashSet();
     private Liveness links = Liveness.NONE;
     private Predicate<Message> filter = message -> true;
     private final Int2ObjectHashMap<Message> flyweights = new Int2ObjectHashMap<>();     // by type
@@ -66,7 +67,8 @@ public final class MessageReceiver implements FrameHandler {
 
     /** Sets the members whose messages are accepted. */
     public void peers(final List<Peer> next) {
-        peers = next.stream().mapToInt(Peer::id).toArray();
+        peers.clear();
+        next.forEach(peer -> peers.add(peer.id()));
     }
 
     /** Sets a filter that sees each member's message first, and returns whether to pass it on. */
@@ -87,7 +89,7 @@ public final class MessageReceiver implements FrameHandler {
             return;
         }
         message.wrap(buffer, offset, length);
-        if (!isKnown(message.from())) {
+        if (!peers.contains(message.from())) {
             counters.increment(NodeCounter.UNKNOWN_MEMBER);
         } else if (filter.test(message) && message.type() != MessageType.ADDRESS_REPORT) {
             links.onHeard(message.from());
@@ -101,14 +103,5 @@ public final class MessageReceiver implements FrameHandler {
             case MessageType.CLIENT_REPLY -> forwarded.onReply((ClientReply) message);
             default -> raft.hear(message);
         }
-    }
-
-    private boolean isKnown(final int id) {
-        for (final int peer : peers) {
-            if (peer == id) {
-                return true;
-            }
-        }
-        return false;
     }
 }

@@ -64,7 +64,7 @@ public final class Proposer {
         room = parts.room;
         growing = room.machine();
         guard = parts.guard;
-        areTimesNeeded = times.areNeeded();
+        areTimesNeeded = parts.time.isNeeded();
         runCapacity = Math.min(FRAME_BYTES_MAX, maxPayloadLength) - SessionEntry.HEAD_LENGTH;
     }
 

@@ -88,7 +88,7 @@ public final class RequestDispatcher implements ClientHandler {
         if (!raft.cluster().isTargetOf(message)) {
             // The reply names this member's cluster, so the client notices.
             counters.increment(NodeCounter.WRONG_CLUSTER);
-            refuse(received, Outcome.NOT_LEADER);
+            router.send(client, received.correlation, Outcome.NOT_LEADER);
             return;
         }
         if (received.kind == ClientRequest.COMMANDS) {
@@ -118,7 +118,7 @@ public final class RequestDispatcher implements ClientHandler {
             if (name == null) {
                 counters.increment(NodeCounter.MALFORMED);
             } else if (received.entryType() == 0) {
-                refuse(received, Outcome.UNSUPPORTED);
+                router.send(received.requester, received.correlation, Outcome.UNSUPPORTED);
             } else if (!guard.isOn() || guard.admitsForwarded(received, request.from(), name)) {
                 take(received);
             }
@@ -159,7 +159,7 @@ public final class RequestDispatcher implements ClientHandler {
     void take(final IncomingRequest request) {
         final boolean isRead = request.kind == ClientRequest.READ;
         if (request.length > maxCommandLength) {
-            refuse(request, Outcome.TOO_LARGE);
+            router.send(request.requester, request.correlation, Outcome.TOO_LARGE);
         } else if ((isRead || request.kind == ClientRequest.COMMAND)
                 && !admission.admits(request.bytes())) {
             refuse(request, Outcome.OVERLOADED, admission.refusal());
@@ -184,12 +184,8 @@ public final class RequestDispatcher implements ClientHandler {
         } else if (outcome == Outcome.TOO_LARGE) {
             refuse(request, outcome, room.refusal());
         } else if (outcome != Outcome.ACCEPTED) {
-            refuse(request, outcome);
+            router.send(request.requester, request.correlation, outcome);
         }
-    }
-
-    private void refuse(final IncomingRequest request, final Outcome outcome) {
-        router.send(request.requester, request.correlation, outcome);
     }
 
     private void refuse(final IncomingRequest request, final Outcome outcome,

@@ -39,6 +39,7 @@ import io.quorate.wire.Message;
  */
 public final class RequestPipeline {
     private static final int FORWARD_TIMEOUT = 4;        // in election timeouts
+    private static final long MULTIPLIER = 6364136223846793005L;     // Knuth's, from MMIX
     private static final int MEMBER_LIMIT = 256;         // frames in one cycle
     private static final int CLIENT_LIMIT = 1024;        // frames or local requests in one cycle
 
@@ -62,7 +63,7 @@ public final class RequestPipeline {
     private final LogClock clock;
     private final Raft raft;
     private final Transport transport;
-    private final RandomPollOrder pollOrder = new RandomPollOrder();
+    private long random;                                 // the same sequence in each run
 
     public RequestPipeline(final Raft raft, final RaftConfig config, final IngressConfig limits,
             final Storage storage, final Transport transport, final StateMachine stateMachine,
@@ -103,7 +104,8 @@ public final class RequestPipeline {
     /** Reads what members, clients and submitters have sent; returns how much that was. */
     public int poll() {
         proposer.nextCycle();
-        final boolean isLocalFirst = pollOrder.nextIsLocalFirst();
+        random = random * MULTIPLIER + 1;
+        final boolean isLocalFirst = random < 0;         // the package comment has the reason
         int work = isLocalFirst ? pollSubmitters() : 0;
         work += transport.poll(receiver, MEMBER_LIMIT);
         work += transport.pollClients(requests, CLIENT_LIMIT);

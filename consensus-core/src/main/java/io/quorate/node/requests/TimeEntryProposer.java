@@ -37,17 +37,12 @@ public final class TimeEntryProposer {
         SessionEntry.write(payload, 0, NO_SESSION, 0, 0);
     }
 
-    /** Whether commands without a session need the time. */
-    boolean areNeeded() {
-        return time.isNeeded();
-    }
-
     /**
      * Whether an entry of {@code type} must wait because this leader cannot stamp it with a time
      * yet.
      */
     boolean mustWait(final int type) {
-        return !date.isTimeKnown() && (type != EntryType.COMMAND || areNeeded());
+        return !date.isTimeKnown() && (type != EntryType.COMMAND || time.isNeeded());
     }
 
     /**
