@@ -12,16 +12,15 @@ public final class Caller implements AutoCloseable {
     /** The window of its submitter: calls that timed out keep their slot until answered. */
     static final int WINDOW = 64;
 
+    private static final long PARK_NS = 20_000;
     private static final long OVERLOAD_PARK_NS = 1_000_000;
 
     private final Submitter submitter;
-    private final long parkNs;
     private long correlationId;
     private Reply reply;
 
-    Caller(final Submitter submitter, final long parkNs) {
+    Caller(final Submitter submitter) {
         this.submitter = submitter;
-        this.parkNs = parkNs;
     }
 
     /**
@@ -70,12 +69,12 @@ public final class Caller implements AutoCloseable {
         while (taken == Outcome.ACCEPTED && reply == null && isBefore(deadlineNs)) {
             submitter.poll(this::onAnswer, WINDOW);
             if (reply == null) {
-                LockSupport.parkNanos(parkNs);
+                LockSupport.parkNanos(PARK_NS);
             }
         }
         if (taken == Outcome.BACK_PRESSURED) {
             submitter.poll(this::onAnswer, WINDOW);       // late answers free slots
-            LockSupport.parkNanos(parkNs);
+            LockSupport.parkNanos(PARK_NS);
         }
         final Outcome otherwise = taken == Outcome.ACCEPTED ? Outcome.INDETERMINATE : taken;
         return reply == null ? Reply.of(otherwise) : reply;

@@ -22,7 +22,6 @@ import org.agrona.ErrorHandler;
  * fails stops for good, and {@link #failure} tells why.
  */
 public final class RaftNode implements AutoCloseable {
-    private static final long CALLER_PARK_NS = 20_000;
     private static final long HURRIED_TRANSFER_NS = 500_000_000;
 
     private final NodeAgent agent;
@@ -156,7 +155,7 @@ public final class RaftNode implements AutoCloseable {
             throw new IllegalStateException("nobody would run this node while its caller waits;"
                     + " use a submitter, or launch it with threading = thread-per-node");
         }
-        return new Caller(agent.submitter(Caller.WINDOW), CALLER_PARK_NS);
+        return new Caller(agent.submitter(Caller.WINDOW));
     }
 
     /** Requests a snapshot of the applied state as soon as possible. */

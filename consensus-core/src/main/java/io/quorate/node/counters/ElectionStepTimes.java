@@ -3,12 +3,18 @@ package io.quorate.node.counters;
 import io.quorate.node.NodeCounter;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
+import java.util.Map;
 
 /**
  * Publishes when this member's newest election reached each of its steps, so that another process
  * can tell where the time of a failover went.
  */
 public final class ElectionStepTimes {
+    private static final Map<Role, NodeCounter> STEPS = Map.of(
+            Role.PRE_CANDIDATE, NodeCounter.SUSPECTED_NS,
+            Role.CANDIDATE, NodeCounter.STOOD_NS,
+            Role.LEADER, NodeCounter.ELECTED_NS);
+
     private final CounterValues counters;
     private Role role = Role.FOLLOWER;
     private boolean isEstablished = true;
@@ -28,21 +34,12 @@ public final class ElectionStepTimes {
             isEstablished = role != Role.LEADER;
             firstIndex = raft.lastIndex();
             if (role != Role.FOLLOWER) {
-                counters.set(counterOf(role), nowNs);
+                counters.set(STEPS.get(role), nowNs);
             }
         }
         if (!isEstablished && raft.commitIndex() >= firstIndex) {
             isEstablished = true;
             counters.set(NodeCounter.ESTABLISHED_NS, nowNs);
         }
-    }
-
-    private static NodeCounter counterOf(final Role reached) {
-        return switch (reached) {
-            case PRE_CANDIDATE -> NodeCounter.SUSPECTED_NS;
-            case CANDIDATE -> NodeCounter.STOOD_NS;
-            case LEADER -> NodeCounter.ELECTED_NS;
-            case FOLLOWER -> throw new IllegalArgumentException("a follower reaches no step");
-        };
     }
 }

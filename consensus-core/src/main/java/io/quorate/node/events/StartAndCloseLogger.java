@@ -11,21 +11,16 @@ public final class StartAndCloseLogger {
     private final BackgroundLogger log;
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
-    private StartAndCloseLogger(final BackgroundLogger log) {
-        this.log = log;
-    }
-
     /**
      * Logs the start of a node.
      *
      * @param group what messages call the node's group, such as "cluster 1"
      */
-    public static StartAndCloseLogger started(final String group, final NodeConfig config) {
-        final BackgroundLogger log = new BackgroundLogger(config.memberId(), group);
+    public StartAndCloseLogger(final String group, final NodeConfig config) {
+        log = new BackgroundLogger(config.memberId(), group);
         log.log(Level.INFO, "has started: Quorate ", Quorate.version(), "; ",
                 disk(config.disk()), "; transport ", config.wire().transport(), ", link ",
                 config.wire().link(), "; members ", members(config));
-        return new StartAndCloseLogger(log);
     }
 
     private static String disk(final NodeConfig.Disk disk) {

@@ -43,23 +43,16 @@ public final class HealthMonitor {
         nowNs = cycleNs;
     }
 
-    /** Reports the last entry of the log, and the last one that is durable. */
-    public void onLog(final long lastIndex, final long durableIndex) {
-        syncing.update(nowNs, lastIndex, durableIndex);
-    }
-
     /** Reports how long the disk probe has waited for an answer. */
     public void onProbe(final long waitedNs) {
         probedNs = waitedNs;
     }
 
-    /** Reports the last entry that is committed, and the last one that is applied. */
-    public void onApply(final long commitIndex, final long appliedIndex) {
+    /** Computes and returns the node's health from this cycle's positions in the log. */
+    public Health judge(final long lastIndex, final long durableIndex, final long commitIndex,
+            final long appliedIndex) {
+        syncing.update(nowNs, lastIndex, durableIndex);
         applying.update(nowNs, commitIndex, appliedIndex);
-    }
-
-    /** Computes and returns the node's health from this cycle's measurements. */
-    public Health judge() {
         final boolean isDiskUnhealthy = disk.report(nowNs, diskNs());
         final boolean isApplyUnhealthy = apply.report(nowNs, applying.ageNs(nowNs));
         final boolean isLoopUnhealthy = loop.report(nowNs, lateNs);

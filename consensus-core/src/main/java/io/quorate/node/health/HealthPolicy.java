@@ -60,10 +60,9 @@ public final class HealthPolicy {
     /** Judges the health at {@code nowNs} and acts on it; returns how much was done. */
     public int checkHealth(final long nowNs, final long appliedIndex) {
         monitor.onCycle(nowNs, dueNs);
-        monitor.onLog(raft.lastIndex(), raft.durableIndex());
         monitor.onProbe(probe.waitedNs());
-        monitor.onApply(raft.commitIndex(), appliedIndex);
-        final boolean isHealthy = monitor.judge() == Health.HEALTHY;
+        final boolean isHealthy = monitor.judge(raft.lastIndex(), raft.durableIndex(),
+                raft.commitIndex(), appliedIndex) == Health.HEALTHY;
         leaderSeenNs = raft.leaderId() == 0 ? leaderSeenNs : nowNs;
         raft.onFitness(isHealthy ? Fitness.FIT
                 : nowNs - leaderSeenNs < electAfterNs ? Fitness.UNFIT : Fitness.NEEDED);

@@ -99,7 +99,7 @@ public final class NodeLauncher {
                     links, counters::get, agent::membership, agent::explain);
             agent.reportTo(events::log);
             secure(agent, transport);
-            final StartAndCloseLogger started = StartAndCloseLogger.started(group, config);
+            final StartAndCloseLogger started = new StartAndCloseLogger(group, config);
             return new Launched(agent, counters, run(agent, events, onFailure), started);
         } catch (final RuntimeException | Error e) {
             CloseHelper.quietCloseAll(links, counters, storage);

@@ -129,7 +129,7 @@ final class FileSnapshotStore implements SnapshotStore {
             final SnapshotFile older = newest;
             newest = made;
             if (older != null) {
-                older.supersede();
+                older.supersede(this::scheduleDelete);
             }
         }
     }
@@ -156,7 +156,7 @@ final class FileSnapshotStore implements SnapshotStore {
     }
 
     /** Schedules a snapshot file that is no longer needed for deletion in the background. */
-    void scheduleDelete(final SnapshotFile file) {
+    private void scheduleDelete(final SnapshotFile file) {
         toDelete.add(file);
         thread.wake();
     }

@@ -20,7 +20,7 @@ import org.agrona.DirectBuffer;
  * torn tail, which is set aside, or damage that must not be touched. Reading changes nothing on
  * disk; {@link #repairs} does.
  */
-final class LogRecovery {
+final class LogRecovery implements AutoCloseable {
     private static final int EXPECTED_FRAME_LENGTH = 256;
 
     private static final int HEAD_BYTES = 64 << 10;     // the first batch begins within these
@@ -41,25 +41,8 @@ final class LogRecovery {
     private long newestDurable = Long.MAX_VALUE;        // as the batch that was taken last has it
     private long confirmedDurable = Long.MAX_VALUE;
 
-    /**
-     * Reads all segments.
-     *
-     * @throws StorageException naming file, position and remedy if they are damaged, unless the
-     *         operator accepts the loss: then the log ends before the damage
-     */
-    static LogRecovery of(final Segments segments, final long identity,
-            final DamagedStorageAdvice advice, final PreviousRunInfo lastRun) throws IOException {
-        final LogRecovery recovery = new LogRecovery(segments, identity, advice, lastRun);
-        try {
-            recovery.scan();
-            return recovery;
-        } catch (final RuntimeException | Error e) {
-            recovery.close();
-            throw e;
-        }
-    }
-
-    private LogRecovery(final Segments segments, final long identity,
+    /** Opens the segments; {@link #scan} must follow. */
+    LogRecovery(final Segments segments, final long identity,
             final DamagedStorageAdvice advice, final PreviousRunInfo lastRun) throws IOException {
         this.lastRun = lastRun;
         this.segments = segments;
@@ -69,7 +52,8 @@ final class LogRecovery {
     }
 
     /** Closes all segments. Call it if no log is opened from them. */
-    void close() {
+    @Override
+    public void close() {
         CloseHelper.quietCloseAll(sealed);
     }
 
@@ -119,7 +103,13 @@ final class LogRecovery {
         newestDurable = index;
     }
 
-    private void scan() {
+    /**
+     * Reads all segments.
+     *
+     * @throws StorageException naming file, position and remedy if they are damaged, unless the
+     *         operator accepts the loss: then the log ends before the damage
+     */
+    LogRecovery scan() {
         begin = newestBeginning();
         boolean isEnded = false;
         for (int ordinal = begin; ordinal < sealed.size(); ordinal++) {
@@ -127,6 +117,7 @@ final class LogRecovery {
             isEnded |= tail.endsLog();
             tails.add(tail);
         }
+        return this;
     }
 
     /**

@@ -156,13 +156,20 @@ public final class SegmentedStorage {
                 segments.reusesFiles() ? 2 : 1, advice, directory);
         final SnapshotDirectory snapshots =
                 new SnapshotDirectory(directory.snapshots(), settings.clusterId(), advice);
+        LogRecovery recovery = null;
         LogStorage log = null;
         FileSnapshotStore files = null;
         try {
             checkOwner(votes.state());
             FileNameDigitMigration.rename(directory.log(), directory.snapshots());
             snapshots.scan();
-            final LogRecovery recovery = recover(votes.state(), snapshots);
+            recovery = new LogRecovery(segments, votes.identity(), advice,
+                    lastRun(votes.state(), snapshots.lastIndex()));
+            recovery.scan();
+            snapshots.requireNoGap(recovery.firstIndex());
+            if (!advice.isLossAccepted()) {
+                requireExpectedEnd(votes.state(), recovery, snapshots.lastIndex());
+            }
             final int synced = repair(recovery, votes, snapshots);
             log = SegmentedLog.open(recovery, segments, new LogSettings(votes.identity(),
                     settings.durability(), settings.maxPayloadLength(),
@@ -172,24 +179,7 @@ public final class SegmentedStorage {
             HostBootId.onRunStarted(directory.hardState(), votes.state());
             return new Storage(log, votes, files);
         } catch (final IOException | RuntimeException | Error e) {
-            CloseHelper.quietCloseAll(files, log, votes);
-            throw e;
-        }
-    }
-
-    /** Reads the log and checks that it is complete. Changes nothing. */
-    private LogRecovery recover(final HardState state, final SnapshotDirectory snapshots)
-            throws IOException {
-        final LogRecovery recovery = LogRecovery.of(segments, state.identity, advice,
-                lastRun(state, snapshots.lastIndex()));
-        try {
-            snapshots.requireNoGap(recovery.firstIndex());
-            if (!advice.isLossAccepted()) {
-                requireExpectedEnd(state, recovery, snapshots.lastIndex());
-            }
-            return recovery;
-        } catch (final RuntimeException | Error e) {
-            recovery.close();
+            CloseHelper.quietCloseAll(files, log, recovery, votes);
             throw e;
         }
     }
@@ -226,26 +216,21 @@ public final class SegmentedStorage {
     private int repair(final LogRecovery recovery, final HardStateFile votes,
             final SnapshotDirectory snapshots) throws IOException {
         final HardState before = votes.state().copy();
-        try {
-            final SegmentRepair repair = recovery.repairs();
-            final int unsynced = rewrite(repair, recovery, before);
-            if (advice.isLossAccepted()) {
-                votes.acceptLoss(recovery.newestKept(), recovery.lastIndex());
-            }
-            votes.beforeRepair(recovery.newestKept(), recovery.newestFound());
-            repair.clean();
-            if (isSynced() && before.usedPageCache && before.stop != Stop.CLEAN) {
-                votes.markSyncing();
-            }
-            snapshots.sync(before, settings.durability());
-            if (isSynced()) {
-                repair.force(unsynced);
-            }
-            return isSynced() ? recovery.newestKept() : unsynced - 1;
-        } catch (final IOException | RuntimeException | Error e) {
-            recovery.close();
-            throw e;
+        final SegmentRepair repair = recovery.repairs();
+        final int unsynced = rewrite(repair, recovery, before);
+        if (advice.isLossAccepted()) {
+            votes.acceptLoss(recovery.newestKept(), recovery.lastIndex());
         }
+        votes.beforeRepair(recovery.newestKept(), recovery.newestFound());
+        repair.clean();
+        if (isSynced() && before.usedPageCache && before.stop != Stop.CLEAN) {
+            votes.markSyncing();
+        }
+        snapshots.sync(before, settings.durability());
+        if (isSynced()) {
+            repair.force(unsynced);
+        }
+        return isSynced() ? recovery.newestKept() : unsynced - 1;
     }
 
     private boolean isSynced() {

@@ -193,11 +193,7 @@ final class SnapshotDirectory {
             Files.move(file, file.resolveSibling(file.getFileName() + ".damaged"), ATOMIC_MOVE);
         }
         forceIfSynced(durability);
-        final FileSnapshotStore files = new FileSnapshotStore(this, durability, onSynced);
-        if (newest != null) {
-            newest.onUnused(files::scheduleDelete);
-        }
-        return files;
+        return new FileSnapshotStore(this, durability, onSynced);
     }
 
     /** Renames the finished file to its final name, which makes it a valid snapshot. */

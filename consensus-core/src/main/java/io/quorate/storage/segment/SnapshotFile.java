@@ -24,9 +24,8 @@ final class SnapshotFile implements Snapshot {
     private final long length;
     private final long digest;
     private final ByteBuffer scratch = ByteBuffer.allocateDirect(SCRATCH_BYTES);
-    private Consumer<SnapshotFile> onUnused;
+    private Consumer<SnapshotFile> onUnused;     // null until it is superseded
     private int readers;
-    private boolean isSuperseded;
 
     /** Opens a file whose content was checked. */
     SnapshotFile(final Path file, final long lastIndex, final long lastTerm, final long digest)
@@ -41,11 +40,6 @@ final class SnapshotFile implements Snapshot {
 
     Path file() {
         return file;
-    }
-
-    /** Sets the listener that is called when this snapshot is superseded and no longer read. */
-    void onUnused(final Consumer<SnapshotFile> listener) {
-        onUnused = listener;
     }
 
     @Override
@@ -97,14 +91,14 @@ final class SnapshotFile implements Snapshot {
         tellIfUnused();
     }
 
-    /** Marks that a newer snapshot has taken this one's place. */
-    void supersede() {
-        isSuperseded = true;
+    /** Marks that a newer snapshot has replaced this one; calls the listener once none reads it. */
+    void supersede(final Consumer<SnapshotFile> listener) {
+        onUnused = listener;
         tellIfUnused();
     }
 
     private void tellIfUnused() {
-        if (isSuperseded && readers == 0) {
+        if (onUnused != null && readers == 0) {
             onUnused.accept(this);
         }
     }

@@ -186,9 +186,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
         }
         channel.close();
         channel = null;
-        final SnapshotFile file = directory.adopt(lastIndex, lastTerm, check.digest(), durability);
-        file.onUnused(store::scheduleDelete);
-        finishedFile = file;
+        finishedFile = directory.adopt(lastIndex, lastTerm, check.digest(), durability);
     }
 
     private void discard() throws IOException {

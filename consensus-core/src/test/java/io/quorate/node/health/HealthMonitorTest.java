@@ -37,9 +37,7 @@ class HealthMonitorTest {
     }
 
     private Health settle() {
-        monitor.onLog(lastIndex, durableIndex);
-        monitor.onApply(durableIndex, appliedIndex);
-        return monitor.judge();
+        return monitor.judge(lastIndex, durableIndex, durableIndex, appliedIndex);
     }
 
     /** Cycles a millisecond apart; returns how it ends. */

@@ -141,8 +141,8 @@ final class TestDisk implements Segments {
 
     /** Recovers a log and changes nothing. */
     LogRecovery recoverReadOnly(final long identity) throws IOException {
-        return LogRecovery.of(this, identity, DamagedStorageAdvice.REJOIN,
-                new PreviousRunInfo(reusesFiles, hasLostPower, 0));
+        return new LogRecovery(this, identity, DamagedStorageAdvice.REJOIN,
+                new PreviousRunInfo(reusesFiles, hasLostPower, 0)).scan();
     }
 
     @Override
