@@ -107,7 +107,7 @@ public final class AeronDriver implements AutoCloseable {
             final Supplier<Thread> thread) {
         final ClientFlowControl windows = new ClientFlowControl();
         final IncomingStreams streams = new IncomingStreams();
-        streams.attachTo(context, windows.supplier());
+        streams.attachTo(context, windows);
         final DriverSelector selector = new DriverSelector(streams);
         selector.attachTo(context, context.threadingMode() == ThreadingMode.INVOKER);
         return Uninterrupted.get(() -> new AeronDriver(context.aeronDirectoryName(),
@@ -217,6 +217,11 @@ public final class AeronDriver implements AutoCloseable {
      */
     DriverSelector selector() {
         return selector;
+    }
+
+    /** Returns what allocates the memory of the streams; null for an external driver. */
+    LogBufferAllocator streamMemory() {
+        return streamMemory;
     }
 
     /** Returns the object that chooses the sockets from which this driver's transports send. */

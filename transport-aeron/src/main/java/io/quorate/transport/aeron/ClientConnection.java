@@ -1,7 +1,6 @@
 package io.quorate.transport.aeron;
 
 import io.aeron.Aeron;
-import io.aeron.ChannelUriStringBuilder;
 import io.aeron.ExclusivePublication;
 import io.aeron.FragmentAssembler;
 import io.aeron.Publication;
@@ -40,7 +39,7 @@ final class ClientConnection {
     private static final int MESSAGES_PER_TERM = 8;
 
     private final Aeron aeron;
-    private final Target target;
+    private final RequestAddress target;
     private final ErrorHandler errors;
     private final SendSockets sockets;
     private final ReplyPorts ports;
@@ -48,6 +47,7 @@ final class ClientConnection {
     private final ClientConnectionEncryption sealing;   // null without keys
     private final ClientRequest connect = ClientRequest.allocated();
     private final UnsafeBuffer endpoint = new UnsafeBuffer(0, 0);
+    private final ConnectRetryTimer retry = new ConnectRetryTimer();
     private ReplyPorts.Replies port;
     private Subscription replies;
     private ExclusivePublication publication;
@@ -68,25 +68,13 @@ final class ClientConnection {
     private int silences;            // how often in a row that has lasted too long
 
     /**
-     * The address at which a member receives requests.
-     *
-     * @param member   the member
-     * @param endpoint its IP address and port
-     * @param channel  the channel to it, without a term length
-     * @param streamId the stream for clients
-     */
-    record Target(Peer member, String endpoint, ChannelUriStringBuilder channel,
-            int streamId) {
-    }
-
-    /**
      * Subscribes to the member's replies; the first {@link #send} connects.
      *
      * @param driver  receives the driver's errors; the connection is tried again later
      * @param sealing null without keys
      */
-    ClientConnection(final DriverConnection driver, final Target target, final ReplyPorts ports,
-            final long clusterId, final FragmentHandler onFrame,
+    ClientConnection(final DriverConnection driver, final RequestAddress target,
+            final ReplyPorts ports, final long clusterId, final FragmentHandler onFrame,
             final ClientConnectionEncryption sealing) {
         aeron = driver.aeron();
         errors = driver.errors();
@@ -238,17 +226,19 @@ final class ClientConnection {
     private boolean ensureConnected(final long nowNs) {
         if (registrationId != NO_REQUEST) {
             awaitDriver();
+            retry.start(nowNs);
         }
         if (sealing != null && !sealing.isReady()) {
             tendKeys(nowNs);
         }
         if (isConnected()) {
             hasConnected = true;
+            retry.onConnected();
             return ensureAnswered(nowNs);
         }
         if (registrationId == NO_REQUEST && !hasSent) {
             connect(nowNs);
-        } else if (registrationId == NO_REQUEST && nowNs - requestedNs > 2 * TIMEOUT_NS) {
+        } else if (registrationId == NO_REQUEST && retry.expire(nowNs)) {
             final boolean hasMoved = ports.hasMoved(target.member(), port);
             if (hasMoved) {
                 listenAnew();
@@ -330,6 +320,7 @@ final class ClientConnection {
         isUnanswered = false;
         socket = sockets.select(target.channel());
         requestedNs = nowNs;
+        retry.start(nowNs);
         if (publication != null) {
             publication.close();
             publication = null;

@@ -11,7 +11,9 @@ import io.quorate.security.TrustedKey;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.Message;
 import io.quorate.wire.MessageType;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import org.agrona.DirectBuffer;
 import org.agrona.LangUtil;
 
@@ -28,6 +30,9 @@ abstract class ClientEndpoint {
     final ReplyPublications replies;
     final long clusterId;
     private final ClientRequest request = new ClientRequest();
+    // Aeron reports the end of an image from within other calls, such as the one that asks for a
+    // new publication. Clients must not vanish in the midst of those, so the next poll removes them.
+    private final Queue<Image> ended = new ArrayDeque<>();
     private Subscription subscription;
     private Subscription onLoopback;                     // null if that is the same, or needless
     private ClientHandler handler;
@@ -53,7 +58,7 @@ abstract class ClientEndpoint {
 
     private Subscription listen(final Aeron aeron, final ChannelUriStringBuilder channel,
             final int streamId) {
-        return aeron.addSubscription(channel.build(), streamId, image -> {}, this::onGone);
+        return aeron.addSubscription(channel.build(), streamId, image -> {}, ended::add);
     }
 
     /** Removes the client of an image that has ended. */
@@ -67,6 +72,9 @@ abstract class ClientEndpoint {
 
     final int poll(final ClientHandler clientHandler, final int limit) {
         handler = clientHandler;
+        while (!ended.isEmpty()) {
+            onGone(ended.remove());
+        }
         final int frames = replies.poll() + subscription.controlledPoll(fragments(), limit)
                 + (onLoopback == null ? 0 : onLoopback.controlledPoll(fragments(), limit));
         if (thrown != null) {

@@ -7,6 +7,7 @@ import io.aeron.driver.DefaultCongestionControlSupplier;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.agrona.BitUtil;
 
 /**
  * Sets the receiver windows of a member's clients, so that together they fill at most half of the
@@ -18,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class ClientFlowControl {
     private static final int DATAGRAMS_MIN = 2;
+    private static final int EXACT_SHARES_MAX = 32;
 
     private final CongestionControlSupplier usual = new DefaultCongestionControlSupplier();
     private final Map<Integer, Clients> clientsByStream = new ConcurrentHashMap<>();
@@ -25,11 +27,24 @@ final class ClientFlowControl {
     /** Counts the clients of one member, on the driver's conductor. */
     private static final class Clients {
         private int count;
+
+        /**
+         * Into how many shares the buffer is divided. Many are rounded up to a power of two, as
+         * each change sends a status message to every client.
+         */
+        int shares() {
+            return count <= EXACT_SHARES_MAX ? count : BitUtil.findNextPositivePowerOfTwo(count);
+        }
     }
 
     /** Makes the clients that send on that stream share a window. Any thread may call it. */
     void share(final int streamId) {
         clientsByStream.computeIfAbsent(streamId, first -> new Clients());
+    }
+
+    /** Whether clients send to a member on that stream. */
+    boolean isOfClients(final int streamId) {
+        return clientsByStream.containsKey(streamId);
     }
 
     /** The supplier for the driver, which calls it for each new image. */
@@ -70,7 +85,7 @@ final class ClientFlowControl {
 
         @Override
         public int initialWindowLength() {
-            return Math.min(longest, Math.max(shortest, bytes / clients.count));
+            return Math.min(longest, Math.max(shortest, bytes / clients.shares()));
         }
 
         @Override

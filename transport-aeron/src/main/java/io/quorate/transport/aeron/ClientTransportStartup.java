@@ -70,8 +70,8 @@ final class ClientTransportStartup {
                                 settings.clusterId(), member.id(), onFrame));
     }
 
-    private ClientConnection.Target target(final Peer member, final String endpoint) {
-        return new ClientConnection.Target(member, endpoint,
+    private RequestAddress target(final Peer member, final String endpoint) {
+        return new RequestAddress(member, endpoint,
                 endpoints.channel(member.id()).mtu(options.mtu()),
                 StreamIds.streamId(settings.clusterId(), 0, member.id(), StreamIds.CLIENTS));
     }

@@ -3,8 +3,6 @@ package io.quorate.transport.aeron;
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.ImageConnection;
-import io.aeron.driver.media.ReceiveChannelEndpoint;
-import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -238,14 +236,14 @@ final class DriverSelector implements AutoCloseable {
     }
 
     /** Receives data. */
-    private final class Receiving extends ReceiveChannelEndpoint {
+    private final class Receiving extends BatchingReceiveEndpoint {
         private final SocketReadPredictor socket = new SocketReadPredictor(true);
         private final NanoClock clock;
         private SocketAddress address;
 
         Receiving(final UdpChannel channel, final DataPacketDispatcher dispatcher,
                 final AtomicCounter status, final MediaDriver.Context context) {
-            super(channel, dispatcher, status, context);
+            super(channel, dispatcher, status, context, streams);
             clock = context.receiverCachedNanoClock();
         }
 
@@ -258,9 +256,10 @@ final class DriverSelector implements AutoCloseable {
         }
 
         @Override
-        public InetSocketAddress receive(final ByteBuffer buffer) {
+        InetSocketAddress receiveOne(final ByteBuffer buffer) {
             final long nowNs = clock.nanoTime();
-            return isEmpty(socket, nowNs) ? null : received(socket, nowNs, super.receive(buffer));
+            return isEmpty(socket, nowNs) ? null
+                    : received(socket, nowNs, super.receiveOne(buffer));
         }
 
         @Override
@@ -283,7 +282,7 @@ final class DriverSelector implements AutoCloseable {
     }
 
     /** Sends data, and receives status messages. */
-    private final class Sending extends SendChannelEndpoint {
+    private final class Sending extends BatchingSendEndpoint {
         private final SocketReadPredictor socket = new SocketReadPredictor(false);
         private final NanoClock clock;
 
@@ -310,9 +309,10 @@ final class DriverSelector implements AutoCloseable {
         }
 
         @Override
-        public InetSocketAddress receive(final ByteBuffer buffer) {
+        InetSocketAddress receiveOne(final ByteBuffer buffer) {
             final long nowNs = clock.nanoTime();
-            return isEmpty(socket, nowNs) ? null : received(socket, nowNs, super.receive(buffer));
+            return isEmpty(socket, nowNs) ? null
+                    : received(socket, nowNs, super.receiveOne(buffer));
         }
 
         @Override

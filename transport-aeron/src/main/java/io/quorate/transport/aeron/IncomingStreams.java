@@ -9,12 +9,15 @@ import org.agrona.collections.ArrayUtil;
 
 /**
  * The streams that an embedded media driver receives, each with its {@link AdaptiveReceiverWindow}
- * and its {@link NakTiming}. Only the thread that runs the driver uses it.
+ * and its {@link NakTiming}. It decides whether a new one is accepted. Only the thread that runs the
+ * driver uses it.
  */
 final class IncomingStreams {
     /** How often the driver looks whether a gap must be asked for again. */
     static final long REPAIR_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
+    private final NewClientPacer pacer = new NewClientPacer(System.nanoTime());
+    private ClientFlowControl clients;
     private Stream[] streams = {};
 
     /** One Aeron image. */
@@ -40,9 +43,11 @@ final class IncomingStreams {
      * Makes {@code driver} create its receiver windows here, and report a gap in the cycle that
      * finds it. Call it before the driver starts.
      *
-     * @param limits gives each stream its longest window
+     * @param flowControl knows the streams of clients, and gives each stream its longest window
      */
-    void attachTo(final MediaDriver.Context driver, final CongestionControlSupplier limits) {
+    void attachTo(final MediaDriver.Context driver, final ClientFlowControl flowControl) {
+        clients = flowControl;
+        final CongestionControlSupplier limits = flowControl.supplier();
         driver.unicastFeedbackDelayGenerator(new StaticDelayGenerator(0, REPAIR_CHECK_NS));
         driver.congestControlSupplier((registrationId, channel, streamId, sessionId, termLength,
                 mtu, control, source, clock, context, counters) -> {
@@ -50,8 +55,20 @@ final class IncomingStreams {
                     channel, streamId, sessionId, termLength, mtu, control, source, clock, context,
                     counters), mtu);
             streams = ArrayUtil.add(streams, stream);
+            if (clients.isOfClients(streamId)) {
+                pacer.onAccepted(clock.nanoTime());
+            }
             return stream.window;
         });
+    }
+
+    /** Whether a new sender may open that stream now. Only clients ever have to wait. */
+    boolean accepts(final int streamId, final long nowNs) {
+        return pacer.hasRoom(nowNs) || !clients.isOfClients(streamId);
+    }
+
+    int count() {
+        return streams.length;
     }
 
     /** Whether the driver should send a NAK for this gap now. */
