@@ -7,8 +7,8 @@ import java.security.GeneralSecurityException;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -30,10 +30,13 @@ final class FrameCipher {
     private final UnsafeBuffer nonce = new UnsafeBuffer(new byte[NONCE_LENGTH]);
     private long nextNumber;
 
-    /** The arrays that the JDK's cipher works on; it would copy direct buffers in pieces. */
+    /**
+     * The arrays that the JDK's cipher works on; it would copy direct buffers in pieces. They are
+     * wrapped by the same class as Aeron's frames and the log, so parsers see only one type.
+     */
     static final class Buffers {
-        final ExpandableArrayBuffer input = new ExpandableArrayBuffer();
-        final ExpandableArrayBuffer output = new ExpandableArrayBuffer();
+        final UnsafeBuffer input = new UnsafeBuffer(new byte[0]);
+        final UnsafeBuffer output = new UnsafeBuffer(new byte[0]);
     }
 
     FrameCipher(final int keyId, final byte[] key) throws GeneralSecurityException {
@@ -55,17 +58,19 @@ final class FrameCipher {
         final long number = nextNumber++;
         final int plainLength = headLength + length;
         rehearseFor(plainLength);
-        buffers.input.putBytes(0, head, 0, headLength);
+        final UnsafeBuffer frame = buffers.output;
+        makeRoom(frame, plainLength + SealedFrameHeader.OVERHEAD);
+        SealedFrameHeader.write(frame, SealedFrameHeader.SEALED, keyId, 0);
+        frame.putLong(SealedFrameHeader.LENGTH, number, LITTLE_ENDIAN);
+        frame.putBytes(TEXT, head, 0, headLength);
         if (length > 0) {
-            buffers.input.putBytes(headLength, body, offset, length);
+            frame.putBytes(TEXT + headLength, body, offset, length);
         }
-        buffers.output.checkLimit(plainLength + SealedFrameHeader.OVERHEAD);
-        SealedFrameHeader.write(buffers.output, SealedFrameHeader.SEALED, keyId, 0);
-        buffers.output.putLong(SealedFrameHeader.LENGTH, number, LITTLE_ENDIAN);
         try {
             init(Cipher.ENCRYPT_MODE, number);
-            return TEXT + cipher.doFinal(buffers.input.byteArray(), 0, plainLength,
-                    buffers.output.byteArray(), TEXT);
+            // In place, which halves the cache that a frame takes. Opening in place would copy.
+            return TEXT + cipher.doFinal(frame.byteArray(), TEXT, plainLength, frame.byteArray(),
+                    TEXT);
         } catch (final GeneralSecurityException e) {
             throw new IllegalStateException("the JDK's " + TRANSFORMATION + " has failed", e);
         }
@@ -82,8 +87,9 @@ final class FrameCipher {
             return REJECTED;
         }
         rehearseFor(length);
+        makeRoom(buffers.input, length);
+        makeRoom(buffers.output, length);
         buffers.input.putBytes(0, frame, offset + TEXT, length - TEXT);
-        buffers.output.checkLimit(length);
         try {
             init(Cipher.DECRYPT_MODE, number);
             final int plainLength = cipher.doFinal(buffers.input.byteArray(), 0, length - TEXT,
@@ -92,6 +98,12 @@ final class FrameCipher {
             return plainLength;
         } catch (final GeneralSecurityException wrongTag) {
             return REJECTED;
+        }
+    }
+
+    private static void makeRoom(final UnsafeBuffer buffer, final int length) {
+        if (buffer.capacity() < length) {
+            buffer.wrap(new byte[BitUtil.findNextPositivePowerOfTwo(length)]);
         }
     }
 
