@@ -31,7 +31,7 @@ abstract class ClientEndpoint {
     final long clusterId;
     private final ClientRequest request = new ClientRequest();
     // Aeron reports the end of an image from within other calls, such as the one that asks for a
-    // new publication. Clients must not vanish in the midst of those, so the next poll removes them.
+    // new publication. Clients must not vanish in the midst of those, so a poll removes them.
     private final Queue<Image> ended = new ArrayDeque<>();
     private Subscription subscription;
     private Subscription onLoopback;                     // null if that is the same, or needless

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Tells a client when to replace a publication that is not connected. Aeron itself asks the member
  * ten times a second, so a new publication helps only where it needs another socket. Each costs a
- * file, and a crowded member lets clients wait for seconds: so the waits double, up to four seconds.
+ * file, and a crowded member lets clients wait for seconds: so the waits double, up to 4 s.
  */
 final class ConnectRetryTimer {
     private static final long FIRST_NS = TimeUnit.SECONDS.toNanos(1);

@@ -9,8 +9,8 @@ import org.agrona.collections.ArrayUtil;
 
 /**
  * The streams that an embedded media driver receives, each with its {@link AdaptiveReceiverWindow}
- * and its {@link NakTiming}. It decides whether a new one is accepted. Only the thread that runs the
- * driver uses it.
+ * and its {@link NakTiming}. It decides whether a new one is accepted. Only the thread that runs
+ * the driver uses it.
  */
 final class IncomingStreams {
     /** How often the driver looks whether a gap must be asked for again. */

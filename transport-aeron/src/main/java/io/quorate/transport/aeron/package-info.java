@@ -42,8 +42,12 @@
  * ({@code StaleAeronClientRemover}), since their unread data would block the stream.
  *
  * <p><b>A shared invoked driver runs once per need.</b> Where members of one loop share a driver, a
- * poll runs it only if it received nothing while something is expected. One run takes one datagram
+ * poll runs it only if it received nothing while something is expected. One run takes one message
  * from each socket. A commit at a window of 1 takes two runs.
+ *
+ * <p><b>A crowd of clients does not hold up the members.</b> Both send to the same socket. So a
+ * driver with many streams empties it in each run ({@code BatchingReceiveEndpoint}), and accepts
+ * new clients at a limited pace ({@code NewClientPacer}). An external driver does neither.
  *
  * <p><b>A driver reads no socket that is known to be empty.</b> Each such read costs a system call,
  * and delays the next datagram. A driver knows what it has sent to its own sockets, as members and
