@@ -219,11 +219,6 @@ public final class AeronDriver implements AutoCloseable {
         return selector;
     }
 
-    /** Returns what allocates the memory of the streams; null for an external driver. */
-    LogBufferAllocator streamMemory() {
-        return streamMemory;
-    }
-
     /** Returns the object that chooses the sockets from which this driver's transports send. */
     SendSockets sendSockets() {
         return sendSockets;

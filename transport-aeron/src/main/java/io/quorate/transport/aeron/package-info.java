@@ -45,7 +45,7 @@
  * poll runs it only if it received nothing while something is expected. One run takes one message
  * from each socket. A commit at a window of 1 takes two runs.
  *
- * <p><b>A crowd of clients does not hold up the members.</b> Both send to the same socket. So a
+ * <p><b>A crowd of clients is paced.</b> Clients and members send to the same socket. So a
  * driver with many streams empties it in each run ({@code BatchingReceiveEndpoint}), and accepts
  * new clients at a limited pace ({@code NewClientPacer}). An external driver does neither.
  *
