@@ -13,8 +13,9 @@ import java.util.concurrent.ConcurrentLinkedDeque;
  * time before. The same shell sends signals, which is much cheaper than a program for each.
  */
 public final class OrphanGuard implements AutoCloseable {
-    private static final String UNTIL_THE_PIPE_ENDS = "trap '' INT TERM HUP; while read -r signal;"
-            + " do kill -\"$signal\" \"$1\" && echo sent || echo failed; done; ";
+    private static final String UNTIL_THE_PIPE_ENDS = "trap '' INT TERM HUP PIPE;"
+            + " while read -r signal; do"
+            + " kill -\"$signal\" \"$1\" && echo sent || echo failed; done; ";
     private static final Deque<OrphanGuard> OPEN = new ConcurrentLinkedDeque<>();
     private static boolean isJvmEnding;                  // guarded by the class
 

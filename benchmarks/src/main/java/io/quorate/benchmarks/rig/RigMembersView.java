@@ -144,16 +144,17 @@ public abstract class RigMembersView implements ObservedGroup {
     }
 
     /**
-     * Requires that the leader has applied that many commands, each once. Only those that were
-     * {@code repeated} after an election may have been applied twice.
+     * Requires that the most advanced member has applied that many commands, each once. Only those
+     * that were {@code repeated} after an election may have been applied twice.
      *
      * @throws SafetyViolation if it has applied fewer or more
      */
     public void requireApplied(final long commands, final long repeated) {
-        final long applied = leader().history().applied();
+        final long applied = members.stream().filter(Member::isAlive)
+                .mapToLong(member -> member.history().applied()).max().orElse(0);
         if (applied < commands || applied > commands + repeated) {
             throw new SafetyViolation(commands
-                    + " commands were acknowledged, and the leader applied " + applied);
+                    + " commands were acknowledged, and " + applied + " were applied");
         }
     }
 }
