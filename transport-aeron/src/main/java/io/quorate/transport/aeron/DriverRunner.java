@@ -96,7 +96,7 @@ final class DriverRunner {
         isBusy = true;
         for (int i = 0; i < RUNS_MAX && isBusy; i++) {
             selector.beforeRun(onlySends);
-            final int work = invoker.invoke();   // mostly bytes
+            final int work = Math.max(invoker.invoke(), selector.datagrams());   // mostly bytes
             all += work;
             isSettled = work == 0;
             isBusy = onlySends ? !isSettled : work >= BUSY_BYTES;

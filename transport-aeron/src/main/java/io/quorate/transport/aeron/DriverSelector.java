@@ -46,6 +46,7 @@ final class DriverSelector implements AutoCloseable {
     private String directory;                            // of the driver, for errors
     private long waits;
     private long waitedNs;                               // when the last wait ended
+    private int datagrams;
     private boolean isSending;                           // the current run reads no socket
 
     /** For the driver that receives these streams. */
@@ -161,6 +162,12 @@ final class DriverSelector implements AutoCloseable {
     /** Records whether the driver's next run only sends. Call it before each run. */
     void beforeRun(final boolean onlySends) {
         isSending = onlySends;
+        datagrams = 0;
+    }
+
+    /** How many datagrams the last run has read. Aeron counts only the last one of a batch. */
+    int datagrams() {
+        return datagrams;
     }
 
     /** Whether a read of that socket can be left out. */
@@ -176,12 +183,13 @@ final class DriverSelector implements AutoCloseable {
                 || socket.isEmpty(nowNs, isWaitedFor);
     }
 
-    private static InetSocketAddress received(final SocketReadPredictor socket, final long nowNs,
+    private InetSocketAddress received(final SocketReadPredictor socket, final long nowNs,
             final InetSocketAddress from) {
         if (from == null) {
             socket.onEmpty(nowNs);
         } else {
             socket.onReceived(nowNs);
+            datagrams++;
         }
         return from;
     }

@@ -101,6 +101,15 @@ class CrowdedSocketTest {
         assertEquals(2, openedByOneRun());
     }
 
+    /** Else the member would sleep, though a datagram of the batch may have brought work. */
+    @Test
+    void aBatchThatEmptiesTheSocketCountsAsWork() throws IOException {
+        for (int client = 0; client < CROWD; client++) {
+            sendData(client, 0);
+        }
+        Await.until("a run to report the batch", () -> driver.runner().run() >= CROWD);
+    }
+
     @Test
     void withManyStreamsOneCycleTakesTheRequestsOfAllClients() throws IOException {
         for (int client = 0; client < BatchingReceiveEndpoint.MANY_STREAMS; client++) {
