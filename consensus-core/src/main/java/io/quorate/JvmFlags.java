@@ -48,7 +48,8 @@ public final class JvmFlags {
     }
 
     /**
-     * Throws unless the packages that every member and client needs, and {@code more}, are open.
+     * Checks that the JVM has opened the JDK packages that Quorate's core needs, and those in
+     * {@code more}.
      *
      * @param more what the chosen parts need, such as a storage's {@code jdkPackages()}
      * @throws IllegalStateException if one is closed; the message names the flags for these
@@ -77,8 +78,8 @@ public final class JvmFlags {
     }
 
     /**
-     * Returns the modules that access a package. On the class path they are one module; on the
-     * module path each needs a flag with its own name.
+     * Returns the modules that need access to a JDK package. On the class path, that is only the
+     * unnamed module.
      */
     private static Stream<Module> modulesOf(String packageName) {
         final Module core = JvmFlags.class.getModule();

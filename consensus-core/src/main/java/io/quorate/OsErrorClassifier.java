@@ -77,8 +77,8 @@ public final class OsErrorClassifier {
     }
 
     /**
-     * Whether an error that has just occurred means that this process may open no more files. Its
-     * text in other languages is not known, so this tries to open one.
+     * Returns whether a recent error means that this process has run out of file descriptors.
+     * Unless the message says so in English, it finds out by trying to open a file.
      */
     public static boolean isOutOfFiles(final Throwable error) {
         return String.valueOf(error.getMessage()).contains("Too many open files")

@@ -31,11 +31,11 @@ public final class OwnHostAddressResolver {
     }
 
     /**
-     * Returns the address at which all members reach a host. Normally that is {@code found}. If the
-     * name resolves to loopback while some member is on another host, it is the local address from
-     * which that member is reached. So a cluster on one host stays on loopback.
+     * Returns the address at which all members can reach {@code host}, which is normally
+     * {@code found}. If {@code found} is a loopback address and some member is remote, returns the
+     * local address that leads to that member instead.
      *
-     * @param found what the lookup has said for {@code host}
+     * @param found the result of looking up {@code host}
      */
     public static InetAddress forMembers(final String host, final InetAddress found,
             final List<Peer> members, final Lookup names) {
@@ -58,8 +58,8 @@ public final class OwnHostAddressResolver {
     }
 
     /**
-     * The local address from which a member is reached; null if it is on loopback, unknown or
-     * without a route. Sends nothing.
+     * Returns this host's address on the route to {@code member}, without sending anything. Returns
+     * null if the member is on loopback, unknown or unreachable.
      */
     private static InetAddress localAddressTo(final Peer member, final Lookup names) {
         try (DatagramSocket socket = new DatagramSocket()) {

@@ -17,8 +17,8 @@ public class ThreadJoiner {
     }
 
     /**
-     * Waits like {@link #awaitEnd} and returns true. Returns false if the thread has called
-     * {@link System#exit}: it never ends then, and a shutdown hook that waited for it would hang.
+     * Waits like {@link #awaitEnd}, but gives up if the thread has called {@link System#exit} and
+     * so will never end. Returns whether the thread has ended.
      */
     public static boolean awaitEndOrExit(final Thread thread) {
         return await(thread, true);

@@ -47,8 +47,7 @@ public final class WaitingIdleStrategy implements IdleStrategy {
     }
 
     /**
-     * Waits for work. Sets the waiting flag before it reads the queue, so that a later submitter
-     * sees the flag.
+     * Waits for work. The waiting flag is set before the queue is checked, so no wake-up is lost.
      */
     @Override
     public void idle() {

@@ -91,8 +91,8 @@ public class ShardsFailoverBenchmark {
     }
 
     /**
-     * Waits until a member's processor share stops falling, which means that all code is compiled;
-     * returns that share.
+     * Waits until a member's processor use stops falling, as it does once the JIT has finished;
+     * returns that use.
      */
     private double settledShare() {
         double before = Double.MAX_VALUE;
@@ -162,8 +162,7 @@ public class ShardsFailoverBenchmark {
     }
 
     /**
-     * Restarts the member once the cluster's health shows its loss, so that the health can then
-     * show its return.
+     * Waits until every shard has noticed the loss of the killed member, then restarts that member.
      */
     @TearDown(Level.Invocation)
     public void restart() {

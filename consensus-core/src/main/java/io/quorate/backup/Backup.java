@@ -44,7 +44,7 @@ public final class Backup {
         return new Backup(file, timeout, listener);
     }
 
-    /** Returns a copy with another timeout for a stalled snapshot; the default is a minute. */
+    /** A copy that gives up on a stalled snapshot after {@code limit}; a minute by default. */
     public Backup withTimeout(final Duration limit) {
         return new Backup(file, limit, progress);
     }
@@ -54,7 +54,7 @@ public final class Backup {
      * member that the client asks takes a snapshot while commands continue. An earlier back-up in
      * the file is replaced once the new one is complete. Only the file's owner may read it.
      *
-     * @param client one with a thread of its own
+     * @param client a client with its own thread
      * @throws ClientException if the cluster does not answer, or refuses
      * @throws BackupException for any other failure
      */
@@ -77,7 +77,7 @@ public final class Backup {
     /**
      * Reads the whole file, and checks every checksum.
      *
-     * @throws BackupException if it is no back-up, or not a whole one
+     * @throws BackupException if the file is not a back-up, or is damaged or incomplete
      */
     public BackupInfo check() {
         return run("read", () -> {
@@ -95,7 +95,7 @@ public final class Backup {
      * continue after the back-up's last entry. The store of a
      * {@link io.quorate.port.PersistentStateMachine} must be empty at the first start.
      *
-     * @param members the settings of each; their directories must be empty or absent
+     * @param members each member's settings; their directories must be empty or absent
      * @throws ConfigException if the settings or the directories do not fit; nothing was changed
      * @throws BackupException for any other failure
      */
@@ -108,8 +108,8 @@ public final class Backup {
      * cluster if they were restored from the same back-up under the same {@code name}, and list the
      * same members.
      *
-     * @param name any text that no earlier restore of this back-up has had; null if these are all
-     *             members
+     * @param name a name that is unique to this restore; null if {@code members} are the whole
+     *             cluster
      */
     public BackupInfo restore(final List<NodeConfig> members, final String name) {
         return run("restored", () -> {

@@ -48,7 +48,7 @@ record BackupIndex(Instant time, List<BackupSnapshotOffer> shards) {
                 .sum();
     }
 
-    /** Names a progress step: {@code verb}, prefixed by the shard if there are several. */
+    /** Names a progress step: "shard 2: fetching", or "fetching" without shards. */
     static String step(final String verb, final int shard, final int shards) {
         return shards == 1 ? verb : "shard " + shard + ": " + verb;
     }
@@ -77,7 +77,7 @@ record BackupIndex(Instant time, List<BackupSnapshotOffer> shards) {
         }
     }
 
-    /** Whether a file begins as a back-up does. */
+    /** Whether a file starts with a back-up's magic number. */
     static boolean isBackup(final FileChannel file) throws IOException {
         return file.size() >= HEAD_LENGTH && read(file, 0, Long.BYTES).getLong() == MAGIC;
     }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /**
- * Makes members' directories from a back-up. Each has a {@link UnfinishedRestoreMarker} until all
+ * Makes members' directories from a back-up. Each has an {@link UnfinishedRestoreMarker} until all
  * are complete, so no member starts on half of it. A directory with the mark holds nothing but an
  * unfinished restore, and the next one empties it.
  */
@@ -119,8 +119,8 @@ final class BackupRestorer {
     }
 
     /**
-     * Deletes all restore markers before it syncs any directory, so that a kill rarely leaves only
-     * some.
+     * Deletes the restore markers of all directories, then syncs them. In this order, a kill is
+     * unlikely to leave only some markers.
      */
     private static void unmark(final List<Path> directories) throws IOException {
         for (final Path directory : directories) {

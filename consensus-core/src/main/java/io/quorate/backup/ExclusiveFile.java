@@ -29,10 +29,10 @@ final class ExclusiveFile implements AutoCloseable {
     }
 
     /**
-     * Opens or creates a file for exclusive use; {@code other} names a competing user in the error.
+     * Opens or creates a file for exclusive use.
      *
-     * @param other names the run that may have it, for the message
-     * @throws BackupException if another run has it
+     * @param other describes the competing run, for the error message
+     * @throws BackupException if another run has the file open
      */
     static ExclusiveFile open(final Path path, final String other) throws IOException {
         final ExclusiveFile file = new ExclusiveFile(

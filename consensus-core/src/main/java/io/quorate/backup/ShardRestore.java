@@ -36,7 +36,7 @@ final class ShardRestore {
         writer = storage.snapshots().begin(offer.lastIndex(), offer.lastTerm());
     }
 
-    /** Creates a group's storage with short segments; the member creates its own segments later. */
+    /** Creates a group's storage with minimal log segments; the member adds longer ones later. */
     static Storage create(final NodeConfig group) {
         return Adapters.storage(group.disk().storage()).open(new StorageFactory.Settings(
                 group.disk().directory().toAbsolutePath(), group.clusterId(), group.memberId(),

@@ -86,7 +86,7 @@ final class SnapshotFetch {
         return join(ask(BackupSnapshotOffer.OPEN, 0));
     }
 
-    /** Copies the offered snapshot into the file; false if the asked member does not hold it. */
+    /** Copies the offered snapshot into the file; false if the member no longer has it. */
     private boolean copy(final BackupSnapshotOffer offer, final FileChannel file, final long start)
             throws IOException {
         final SnapshotCheck check =

@@ -117,9 +117,7 @@ final class DepthFirstSearch<S, C> implements HistorySearch<S, C> {
         return used.get(operation - answered);
     }
 
-    /**
-     * Linearizes {@code candidate} next; false if that is impossible, useless, or was tried before.
-     */
+    /** Tries to linearize {@code candidate} next; false if that cannot lead to anything new. */
     private boolean attempt(final int candidate) {
         final S state = steps.isEmpty() ? initial : steps.peek().after;
         final S next = step(state, candidate);
@@ -139,8 +137,8 @@ final class DepthFirstSearch<S, C> implements HistorySearch<S, C> {
     }
 
     /**
-     * Returns whether the last linearized operation has an unknown outcome, and could equally be
-     * omitted or come after {@code candidate}.
+     * Returns whether the search can skip {@code candidate} here. That is so if the previous,
+     * unanswered operation could be left out or moved after {@code candidate} with the same result.
      */
     private boolean isLastStepIdle(final int candidate, final S next) {
         final Step<S> last = steps.peek();

@@ -70,7 +70,7 @@ final class FailureExcerpt<S, C> {
         return prefix;
     }
 
-    /** Returns the last {@code answered} operations that returned, and all open operations. */
+    /** Returns the {@code answered} most recently answered operations, then all open ones. */
     private List<Operation<C>> last(final List<Operation<C>> prefix, final int answered) {
         final List<Operation<C>> returned = prefix.stream().filter(Operation::isAnswered).toList();
         final List<Operation<C>> last = new ArrayList<>(
@@ -89,8 +89,8 @@ final class FailureExcerpt<S, C> {
     }
 
     /**
-     * Formats the answered operations, those concurrent with them, and older open operations that
-     * wrote a value which one of these names.
+     * Formats the operations that explain a failure. Leaves out older unanswered writes, unless a
+     * listed operation may have seen their value.
      */
     private List<String> tell(final List<Operation<C>> operations) {
         final long fromNs = operations.stream().filter(Operation::isAnswered)
@@ -115,8 +115,8 @@ final class FailureExcerpt<S, C> {
     }
 
     /**
-     * Whether an operation may have seen a write. For calls of an unknown type, any write may
-     * matter.
+     * Returns whether operation {@code by} may have seen the value of {@code write}. Always true
+     * unless both are key-value calls.
      */
     private static boolean isSeenBy(final Operation<?> write, final Operation<?> by) {
         return !(write.call() instanceof KeyValueCall written)

@@ -12,8 +12,8 @@ interface HistorySearch<S, C> {
     long asked();
 
     /**
-     * Returns the states that the key may have had, as far as the operations in {@code later} can
-     * distinguish them. Call it after {@link #run}.
+     * Returns the states that the key may be in before the operations in {@code later}. States that
+     * those operations cannot tell apart may be merged. Call it after {@link #run}.
      */
     Set<S> statesBefore(List<Operation<C>> later);
 }

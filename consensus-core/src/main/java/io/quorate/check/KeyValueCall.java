@@ -42,7 +42,7 @@ public record KeyValueCall(Kind kind, long value, long expect, long result) {
         return new KeyValueCall(Kind.CAS, value, expect, UNANSWERED);
     }
 
-    /** A copy of this call with its result. */
+    /** Returns a copy of this call that has {@code result} as its answer. */
     public KeyValueCall answered(final long result) {
         return new KeyValueCall(kind, value, expect, result);
     }

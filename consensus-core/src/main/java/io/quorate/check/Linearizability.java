@@ -30,7 +30,7 @@ public final class Linearizability {
      * @param maxSteps how many times the model may be asked for each key; each takes about a
      *                 microsecond as a rule, and some 100 bytes of heap unless the model is a
      *                 {@link KeyValueModel}
-     * @return the verdict; that of the first key, by name, that is not linearizable
+     * @return the verdict; if several keys fail, it is about the first in alphabetical order
      */
     public static <S, C> Verdict check(final List<Operation<C>> operations,
             final Model<S, C> model, final long maxSteps) {

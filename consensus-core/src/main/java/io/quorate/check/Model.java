@@ -12,11 +12,10 @@ public interface Model<S, C> {
     S initial();
 
     /**
-     * The state after a call.
+     * Applies a call to a state, and returns the next state.
      *
-     * @param isAnswered false if nobody knows the answer: the call then says what was asked, and
-     *                   its answer means nothing
-     * @return the state after it, or null if a call in that state could not have had that answer
+     * @param isAnswered false if the call's answer is unknown, and so must be ignored
+     * @return null if the call's answer is impossible in this state
      */
     S step(S state, C call, boolean isAnswered);
 }

@@ -16,8 +16,7 @@ public final class Order {
      * Returns whether this order of operations respects real time, and each answer matches the
      * model.
      *
-     * @param operations in that order: all that were answered, and those of the others that
-     *                   happened
+     * @param operations all answered operations, and the unanswered ones that took effect
      */
     public static <S, C> boolean explains(final List<Operation<C>> operations,
             final Model<S, C> model) {

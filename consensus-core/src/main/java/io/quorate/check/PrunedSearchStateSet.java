@@ -15,8 +15,8 @@ final class PrunedSearchStateSet {
     private int size;
 
     /**
-     * Adds a state, unless a like state needs only a subset of its unanswered writes. Returns
-     * whether it was added.
+     * Adds a state unless it is redundant; returns whether it was added. It is redundant if the set
+     * has an equivalent state that uses a subset of its unanswered writes.
      */
     boolean add(final RegisterSearchState state) {
         final List<RegisterSearchState> near =

@@ -58,9 +58,9 @@ final class RegisterHistory {
     }
 
     /**
-     * Returns, for each value, the last return that depends on it by finding or not finding it. If
-     * an unanswered compare-and-set expects a value, that value is needed as long as the one it
-     * writes.
+     * Returns, for each value, the number of the last answer that depends on whether the key holds
+     * that value. A value that an unanswered compare-and-set expects is needed as long as the value
+     * that it writes.
      */
     private int[] lastNeeded() {
         final int[] last = new int[values.size()];
@@ -114,8 +114,8 @@ final class RegisterHistory {
     }
 
     /**
-     * Returns {@code value}, or {@link #OTHER} if no return after the first {@code returns} depends
-     * on it.
+     * Returns {@code value} if it still matters once {@code returns} operations have returned;
+     * otherwise {@link #OTHER}.
      */
     int valueAfter(final int returns, final int value) {
         return lastNeeded[value] >= returns ? value : OTHER;

@@ -58,8 +58,8 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
     }
 
     /**
-     * Returns the value's number, or the number shared by all values on which no later return
-     * depends. Marks the result as seen.
+     * Returns {@code value}, or {@link RegisterHistory#OTHER} if no later answer depends on it.
+     * Marks the result as seen.
      */
     private int named(final int value) {
         final int name = history.valueAfter(returns, value);
@@ -132,7 +132,7 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
         return forget(after);
     }
 
-    /** Returns the states with all values on which no later return depends merged into one. */
+    /** Merges the states that differ only in values on which no later answer depends. */
     private PrunedSearchStateSet forget(final PrunedSearchStateSet all) {
         final int[] kinds = writes.rename(value -> history.valueAfter(returns, value));
         final PrunedSearchStateSet after = new PrunedSearchStateSet();
@@ -143,7 +143,7 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
         return after;
     }
 
-    /** Counts one step of the model; returns false, and gives up, once the limit is reached. */
+    /** Counts one search step; returns false once the step limit is reached. */
     private boolean ask() {
         isGivenUp |= asked == maxSteps;
         asked += isGivenUp ? 0 : 1;
@@ -153,8 +153,8 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
     // ---- what can happen next -------------------------------------------------------------------
 
     /**
-     * Adds to {@code to} the state that follows from each open operation, together with the
-     * unanswered writes that the operation needs.
+     * Lets each open operation take effect in {@code state}, and pushes the resulting states.
+     * Unanswered writes are applied first where the operation needs them.
      */
     private void addNext(final RegisterSearchState state, final Deque<RegisterSearchState> to) {
         for (int place = 0; place < open.size(); place++) {
@@ -190,11 +190,10 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
     }
 
     /**
-     * Adds the states in which unanswered writes produce a value that an operation needs. Such a
-     * write is a put, or a compare-and-set whose expected value is there or is written by other
-     * unanswered writes. No value is written twice, as the writes in between could be omitted.
+     * Pushes the states in which a chain of unanswered writes produces the value that an operation
+     * needs. A chain never writes the same value twice.
      *
-     * @param used the state with the writes that come after these
+     * @param used the state in which the later writes of the chain are already used
      */
     private void addWritten(final RegisterSearchState from, final Need need,
             final RegisterSearchState used, final int place, final Deque<RegisterSearchState> to) {
@@ -213,8 +212,8 @@ final class RegisterSearch implements HistorySearch<Long, KeyValueCall> {
     }
 
     /**
-     * Adds the states in which an unanswered write has changed the value that an operation did not
-     * find.
+     * Pushes the states in which an unanswered write replaces the current value, which the
+     * operation must not find.
      */
     private void addOverwritten(final RegisterSearchState state, final int place,
             final Deque<RegisterSearchState> to) {

@@ -38,7 +38,7 @@ final class RegisterSearchState {
         return effective.testBit(place);
     }
 
-    /** A copy in which the operation at that place has taken effect, or has not. */
+    /** Returns a copy that records whether the open operation at {@code place} has taken effect. */
     RegisterSearchState with(final int place, final boolean isEffective) {
         return new RegisterSearchState(value,
                 isEffective ? effective.setBit(place) : effective.clearBit(place), used);
@@ -58,7 +58,7 @@ final class RegisterSearchState {
         return new RegisterSearchState(value, effective, add(used, kind, 1));
     }
 
-    /** A copy with the kinds of writes renumbered; a kind with a negative number is dropped. */
+    /** A copy whose kinds of writes are renumbered by {@code newKinds}; negative means drop. */
     RegisterSearchState rename(final int[] newKinds) {
         int[] renamed = NONE;
         for (int i = 0; i < used.length; i += 2) {
@@ -87,7 +87,7 @@ final class RegisterSearchState {
         return more;
     }
 
-    /** Returns whether both states differ at most in which unanswered writes took effect. */
+    /** Whether the two states are equal except for the unanswered writes that they have used. */
     boolean isLike(final RegisterSearchState other) {
         return value == other.value && effective.equals(other.effective);
     }
@@ -110,7 +110,7 @@ final class RegisterSearchState {
         return true;
     }
 
-    /** A hash that is equal for all states that are {@link #isLike} each other. */
+    /** Returns a hash that ignores the unanswered writes, as {@link #isLike} does. */
     int hashOfLike() {
         return effective.hashCode() * 31 + value;
     }

@@ -54,9 +54,8 @@ final class UnansweredWrites {
     }
 
     /**
-     * Renumbers the values by {@code names}, which merges some kinds of writes. Drops a kind that
-     * expects a value which no longer matters: it could only change that value to another such
-     * value.
+     * Maps each value through {@code names}, and merges the kinds of writes that become equal.
+     * Drops the kinds whose expected value no longer matters.
      *
      * @return the new numbers of all kinds, below 0 for one that is dropped; null if all stay
      */

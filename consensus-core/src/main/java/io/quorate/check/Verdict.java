@@ -25,7 +25,7 @@ public record Verdict(Result result, int operations, long steps, String key,
         UNDECIDED
     }
 
-    /** Whether there is an order that explains every answer. */
+    /** Whether the history is linearizable. */
     public boolean isLinearizable() {
         return result == Result.LINEARIZABLE;
     }

@@ -78,7 +78,7 @@ final class Call {
         this.pool = pool;
     }
 
-    /** Reuses this call for another command, which it copies. The caller sets the deadline. */
+    /** Resets this call for a new command, and copies the command. The caller sets the deadline. */
     Call begin(final long correlation, final DirectBuffer bytes, final int offset,
             final int bytesLength) {
         correlationId = correlation;
@@ -103,7 +103,10 @@ final class Call {
                 ? Execution.AWAITS_ANSWER : Execution.IN_DOUBT;
     }
 
-    /** Records that the newest attempt got a reply that does not confirm its execution. */
+    /**
+     * Records a reply that does not confirm the newest attempt. The call then counts as not
+     * executed if the reply is a refusal, else as in doubt.
+     */
     void onNoResult(final Outcome outcome) {
         if (execution == Execution.AWAITS_ANSWER) {
             execution = isRefusal(outcome) ? Execution.NOT_EXECUTED : Execution.IN_DOUBT;
@@ -128,19 +131,15 @@ final class Call {
         return execution == Execution.NOT_EXECUTED;
     }
 
-    /**
-     * Returns whether the answer to the newest attempt can still prove that the call was not
-     * executed.
-     */
+    /** Whether the newest attempt is unanswered, and no earlier attempt may have been executed. */
     boolean awaitsAnswer() {
         return execution == Execution.AWAITS_ANSWER;
     }
 
     /**
-     * Returns whether an outcome proves that its attempt is never executed. Such outcomes come from
-     * a member that neither appended nor forwarded the command, or from an entry that was applied
-     * without being executed. {@code INDETERMINATE} proves nothing. Nor does {@code STOPPED}, as
-     * the member may have accepted the command before it stopped.
+     * Returns whether an outcome proves that the attempt was not executed and never will be.
+     * {@code INDETERMINATE} and {@code STOPPED} do not, as the member may have accepted the
+     * command.
      */
     static boolean isRefusal(final Outcome outcome) {
         return switch (outcome) {
@@ -170,8 +169,8 @@ final class Call {
     }
 
     /**
-     * Ends the call with the refusal of its newest attempt, or as {@link Outcome#INDETERMINATE} if
-     * an earlier attempt may have been executed.
+     * Ends the call with {@code refusal}. If an earlier attempt may have been executed, ends it as
+     * {@link Outcome#INDETERMINATE} instead.
      */
     void fail(final Outcome refusal, final ClientReply reply) {
         if (isNotExecuted()) {
@@ -188,8 +187,8 @@ final class Call {
     }
 
     /**
-     * Ends the call unless it has ended. If it was certainly not executed, the outcome is
-     * {@code ifNotExecuted}, or a recorded overload refusal; otherwise the call is in doubt.
+     * Ends an unanswered call, as in doubt if it may have been executed. Otherwise its outcome is
+     * an earlier overload refusal, or else {@code ifNotExecuted}.
      */
     void giveUp(final Outcome ifNotExecuted) {
         if (isDone) {

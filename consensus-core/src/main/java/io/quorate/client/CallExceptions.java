@@ -35,8 +35,8 @@ record CallExceptions(CallKind kind, Reply reply, MemberAnswerLog asked, int tar
     }
 
     /**
-     * Returns a failed call's outcome. A call that is safe to repeat is reported as unanswered,
-     * never in doubt.
+     * Returns the outcome to report for a failed call. A call that is safe to repeat is never
+     * reported as {@code INDETERMINATE}.
      */
     private Outcome outcome(final boolean isClosed) {
         if (reply.outcome() == Outcome.INDETERMINATE && kind.isRepeatable) {
@@ -46,8 +46,8 @@ record CallExceptions(CallKind kind, Reply reply, MemberAnswerLog asked, int tar
     }
 
     /**
-     * Creates the exception for a refusal. If a permission was missing, the reply's index holds its
-     * code.
+     * Creates the exception for a refused call. If the caller lacked an access right, the reply's
+     * index field names that right.
      */
     private ClientException refused() {
         final Right missing = Right.ofCode(reply.index());

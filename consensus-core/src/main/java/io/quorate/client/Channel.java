@@ -50,16 +50,16 @@ public interface Channel extends Wakeable, AutoCloseable {
     }
 
     /**
-     * Tells the channel that the client no longer waits for requests to the member's previous
-     * process.
+     * Tells the channel that the client has handled the member's restart, so {@link #isGone} need
+     * not report it.
      */
     default void forgetRestart(final int member) {
         // nothing to forget
     }
 
     /**
-     * Returns a member whose replies are dropped because they come from another cluster than the
-     * first reply; 0 if there is none.
+     * Returns the id of a member that answers for a different cluster, and whose replies are
+     * dropped; 0 if there is none.
      */
     default int foreignMember() {
         return 0;

@@ -71,7 +71,7 @@ final class ClientAgent implements Agent {
         return pool;
     }
 
-    /** Gives the client a thread of its own. */
+    /** Starts the client's own thread. */
     void startThread() {
         runner = new AgentRunner(idle, ClientAgent::report, null, this);
         AgentRunner.startOnThread(runner, task -> {

@@ -150,8 +150,8 @@ public final class ClientBuilder {
 
     /**
      * Sets the delay before a retry while there is no leader or the leader is overloaded; 10 ms by
-     * default. Without a leader, the first sixteen delays are a sixteenth of that, as most
-     * elections are over by then.
+     * default. Without a leader, the first 16 retries wait only 1/16 of it, as most elections are
+     * short.
      */
     public ClientBuilder pause(final Duration duration) {
         pause = duration;

@@ -129,7 +129,7 @@ final class ClusterConnection {
         }
     }
 
-    /** Switches to the leader that a member named after forwarding a command to it. */
+    /** Switches to {@code leader} after another member has forwarded a command to it. */
     private void followLeader(final int leader) {
         if (isOtherMember(leader) && !members.isDead(leader, nowNs)
                 && sessionless.areAllQueries()) {
@@ -247,8 +247,8 @@ final class ClusterConnection {
     }
 
     /**
-     * Resends unanswered calls to the same member, after this client has not run for a while.
-     * Replies may have been lost meanwhile, so the member's silence does not count against it.
+     * Resends the unanswered calls after this client was paused, as their replies may be lost. Also
+     * restarts the member's reply timeout.
      */
     void resume(final long now) {
         nowNs = now;
@@ -266,8 +266,8 @@ final class ClusterConnection {
     }
 
     /**
-     * Leaves a session that has ended, once replies have shown which commands were certainly not
-     * executed. Those are sent in the next session; the others end as in doubt.
+     * Leaves an ended session, once it is known which commands were not executed. Those commands
+     * are resent in the next session; the others end as in doubt.
      *
      * @param isFinal whether to stop waiting for replies
      */
@@ -337,7 +337,7 @@ final class ClusterConnection {
         }
     }
 
-    /** Whether a retry is due within that time, which is too soon to wait in the kernel. */
+    /** Returns whether a retry becomes due within {@code waitNs}. */
     boolean resumesWithin(final long waitNs) {
         return unanswered() > 0 && !retryDelay.isOver(nowNs) && retryDelay.isOver(nowNs + waitNs);
     }

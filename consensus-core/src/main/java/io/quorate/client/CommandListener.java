@@ -10,8 +10,9 @@ public interface CommandListener {
      * Handles the one answer to a command; {@link QuorateClient#doWork} calls it. The listener may
      * offer commands from here.
      *
-     * @param correlationId as it was offered
-     * @param outcome       {@link Outcome#COMMITTED}, or why it is not known to be
+     * @param correlationId the id with which the command was offered
+     * @param outcome       {@link Outcome#COMMITTED}, or why the command is not known to be
+     *     committed
      * @param index         where the command lies in the log, if it is committed; else 0
      * @param reply         what the state machine replied, {@code length} bytes from {@code offset}
      *                      on; valid only during the call

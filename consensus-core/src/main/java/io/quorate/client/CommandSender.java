@@ -60,15 +60,16 @@ final class CommandSender {
     }
 
     /**
-     * Recovers a sequence number from a correlation id; it must be less than 2^31 from
-     * {@code near}.
+     * Recovers the full sequence number from a correlation id. {@code near} must be within 2^31 of
+     * that number.
      */
     static long seq(final long correlation, final long near) {
         return near + ((int) correlation - (int) near);
     }
 
     /**
-     * Recovers the round from a correlation id; it must be less than 2^29 before {@code newest}.
+     * Recovers the full send round from a correlation id. That round must be less than 2^29 before
+     * {@code newest}.
      */
     static long round(final long correlation, final long newest) {
         return newest - (newest - (correlation >>> SEQ_BITS) & ROUND_MASK);

@@ -31,7 +31,7 @@ final class CommandWindow {
         return (int) seq & calls.length - 1;
     }
 
-    /** Empties the window and starts with sequence number 1, as a session does. */
+    /** Empties the window for a new session, whose sequence numbers start at 1. */
     void begin() {
         first = 1;
         due = 1;
@@ -94,8 +94,8 @@ final class CommandWindow {
     }
 
     /**
-     * Marks a refused command and those after it for resending. If {@code isTooEarly}, an unknown
-     * earlier command was not executed, so all commands are resent.
+     * Marks the refused command {@code seq} and all later ones for resending. If
+     * {@code isTooEarly}, the cluster lacks some earlier command, so the whole window is resent.
      */
     void refused(final long seq, final boolean isTooEarly) {
         if (seq < due) {
@@ -144,7 +144,8 @@ final class CommandWindow {
     }
 
     /**
-     * Returns the lowest sequence number from which no command was executed in the ended session.
+     * Returns the first sequence number that the ended session has certainly not executed. No later
+     * command was executed either.
      *
      * <p>A session executes its commands in order. It skips a number only if the client has
      * reported it as answered, which it does only after the number has left this window. So if one

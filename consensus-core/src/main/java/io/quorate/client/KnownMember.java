@@ -23,7 +23,7 @@ final class KnownMember {
         address = given != null ? given : inLog;
     }
 
-    /** Sets the member's address as the log records it, and leaves one that is outdated. */
+    /** Sets the member's address from the log, and switches to it if the one in use is outdated. */
     void recordedAt(final String next) {
         inLog = next;
         if (!address.equals(given) && !address.equals(next)) {
@@ -31,7 +31,7 @@ final class KnownMember {
         }
     }
 
-    /** Notes that a request was sent which a running member would answer at once. */
+    /** Starts the timeout for the member's current address, unless it is running already. */
     void onAsked(final long nowNs) {
         if (!isAsked) {
             isAsked = true;

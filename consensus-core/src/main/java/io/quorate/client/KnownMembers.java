@@ -39,9 +39,9 @@ final class KnownMembers {
     }
 
     /**
-     * Reads a reply that lists the members. A follower's list is accepted if it is newer than the
-     * last list. A leader's is accepted if its index differs, as the last list may have come from
-     * an entry that was truncated.
+     * Updates the members from a reply that lists them. A follower's list counts only if it is
+     * newer. The leader's list also counts if it is older, as the newer entry may have been
+     * truncated.
      */
     void onMembers(final int from, final ClientReply reply) {
         final boolean isNews = reply.index() > configurationIndex
@@ -65,7 +65,7 @@ final class KnownMembers {
         }
     }
 
-    /** Reads the leader's address from a refusal, unless the cluster has already reported it. */
+    /** Learns the leader's address from a refusal, unless it is already known from the log. */
     void onRefusal(final ClientReply reply) {
         final KnownMember leader = find(reply.leaderId());
         if (isLearning && reply.leaderId() > 0 && reply.bodyLength() > 0

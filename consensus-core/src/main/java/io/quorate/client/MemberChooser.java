@@ -66,8 +66,8 @@ final class MemberChooser {
     }
 
     /**
-     * Whether the member failed within the last {@code freshNs}. If so, members that name it as
-     * leader may be wrong.
+     * Returns whether member {@code id} has failed within the last {@code freshNs}. Others may then
+     * still name it as leader by mistake.
      */
     boolean hasJustFailed(final int id, final long nowNs, final long freshNs) {
         return find(id).failures > 0 && nowNs - find(id).failedNs < freshNs;
@@ -79,9 +79,9 @@ final class MemberChooser {
     }
 
     /**
-     * Returns the member to ask after member {@code id}, which does not lead and knows no leader:
-     * another one, even if all others are dead. They may be healthy, as one member alone is no
-     * majority: they failed only because they forwarded requests to a failed leader.
+     * Returns another member to ask after member {@code id} has said that it knows no leader. It
+     * may return one that is marked dead, as that one may only have forwarded requests to a failed
+     * leader.
      */
     int nextAfterRefusal(final int id, final long nowNs) {
         return choose(indexOf(id) + 1, members.size() - 1, nowNs);

@@ -52,14 +52,12 @@ final class MemberListPoller {
                 .body(NOTHING, 0, 0);
     }
 
-    /**
-     * Whether a reply answers one of this object's requests for the members, rather than a call.
-     */
+    /** Returns whether {@code reply} answers this poller's request for the member list. */
     static boolean isReply(final ClientReply reply) {
         return reply.correlation() == CORRELATION;
     }
 
-    /** Schedules a request to all members soon, but not while a failover needs the processor. */
+    /** Schedules a poll of all members after a short delay, which leaves a failover undisturbed. */
     void askSoon() {
         isRoundWanted = true;
     }

@@ -67,8 +67,8 @@ final class NetworkChannel implements Channel {
     }
 
     /**
-     * Sends a request to a member. Returns false for a request that is never resent while the
-     * member's address is in doubt.
+     * Sends a request to a member. A request that cannot be retried is held back, by returning
+     * false, until the member's address is confirmed.
      */
     @Override
     public boolean send(final int member, final ClientRequest request, final DirectBuffer body,
@@ -137,8 +137,8 @@ final class NetworkChannel implements Channel {
     }
 
     /**
-     * Whether the member's process is gone. Also true once after it has restarted, as the requests
-     * to its former process are lost.
+     * Returns whether the member's process has ended. After a restart it still returns true once,
+     * as requests to the old process are lost.
      */
     @Override
     public boolean isGone(final int member) {
@@ -198,7 +198,7 @@ final class NetworkChannel implements Channel {
         handler.onReply(reply);
     }
 
-    /** Whether the reply comes from this client's cluster, which is the first that replied. */
+    /** Whether the reply comes from the right cluster: the first one that ever replied. */
     private boolean isOwn() {
         if (!replies.isIdentityCommitted()) {
             return true;

@@ -140,7 +140,7 @@ public final class QuorateClient implements AutoCloseable {
         return agent.offer(correlationId, command, offset, length);
     }
 
-    /** Runs a query on the state machine, which must not change it. */
+    /** Runs a read-only query on the state machine, at the given consistency level. */
     public CompletableFuture<Reply> read(final ReadLevel level, final byte[] query) {
         return agent.future(CallKind.READ, level.code(), query);
     }
@@ -213,7 +213,7 @@ public final class QuorateClient implements AutoCloseable {
     }
 
     /**
-     * Asks a reachable member to found the cluster without the members that do not answer, as
+     * Asks a reachable member to bootstrap the cluster without waiting for the silent members, as
      * {@link RaftNode#found} does. <b>Those members must never have held data of this cluster.</b>
      * A refusal ends the call as {@link Outcome#REFUSED}, with the reason.
      */
@@ -237,16 +237,16 @@ public final class QuorateClient implements AutoCloseable {
     }
 
     /**
-     * Asks the member that this client is connected to to take a snapshot.
+     * Requests a snapshot at the member that this client talks to.
      *
-     * @return a reply whose index is the last entry that the snapshot will cover at least; the
-     *         status tells when it is complete
+     * @return a reply with the index that the snapshot will reach at least; the member's status
+     *     shows when the snapshot is complete
      */
     public CompletableFuture<Reply> snapshot() {
         return agent.future(CallKind.SNAPSHOT, 0, NOTHING);
     }
 
-    /** Runs a local read on behalf of a typed command; its errors say so. */
+    /** Runs the local read that checks a typed command before it is submitted. */
     @Internal
     public CompletableFuture<Reply> checkCommand(final byte[] query) {
         return agent.future(CallKind.CHECK, ReadLevel.LOCAL.code(), query);
@@ -259,8 +259,8 @@ public final class QuorateClient implements AutoCloseable {
     }
 
     /**
-     * Makes all members skip an entry that stops every state machine. The members must have been
-     * started with {@code hold-entries}: see docs/OPERATIONS.md.
+     * Makes all members skip an entry on which their state machines fail. The members must have
+     * been started with {@code hold-entries}: see docs/OPERATIONS.md.
      *
      * @param index the entry's index, from the members' error message
      * @return a reply whose index is the entry that records the decision
@@ -270,8 +270,8 @@ public final class QuorateClient implements AutoCloseable {
     }
 
     /**
-     * Skips an entry whose timers stop every state machine. Its command and all timers that expire
-     * with it are lost. All members must know this request.
+     * Like {@link #skip(long)}, for an entry at which a timer makes the state machines fail. The
+     * entry's command and all timers due at it are lost. All members must support this request.
      */
     public CompletableFuture<Reply> skipWithTimers(final long index) {
         return skip(index, Long.BYTES + 1);
@@ -317,8 +317,8 @@ public final class QuorateClient implements AutoCloseable {
     }
 
     /**
-     * Sets the action that wakes an inline client's thread if that thread waits elsewhere than in
-     * {@link #idle}. The action runs on the thread that has made a call.
+     * Sets the action that wakes an inline client's thread after another thread has made a call. It
+     * is needed only if that thread blocks outside {@link #idle}.
      */
     public void wakeBy(final Runnable next) {
         agent.wakeBy(next);

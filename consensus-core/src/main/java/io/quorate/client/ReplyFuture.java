@@ -24,7 +24,7 @@ final class ReplyFuture<T> extends CompletableFuture<T> {
      * Completes this future on the executor, or on the calling thread if the executor rejects the
      * task, as after a shutdown.
      *
-     * @param failure null for a success
+     * @param failure the exception to fail with; null for a success
      */
     void completeOn(final Executor executor, final T value, final Throwable failure) {
         final Runnable end =

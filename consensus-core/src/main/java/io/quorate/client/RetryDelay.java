@@ -50,7 +50,7 @@ final class RetryDelay {
                 || refusal == Outcome.STOPPED;
     }
 
-    /** Makes the next delay a short one again, as a call has succeeded. */
+    /** Resets the delay to its shortest value, after a call has succeeded. */
     void reset() {
         doublings = 0;
         halvings = HALVINGS_MAX;

@@ -52,7 +52,7 @@ final class SessionlessCalls {
         return due.size() + unanswered.size();
     }
 
-    /** Whether all unanswered calls are queries, which may wait long and go to any member. */
+    /** Whether all unanswered calls are reads, which any member can answer. */
     boolean areAllQueries() {
         return size() == 0 || Stream.concat(due.stream(), unanswered.values().stream())
                 .allMatch(call -> call.kind.code == ClientRequest.READ);

@@ -15,10 +15,7 @@ public interface ElectionSchedule {
      */
     long standDelayNs();
 
-    /**
-     * How long to wait for a leader before starting an election, again or for the first time, in
-     * nanoseconds.
-     */
+    /** How many nanoseconds to wait for a leader before starting the next election. */
     long roundNs();
 
     /** Tells the schedule that this member has started an election. */

@@ -29,7 +29,10 @@ final class HealthCheckTimer {
         dueNs = nowNs + intervalNs;
     }
 
-    /** Whether a check has timed out; true once for each. Opens the next check when it is due. */
+    /**
+     * Advances the timer: starts the next check if it is due, and returns true once if the open
+     * check has timed out.
+     */
     boolean hasTimedOut(final long nowNs) {
         if (nowNs - dueNs < 0) {
             return false;

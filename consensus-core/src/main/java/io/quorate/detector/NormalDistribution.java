@@ -10,8 +10,7 @@ final class NormalDistribution {
     }
 
     /**
-     * Returns how many standard deviations above the mean are exceeded with a probability of
-     * 10^-phi; {@code phi} is 1 to 16.
+     * The z-score that a normal variable exceeds with probability 10^-phi; {@code phi} is 1 to 16.
      */
     static double deviationsOf(final double phi) {
         double low = 1;
@@ -27,10 +26,7 @@ final class NormalDistribution {
         return high;
     }
 
-    /**
-     * Returns -log10 of the probability of exceeding the mean by {@code deviations} standard
-     * deviations, 1 or more (Laplace's approximation).
-     */
+    /** Converts a z-score of 1 or more to phi: -log10 of the probability of exceeding it. */
     static double phi(final double deviations) {
         double fraction = deviations;
         for (int term = TERMS; term > 0; term--) {

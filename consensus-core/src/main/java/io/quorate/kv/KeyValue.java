@@ -181,10 +181,7 @@ public final class KeyValue {
 
     // ---- the machine's side ---------------------------------------------------------------------
 
-    /**
-     * Whether a command is well formed, so that later reads stay within it. Accepts only keys below
-     * 32 KiB, and no list query.
-     */
+    /** Whether a command is well formed. Rejects list queries, and keys of 32 KiB or more. */
     static boolean isSound(final DirectBuffer command, final int at, final int length) {
         if (length < HEAD_LENGTH) {
             return false;

@@ -174,12 +174,12 @@ public final class KeyValueStore
     }
 
     /**
-     * Passes copies of the keys that start with {@code keyPrefix} and sort after {@code afterKey},
-     * and of their values, to the visitor in order.
+     * Visits, in key order, the entries whose keys start with {@code keyPrefix} and sort after
+     * {@code afterKey}. The visitor gets copies of key and value.
      *
-     * @param afterKey the key to begin behind; empty to begin with the first
+     * @param afterKey empty to begin with the first key
      * @param visitor  returns whether to go on; it must not change the store
-     * @return whether the visitor has taken all
+     * @return false if the visitor has stopped the scan
      */
     public boolean scan(final byte[] keyPrefix, final byte[] afterKey,
             final BiPredicate<byte[], byte[]> visitor) {
@@ -205,8 +205,8 @@ public final class KeyValueStore
     }
 
     /**
-     * Returns the bytes in use: each key counts its length plus 160, and each value 128 for every
-     * 124 bytes.
+     * Returns the bytes in use. A key takes its length plus 160 bytes; a value takes a 128-byte
+     * block for every 124 bytes.
      */
     @Override
     public long usedBytes() {

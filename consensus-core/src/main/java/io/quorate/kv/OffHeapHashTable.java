@@ -87,7 +87,7 @@ final class OffHeapHashTable {
         return product ^ product >>> 29;
     }
 
-    /** Reads 1 to 7 bytes as one number, possibly reading some of them twice. */
+    /** Packs the last 1 to 7 bytes of a key into a long, for hashing. The reads may overlap. */
     private static long rest(final DirectBuffer buffer, final int at, final int length) {
         if (length >= Integer.BYTES) {
             return (long) buffer.getInt(at + length - Integer.BYTES) << Integer.SIZE
@@ -131,7 +131,7 @@ final class OffHeapHashTable {
         return size;
     }
 
-    /** Bytes of the pages that were made so far. */
+    /** Returns the bytes of all pages allocated so far. */
     long bytes() {
         return bytes;
     }
@@ -164,7 +164,7 @@ final class OffHeapHashTable {
         page.putBytes(at(slot) + HEAD + keyLength(slot), source, offset, length);
     }
 
-    /** Empties a slot, and moves back the later entries whose probes had passed over it. */
+    /** Empties a slot, and shifts later entries back so that linear probing still finds them. */
     void remove(final int slot) {
         int gap = slot;
         int next = slot + 1 & mask;

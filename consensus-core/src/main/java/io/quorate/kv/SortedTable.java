@@ -33,7 +33,7 @@ final class SortedTable {
         return byKey.get(sought.set(key, offset, length));
     }
 
-    /** Adds the key that {@link #find} has just missed, with an empty value. */
+    /** Inserts the key of the last unsuccessful {@link #find}, with an empty value. */
     StoredKey addMissed() {
         final StoredKey key = new StoredKey(sought);
         key.epoch = epoch;

@@ -37,10 +37,7 @@ final class SortedTableSnapshot implements SnapshotView {
         last = keys.isEmpty() ? passed : keys.last();
     }
 
-    /**
-     * Keeps the old value of a key that is about to change; returns false if the view does not need
-     * it.
-     */
+    /** Saves a key's old value if this snapshot has yet to write it; returns whether it did. */
     boolean keepIfUnwritten(final StoredKey key) {
         return key.epoch <= epoch && key.compareTo(passed) > 0 && kept.add(new StoredKey(key));
     }

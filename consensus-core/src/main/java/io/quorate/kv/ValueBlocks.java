@@ -87,7 +87,7 @@ final class ValueBlocks {
         }
     }
 
-    /** Whether the value in a chain has the same bytes as another of its length. */
+    /** Whether the stored value at {@code first} equals {@code length} bytes of another buffer. */
     boolean isEqual(final int first, final int length, final DirectBuffer other, final int offset) {
         int block = first;
         for (int done = 0; done < length; done += DATA_BYTES) {

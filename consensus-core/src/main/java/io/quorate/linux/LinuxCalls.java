@@ -67,8 +67,8 @@ public final class LinuxCalls {
     }
 
     /**
-     * Warms up the functions that take descriptors, so that later calls load no class. All these
-     * calls fail and change nothing: there is no descriptor -1, and no range from 1 to 0.
+     * Calls each native function with invalid arguments, so that later, real calls load no class.
+     * These calls fail and change nothing.
      */
     public void rehearse() {
         for (int i = 0; i < REHEARSALS; i++) {

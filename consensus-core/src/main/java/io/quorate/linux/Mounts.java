@@ -55,9 +55,8 @@ public final class Mounts {
     }
 
     /**
-     * Whether the file system of a path may write changed bytes to new blocks. A write can then
-     * find no room although all blocks of the file were allocated, and a store through a mapping
-     * fails with a signal. The path need not exist yet.
+     * Returns whether {@code path}, which need not exist, is on a copy-on-write file system. There,
+     * even overwriting a file can fail for lack of space.
      */
     public boolean isCopiedOnWrite(final Path path) {
         Path existing = path.toAbsolutePath();

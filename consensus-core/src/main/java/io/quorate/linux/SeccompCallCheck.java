@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * Tells whether a system call is safe to try. A seccomp filter, such as systemd's
- * {@code SeccompCallCheck}, may answer a call by killing the process, and a process cannot read its
+ * {@code SystemCallFilter}, may answer a call by killing the process, and a process cannot read its
  * own filter. So under any filter a call is safe only if the operator has named it in the system
  * property {@value #PROPERTY}.
  */

@@ -56,8 +56,8 @@ final class ConnectionOutage {
     }
 
     /**
-     * Returns whether to report the peer as lost in poll number {@code poll}. Refusals that have
-     * queued up make one report, as the peer's messages may have queued up too.
+     * Returns whether to report the peer as lost now. It is reported at most once per {@code poll},
+     * however many connections were refused.
      */
     boolean report(final long poll) {
         if (isDisproved || poll == lastPoll) {

@@ -25,8 +25,8 @@ record Handshake(long clusterId, int member, int incarnation) {
     }
 
     /**
-     * Writes this handshake with {@code number}, or as version 1 if there is no number. Allocates
-     * nothing.
+     * Writes this handshake into {@code buffer}, with the link token {@code number}. Without a
+     * token it writes version 1. Allocates nothing.
      */
     ByteBuffer encode(final long number, final ByteBuffer buffer) {
         final boolean hasNumber = number != LivenessLinkTokens.NONE;
@@ -47,7 +47,7 @@ record Handshake(long clusterId, int member, int incarnation) {
         return buffer.getLong(offset) == MAGIC && buffer.getLong(offset + 8) == clusterId;
     }
 
-    /** The number that the message at that offset shows, or {@link LivenessLinkTokens#NONE}. */
+    /** The link token in the handshake at {@code offset}, or {@link LivenessLinkTokens#NONE}. */
     static long numberAt(final ByteBuffer buffer, final int offset) {
         return buffer.getLong(offset) == MAGIC_WITH_NUMBER ? buffer.getLong(offset + 8)
                 : LivenessLinkTokens.NONE;
@@ -64,8 +64,8 @@ record Handshake(long clusterId, int member, int incarnation) {
     }
 
     /**
-     * Decodes a full buffer; returns null unless the handshake carries {@code number} or, if no
-     * number is expected, {@code clusterId}.
+     * Decodes a complete handshake. Returns null unless it carries the link token {@code number}
+     * or, if no token is expected, the right {@code clusterId}.
      */
     static Handshake decode(final ByteBuffer full, final long clusterId, final long number) {
         final boolean isExpected = number == LivenessLinkTokens.NONE ? isOf(clusterId, full, 0)

@@ -104,10 +104,7 @@ final class PeerLink {
         return current != null && current.onHeard();
     }
 
-    /**
-     * Starts a connection attempt or times one out, if due; returns the nanoseconds until the next
-     * call.
-     */
+    /** Starts or times out a connection attempt; returns the nanoseconds until more is due. */
     long connectIfDue(final long nowNs) {
         if (state != State.UP && nowNs - dueNs >= 0) {
             if (state == State.DOWN) {
@@ -197,9 +194,8 @@ final class PeerLink {
     }
 
     /**
-     * Handles a failure of the connection. The JDK throws the same exception for a refusal and for
-     * the kernel's timeout, with a localized text. The elapsed time tells them apart: the kernel
-     * waits longer than this class does.
+     * Handles a failed connection, and reports the peer as lost if it was refused. A refusal is
+     * told from the kernel's timeout by its speed, as the JDK throws the same exception for both.
      */
     private void failed(final Exception reason, final long nowNs) {
         final boolean isRefused = reason instanceof ConnectException && nowNs - dueNs < 0;

@@ -78,8 +78,8 @@ public final class TcpLiveness implements Liveness {
      * Listens at {@code address} for processes that watch this one, and starts to watch peers.
      *
      * @param incarnation the process incarnation; different for each start
-     * @param isUnshared  whether to end these connections at once when this process is killed,
-     *                    where JVM and host allow it: see {@link WatcherServer}
+     * @param isUnshared  whether to make peers notice a kill of this process sooner, where
+     *                    possible; see {@link WatcherServer}
      * @throws TransportException if the address can't be listened at
      */
     public static TcpLiveness open(final long clusterId, final int member, final int incarnation,
@@ -231,8 +231,8 @@ public final class TcpLiveness implements Liveness {
     }
 
     /**
-     * Pauses after a failure instead of ending the thread, as a closed port would tell watchers
-     * that this process is gone.
+     * Logs a failure and pauses before the next attempt. The thread must go on, because peers take
+     * a closed port for the end of this process.
      */
     private void pauseAfter(final Throwable failure) {
         LockSupport.parkNanos(RETRY_NS);
@@ -247,7 +247,7 @@ public final class TcpLiveness implements Liveness {
         }
     }
 
-    /** Starts the server on this thread, as a JVM's first call of the C library takes 0.2 s. */
+    /** Starts accepting connections. May take 0.2 s, as a JVM's first native call is slow. */
     private void startServer() throws IOException {
         server = isUnshared ? WatcherServer.start(self, keyring, listener) : null;
         if (server == null) {
@@ -263,7 +263,7 @@ public final class TcpLiveness implements Liveness {
         }
     }
 
-    /** Stops listening before the connections close, as their other ends reconnect at once. */
+    /** Closes the listening socket first, so that disconnected peers cannot reconnect. */
     private void stopListening() {
         CloseHelper.quietClose(listener);
         try {
@@ -284,7 +284,7 @@ public final class TcpLiveness implements Liveness {
         }
     }
 
-    /** Applies changes of the peers; returns how long the thread may wait, 0 for no limit. */
+    /** Does the connection work that is due; returns the next timeout in ms, 0 for none. */
     private long waitMs() {
         follow();
         final long nowNs = System.nanoTime();

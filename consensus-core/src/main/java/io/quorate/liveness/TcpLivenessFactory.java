@@ -36,8 +36,8 @@ public final class TcpLivenessFactory implements LivenessFactory {
     }
 
     /**
-     * Returns the address to listen at: the wildcard address if the host's name resolves to
-     * loopback here but not on other hosts.
+     * Returns the address to listen at. That is the wildcard address if the host's own name
+     * resolves to loopback but some members are remote.
      */
     private static String listenAddress(final String address, final Settings settings) {
         final String host = OwnHostAddressResolver.hostOf(address);

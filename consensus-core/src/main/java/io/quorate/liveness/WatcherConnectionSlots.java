@@ -51,7 +51,7 @@ final class WatcherConnectionSlots {
         return count;
     }
 
-    /** Returns a slot for a new connection; {@link #NONE} if watchers hold all slots. */
+    /** Returns a slot for a new connection; {@link #NONE} if admitted peers hold all slots. */
     int take(final long nowNs) {
         int place = 0;
         while (place < count && watchers[place] != FREE) {
@@ -72,10 +72,10 @@ final class WatcherConnectionSlots {
     }
 
     /**
-     * Judges the handshake that a connection has sent.
+     * Checks the handshake that a connection has sent.
      *
      * @param answer receives this member's handshake if the connection may stay
-     * @return whether it may
+     * @return whether the connection may stay
      */
     boolean admit(final int place, final ByteBuffer received, final int offset,
             final ByteBuffer answer) {
@@ -121,7 +121,7 @@ final class WatcherConnectionSlots {
     /**
      * Closes the connections that were silent for too long, and those of withdrawn keys.
      *
-     * @return the milliseconds until the next call; negative if it need not come
+     * @return the milliseconds until the next call; negative if none is needed
      */
     int closeOverdue(final long nowNs) {
         int waitMs = Integer.MAX_VALUE;

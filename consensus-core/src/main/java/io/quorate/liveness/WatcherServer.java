@@ -78,8 +78,8 @@ final class WatcherServer {
     }
 
     /**
-     * Takes over a listening socket that no selector knows, and closes the channel. Returns null,
-     * and leaves the channel as it is, if this JVM or host does not allow such a thread.
+     * Starts a server that takes over the listening socket, which must not be registered with a
+     * selector. Returns null, leaving the channel open, if this JVM or host does not support it.
      */
     static WatcherServer start(final Handshake self, final Keyring keyring,
             final ServerSocketChannel listener) {
@@ -115,10 +115,10 @@ final class WatcherServer {
     }
 
     /**
-     * Starts idle threads that wait for the server's end, so that the server's thread is seldom the
-     * last of a killed process, which has to free the memory. They have a lower priority than the
-     * server. In 25 kills the server's thread was last 4 times without them, and never with them.
-     * On a busy host a process took 500 ms to end with a nice value of 19, and 25 ms with 5.
+     * Starts idle, low-priority threads that outlive the server's thread when the process is
+     * killed. The last thread to exit must free the process's memory, which would delay closing the
+     * connections. Their priority is only slightly lower, or a busy host would take long to end the
+     * process.
      */
     private void startLastThreads() {
         for (int i = 0; i < LAST_THREADS; i++) {
@@ -158,9 +158,8 @@ final class WatcherServer {
     }
 
     /**
-     * Gives this thread a descriptor table with the listening socket, the pipe and the standard
-     * streams. Other threads keep theirs. If a later step fails, the thread ends, and its table
-     * with it.
+     * Gives this thread a private file descriptor table that holds only the listening socket, the
+     * pipe and the standard streams. Returns whether that succeeded.
      */
     private boolean unshare() {
         final int low = Math.min(descriptor(CONTROL), descriptor(LISTENER));

@@ -19,7 +19,8 @@ public final class Adapters {
     /**
      * The storage with that name.
      *
-     * @throws ConfigException naming those that exist, and the module that may be missing
+     * @throws ConfigException if there is none; the message lists the known names, and the module
+     *     that may be missing
      */
     public static StorageFactory storage(final String name) {
         return find(StorageFactory.class, factory -> List.of(factory.name()), "storage", name);
@@ -28,7 +29,8 @@ public final class Adapters {
     /**
      * The transport with that name.
      *
-     * @throws ConfigException naming those that exist, and the module that may be missing
+     * @throws ConfigException if there is none; the message lists the known names, and the module
+     *     that may be missing
      */
     public static TransportFactory transport(final String name) {
         return find(TransportFactory.class, TransportFactory::names, "transport", name);

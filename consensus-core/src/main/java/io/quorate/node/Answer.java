@@ -57,8 +57,8 @@ public final class Answer {
     }
 
     /**
-     * The entry's index if the command was executed; the last applied entry if a read was
-     * {@link Outcome#ANSWERED}; else 0.
+     * Returns the log index of an executed command, or the applied index at which a read was
+     * answered; otherwise 0.
      */
     public long index() {
         return index;
@@ -70,8 +70,8 @@ public final class Answer {
     }
 
     /**
-     * The state machine's reply if {@code COMMITTED} or {@code ANSWERED}; the reason in words if
-     * {@code REFUSED}; otherwise not meant for users.
+     * Returns the state machine's reply if the outcome is {@code COMMITTED} or {@code ANSWERED},
+     * and the reason as text if it is {@code REFUSED}. For other outcomes the content is internal.
      */
     public DirectBuffer reply() {
         return reply;

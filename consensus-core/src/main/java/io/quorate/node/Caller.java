@@ -26,7 +26,8 @@ public final class Caller implements AutoCloseable {
     /**
      * Submits a command and waits. Tries again while the node refuses it for lack of room.
      *
-     * @param timeout after it an accepted command is {@link Outcome#INDETERMINATE}
+     * @param timeout how long to wait; an accepted command then ends as
+     *     {@link Outcome#INDETERMINATE}
      */
     public synchronized Reply call(final byte[] command, final Duration timeout) {
         return insist(null, command, timeout);
@@ -36,7 +37,7 @@ public final class Caller implements AutoCloseable {
      * Runs a query and waits for the reply. Retries while the node refuses it for lack of room.
      *
      * @param level   how current the answer must be
-     * @param timeout after it the outcome is {@link Outcome#INDETERMINATE}: there was no answer
+     * @param timeout how long to wait; the read then ends as {@link Outcome#INDETERMINATE}
      */
     public synchronized Reply read(final ReadLevel level, final byte[] query,
             final Duration timeout) {

@@ -52,8 +52,8 @@ public final class ClusterConfig {
     }
 
     /**
-     * Reads the whole file of one member, as {@code quorate node} does. It differs from
-     * {@link NodeConfig#load} only in the default of the link.
+     * Reads one member's configuration file, as {@code quorate node} does. Only the default of
+     * {@code detector.link} differs from {@link NodeConfig#load}.
      *
      * @throws ConfigException naming file, line, key and remedy
      */

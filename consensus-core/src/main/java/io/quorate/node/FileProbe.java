@@ -26,7 +26,7 @@ public final class FileProbe implements DiskProbe {
     /** Tests the disk once. */
     @FunctionalInterface
     public interface Question {
-        /** Writes something; blocks until the disk has taken it, or throws. */
+        /** Writes to the disk, and blocks until that is done. */
         void ask() throws IOException;
     }
 
@@ -62,8 +62,8 @@ public final class FileProbe implements DiskProbe {
     }
 
     /**
-     * Overwrites the file in place, so it needs room only once. A full disk still responds, so it
-     * counts as healthy here; the log has room reserved, and reports when it has none.
+     * Overwrites the probe's file in place. A full disk is ignored, as it still responds; the log
+     * reports a lack of space itself.
      */
     private static void write(final Path file, final boolean isSynced) throws IOException {
         try {

@@ -78,7 +78,7 @@ public final class HeapGauge {
         return limitBytes;
     }
 
-    /** Bytes of garbage that the newest measurement has created. */
+    /** Returns how many bytes the last measurement allocated to provoke a garbage collection. */
     int garbageBytes() {
         return garbage instanceof byte[] bytes ? bytes.length : 0;
     }

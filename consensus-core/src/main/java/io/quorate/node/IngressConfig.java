@@ -99,7 +99,10 @@ public record IngressConfig(int maxCommandLength, int maxReplyLength, int ringBy
                 isForwarding, admission, held, oldMaxReply);
     }
 
-    /** A copy that forwards writes to the leader, or refuses them and names the leader. */
+    /**
+     * A copy in which a follower forwards writes to the leader, or refuses them if not
+     * {@code isOn}.
+     */
     public IngressConfig forwarding(final boolean isOn) {
         return new IngressConfig(maxCommandLength, maxReplyLength, ringBytes, sessions,
                 stalenessNs, isOn, admission, held, oldMaxReply);
@@ -111,22 +114,22 @@ public record IngressConfig(int maxCommandLength, int maxReplyLength, int ringBy
                 stalenessNs, isForwarding, limits, held, oldMaxReply);
     }
 
-    /** A copy with other entries that are held until the cluster has agreed to skip them. */
+    /** A copy with these {@code hold-entries}, which wait for the decision to skip them. */
     public IngressConfig holding(final List<Long> entries) {
         return new IngressConfig(maxCommandLength, maxReplyLength, ringBytes, sessions,
                 stalenessNs, isForwarding, admission, entries, oldMaxReply);
     }
 
     /**
-     * Returns a copy that limits replies to commands to {@code bytes} until the cluster is
-     * upgraded.
+     * Returns a copy in which a command's reply may be at most {@code bytes} long while the cluster
+     * is not upgraded.
      */
     public IngressConfig withOldMaxReply(final int bytes) {
         return new IngressConfig(maxCommandLength, maxReplyLength, ringBytes, sessions,
                 stalenessNs, isForwarding, admission, held, bytes);
     }
 
-    /** The longest reply to a command, in a cluster that is upgraded or not. */
+    /** The longest reply to a command in bytes, before or after the cluster's upgrade. */
     public int maxCommandReply(final boolean isUpgraded) {
         return isUpgraded ? maxReplyLength : oldMaxReply;
     }

@@ -60,7 +60,7 @@ public final class LocalCluster implements AutoCloseable {
      * Submits a command to the leader and waits for the reply. A command that was refused is
      * submitted again; one with an unknown outcome is not.
      *
-     * @return its outcome; that of the last attempt when the time is up
+     * @return the reply; after the timeout, the last attempt's
      */
     public Reply call(final byte[] command, final Duration timeout) {
         return insist(timeout, (caller, left) -> caller.call(command, left));
@@ -70,7 +70,7 @@ public final class LocalCluster implements AutoCloseable {
      * Runs a query on the first member that is running.
      *
      * @param level how current the answer must be
-     * @return its outcome; that of the last attempt when the time is up
+     * @return the reply; after the timeout, the last attempt's
      */
     public Reply read(final ReadLevel level, final byte[] query, final Duration timeout) {
         return insist(timeout, (caller, left) -> caller.read(level, query, left));

@@ -159,7 +159,7 @@ public final class NodeAgent implements Agent {
         cycle.apply.stop(reason);
     }
 
-    /** Stops for good without sending anything, as a crash would. All files stay open. */
+    /** Stops the node permanently and silently, as a crash would. All files stay open. */
     public void stop() {
         cycle.pipeline.submitters.stop();
         cycle.pipeline.admission.stop();
@@ -168,7 +168,7 @@ public final class NodeAgent implements Agent {
         counters.publish();
     }
 
-    /** Any thread: makes the next cycle throw instead of run. */
+    /** Makes the next duty cycle throw, which stops the node. Any thread may call it. */
     public void askToStop() {
         isAskedToStop = true;
     }

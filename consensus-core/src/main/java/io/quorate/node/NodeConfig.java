@@ -167,7 +167,7 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
                     admission, held, maxReplyLength, usualMaxStateBytes());
         }
 
-        /** Half of the JVM's largest heap, in whole MiB. */
+        /** Returns the default of {@code max-state}: half the maximum heap, in whole MiB. */
         static long usualMaxStateBytes() {
             return Runtime.getRuntime().maxMemory() / 2 >> 20 << 20;
         }

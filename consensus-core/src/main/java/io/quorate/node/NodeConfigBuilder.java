@@ -50,7 +50,7 @@ public final class NodeConfigBuilder {
         return copy;
     }
 
-    /** Makes {@link Link#TCP} the default where all members have addresses. */
+    /** Makes {@link Link#TCP} the default link, provided that all members have addresses. */
     NodeConfigBuilder linkByDefault() {
         isLinkedByDefault = true;
         return this;
@@ -179,15 +179,13 @@ public final class NodeConfigBuilder {
         return set(Settings.THREADING, threading.label());
     }
 
-    /**
-     * Sets the keyring and its modes, replacing the setting {@code security} and its sub-settings.
-     */
+    /** Sets the keyring, which overrides {@code security} and all {@code security.*} settings. */
     public NodeConfigBuilder security(final Keyring keys) {
         keyring = keys;
         return this;
     }
 
-    /** Changes the settings for a client, which stores nothing and needs only the members. */
+    /** Adapts the settings to a client, which needs no storage and no member id. */
     NodeConfigBuilder forClient() {
         set(Settings.STORAGE, NodeConfig.Disk.MEMORY);
         set(Settings.DURABILITY, Durability.MEMORY.label());

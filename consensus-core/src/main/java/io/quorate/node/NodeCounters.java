@@ -55,8 +55,8 @@ public final class NodeCounters implements AutoCloseable {
     }
 
     /**
-     * Creates counters in that directory. Pass {@code isLockNeeded} to lock the directory if the
-     * storage has not, as when it is in memory.
+     * Creates counters in a file in {@code directory}. With {@code isLockNeeded} they lock the
+     * directory themselves, which is needed if the storage is in memory.
      *
      * @throws io.quorate.port.StorageException if another member uses the directory
      */
@@ -80,7 +80,7 @@ public final class NodeCounters implements AutoCloseable {
     }
 
     /**
-     * Reads the counters of the node in that directory, from any process, while it runs and after.
+     * Reads a node's counters from its directory. Any process may, even after the node has ended.
      *
      * @throws ConfigException if there are none, or if they are being created
      */

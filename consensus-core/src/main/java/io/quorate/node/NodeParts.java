@@ -71,7 +71,7 @@ public final class NodeParts {
         return new NodeParts(transport, storage, liveness, clocks, factory, group);
     }
 
-    /** Names the node's group in log messages; by default it is "cluster" and its id. */
+    /** Sets the group's name in log messages; the default is like "cluster 1". */
     public NodeParts group(final String name) {
         return new NodeParts(transport, storage, liveness, clocks, threads, name);
     }

@@ -116,9 +116,9 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * How long the owner of an inline node may wait after {@link #doWork} has returned 0, unless a
-     * message arrives or the {@linkplain #wakeBy waker} runs. If the disk reports an error here,
-     * the node stops as in a cycle.
+     * Returns how long an inline node's thread may sleep after {@link #doWork} has returned 0. A
+     * message or the {@linkplain #wakeBy waker} must end the sleep early. A disk error found here
+     * stops the node.
      *
      * @return nanoseconds; 0 or less if the node must not wait
      */
@@ -138,9 +138,9 @@ public final class RaftNode implements AutoCloseable {
     /**
      * Creates a submitter, for one thread at a time.
      *
-     * @param window how many of its commands may be unanswered at a time; at least 1. It reserves
-     *               up to 6 KiB for each, and less beyond 32 MiB in all; room for long replies is
-     *               taken as they come
+     * @param window how many of its commands may be unanswered at a time; at least 1. Each reserves
+     *               up to 6 KiB, less if the total would exceed 32 MiB. Long replies get extra
+     *               memory on demand
      */
     public Submitter submitter(final int window) {
         return agent.submitter(window);
@@ -189,10 +189,10 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * Founds a new cluster without the listed members that do not answer. Normally, members with
-     * empty logs found it once all have answered. After this call a majority of the listed voters
-     * is enough, and earlier reports of an existing log are ignored. <b>The silent members must
-     * never have held data of this cluster</b>: if one has, there are two clusters.
+     * Bootstraps a new cluster without waiting for the listed members that are silent. Normally all
+     * members must answer first. After this call a majority of the listed voters is enough, and
+     * earlier reports of an existing log are ignored. <b>The silent members must never have held
+     * data of this cluster</b>, or there will be two clusters.
      *
      * @return completed by the node's thread once the first entry is committed; or exceptionally,
      *         with the reason, if a member has a log or lists others, or too few answer within the
@@ -203,9 +203,9 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * Upgrades a cluster that an old build has founded, if this node leads: from one entry on it
-     * writes the new formats, and <b>no member can go back to an old build</b>. New clusters are
-     * upgraded from their first entry. {@link NodeCounter#UPGRADED} tells whether a cluster is.
+     * Switches a cluster that an old build has founded to the new formats, if this node leads.
+     * <b>No member can go back to an old build afterwards.</b> New clusters need no upgrade.
+     * {@link NodeCounter#UPGRADED} tells whether a cluster is upgraded.
      *
      * @return completed by the node's thread once the upgrade is committed, at once if it is
      *         already; or exceptionally, with a message that names the leader, or each member that
@@ -234,10 +234,9 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * Explains why there is no leader, or why commits, reads or a change of members wait, as far as
-     * this node knows: which member, which rule, since when. Allocates, also on the node's thread.
-     * Call it from the thread that owns an inline node, or from any thread of another node; it
-     * waits for one duty cycle.
+     * Explains why there is no leader, or what delays commits, reads or a change of members. For an
+     * inline node, call it on the thread that runs the node. Otherwise any thread may call it, and
+     * waits for one duty cycle. Allocates, also on the node's thread.
      */
     public Explanation explain() {
         final Explanation explanation = agent.isStopped() ? null
@@ -260,9 +259,7 @@ public final class RaftNode implements AutoCloseable {
         return metrics;
     }
 
-    /**
-     * Whether the node takes part in the cluster; false for good once it has failed or was closed.
-     */
+    /** Returns whether the node is running; false once it has failed or was closed. */
     public boolean isRunning() {
         return !agent.isStopped();
     }
@@ -292,12 +289,11 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * Stops the node, then closes its transport and its storage, which keeps what was appended.
-     * Waits until that is done, without interrupting any thread. A leader with a thread of its own
-     * first transfers leadership if it can. Idempotent. An inline node is closed by the thread that
-     * owns it. A shutdown hook may call this, even if the node's thread has called
-     * {@link System#exit}. An interrupt of the caller stays set; it only shortens the wait for the
-     * next leader to half a second.
+     * Stops the node, closes its transport and storage, and waits until that is done. A leader with
+     * its own thread first transfers leadership if it can. Idempotent. Close an inline node on the
+     * thread that runs it. A shutdown hook may call this, even if the node's thread has called
+     * {@link System#exit}. If the caller is interrupted, the interrupt stays set and the transfer
+     * gets only half a second.
      */
     @Override
     public void close() {

@@ -17,9 +17,9 @@ public final class Recovery {
     }
 
     /**
-     * Rewrites the log of one survivor, which must be stopped, so that the survivors are the only
-     * voters. docs/OPERATIONS.md tells what that may cost, and when to do it. Losses in that log
-     * are accepted, as by {@link #acceptLoss}.
+     * Makes {@code survivors} the only voters, by rewriting the log of one of them, which must be
+     * stopped. Lost entries are accepted as by {@link #acceptLoss}. docs/OPERATIONS.md tells when
+     * to do this, and what it may cost.
      *
      * @return the new configuration
      * @throws ConfigException                  naming an id that is no member, or the storage
@@ -41,9 +41,9 @@ public final class Recovery {
     }
 
     /**
-     * Lets a stopped member start again after a loss of data, caused by a power failure with
-     * {@code durability = page-cache} or by a lost log file. What can still be read becomes its
-     * whole log; the rest is kept beside it.
+     * Lets a stopped member start again after it has lost data, as by a power failure with
+     * {@code durability = page-cache}. The readable entries become its log; the unreadable rest is
+     * set aside.
      *
      * <p>This may lose acknowledged writes. If other members can restore this one, let it rejoin
      * instead.
@@ -82,8 +82,8 @@ public final class Recovery {
     }
 
     /**
-     * Opens existing storage, whatever {@code bootstrap} says: in a new one there is nothing to
-     * recover.
+     * Opens the member's existing storage. Never creates new storage, even if {@code bootstrap} is
+     * set.
      */
     private static Storage open(final NodeConfig config) {
         final StorageFactory.Settings all = config.storageSettings();

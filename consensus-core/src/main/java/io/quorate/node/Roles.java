@@ -21,7 +21,7 @@ public record Roles(Set<Integer> observers, Map<Integer, Integer> priorities, bo
         priorities = Map.copyOf(priorities);
     }
 
-    /** Returns the configuration to use until the log has one. A joining node is left out of it. */
+    /** The configuration to use until the log contains one. A joining node omits itself. */
     Configuration of(final List<Peer> members, final int self) {
         return Configuration.of(members.stream().filter(peer -> !isJoining || peer.id() != self)
                 .map(this::member).toList());

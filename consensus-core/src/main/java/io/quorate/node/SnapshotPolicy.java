@@ -51,10 +51,7 @@ public record SnapshotPolicy(long entries, long bytes, long intervalNs, long kee
         this(entries, bytes, intervalNs, keep, Scaling.NONE);
     }
 
-    /**
-     * Whether a snapshot of a small state is due, given the entries, bytes and time since the
-     * newest one.
-     */
+    /** Whether a snapshot is due, assuming a small state. The arguments count from the last one. */
     public boolean isDue(final long entriesSince, final long bytesSince, final long nsSince) {
         return isDue(entriesSince, bytesSince, nsSince, 0);
     }
@@ -74,8 +71,8 @@ public record SnapshotPolicy(long entries, long bytes, long intervalNs, long kee
     }
 
     /**
-     * Returns how many entries, of mean size {@code entryBytes}, the log keeps before a snapshot of
-     * size {@code snapshotBytes}.
+     * Returns how many entries the log keeps although a snapshot covers them. {@code entryBytes} is
+     * the mean size of an entry.
      */
     public long keep(final long entryBytes, final long snapshotBytes) {
         final long keptBytes = Math.max(AUTO.bytes, snapshotBytes) / KEEP_SHARE;

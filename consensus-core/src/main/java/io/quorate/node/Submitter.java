@@ -93,8 +93,8 @@ public final class Submitter implements AutoCloseable {
     }
 
     /**
-     * Submits a client's request, such as a command of a session. Sender and body of the request
-     * object itself are ignored.
+     * Submits a client's request, such as a command of a session, with the given body. The sender
+     * and body fields of {@code request} are ignored.
      */
     public Outcome submit(final ClientRequest request, final DirectBuffer body, final int offset,
             final int length) {
@@ -238,8 +238,8 @@ public final class Submitter implements AutoCloseable {
     }
 
     /**
-     * Whether this submitter is closed and no answer is outstanding. If closed, discards the
-     * answers that have arrived.
+     * Returns whether this submitter is closed and has no answer outstanding. A closed submitter
+     * first discards the answers that have arrived.
      */
     private boolean isAbandoned() {
         if (!isClosed) {

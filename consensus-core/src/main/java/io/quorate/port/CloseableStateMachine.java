@@ -6,9 +6,9 @@ package io.quorate.port;
  */
 public interface CloseableStateMachine {
     /**
-     * Frees what the state machine holds. It is the last call, and is made once: when the node is
-     * closed, when it has failed, and when it could not be launched. Snapshot views are closed, and
-     * a leader was told that its leadership has ended.
+     * Frees the state machine's resources. The node calls it once, after all other calls: when it
+     * is closed, fails, or cannot be launched. By then all snapshot views are closed, and any
+     * leadership has been reported as ended.
      *
      * <p>It may block. It must not commit a store: after a failure, a command may be half applied.
      *

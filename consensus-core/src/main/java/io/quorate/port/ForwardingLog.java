@@ -33,9 +33,9 @@ public abstract class ForwardingLog implements LogStorage {
     }
 
     /**
-     * Passes the waker to the wrapped log, but returns false so that the caller still polls: a
-     * subclass may raise {@link #durableIndex} at other moments. A subclass that does not can
-     * return the wrapped log's result.
+     * Passes the waker to the wrapped log, but returns false so that the caller keeps polling. That
+     * is the safe default for subclasses that change {@link #durableIndex}; others may return the
+     * wrapped log's result.
      */
     @Override
     public boolean wakeBy(final Runnable waker) {

@@ -21,10 +21,7 @@ public interface GrowingStateMachine {
     /** Returns the most bytes that a command can add to any state; 0 if it adds none. */
     long addedBytes(DirectBuffer command, int offset, int length);
 
-    /**
-     * Returns the bytes of the current state that a command frees when it adds bytes, as by
-     * overwriting a value.
-     */
+    /** Returns the bytes that a command frees in the current state, as by overwriting a value. */
     default long replacedBytes(final DirectBuffer command, final int offset, final int length) {
         return 0;
     }

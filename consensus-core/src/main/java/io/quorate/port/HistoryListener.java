@@ -7,8 +7,8 @@ package io.quorate.port;
  */
 public interface HistoryListener {
     /**
-     * Called when a new history begins. All members call it between the same two commands, so it
-     * may change state and timers.
+     * Called when the cluster continues from an earlier state, after a recovery or restore. All
+     * members call it between the same two commands, so it may change state and timers.
      */
     void onNewHistory();
 }

@@ -44,9 +44,9 @@ public interface Liveness extends AutoCloseable {
     int poll(LostHandler handler);
 
     /**
-     * Records that a message from the peer has arrived. A peer that keeps sending while it is
-     * repeatedly reported as lost, as behind a firewall, counts as alive and is no longer reported.
-     * Never waits and allocates nothing.
+     * Records that a message from the peer has arrived. If messages keep arriving from a peer that
+     * is reported as lost, as behind a firewall, those reports stop. Never waits and allocates
+     * nothing.
      *
      * @return whether the reports of this peer's loss have turned out to be false
      */

@@ -67,8 +67,8 @@ public interface LogStorage extends AutoCloseable {
     long append(long term, int type, int count, DirectBuffer payload, int offset, int length);
 
     /**
-     * Appends whole frames as they are. The caller has checked each frame and that the indexes
-     * continue the log. A leader has accepted them, so {@link #maxPayloadLength} does not apply.
+     * Appends frames from the leader unchanged. The caller has checked them, and that their indexes
+     * continue the log. {@link #maxPayloadLength} does not apply to them.
      *
      * @param lastIndex the index of the last entry in the frames
      */
@@ -82,11 +82,10 @@ public interface LogStorage extends AutoCloseable {
     void endBatch();
 
     /**
-     * Wraps {@code view} around consecutive frames in log memory, without a copy. They begin with
-     * the frame that holds {@code fromIndex} and end at the latest with the one that holds {@code
-     * toIndex}. They have at most {@code maxBytes} bytes, but there is always at least one frame.
-     * The run may end earlier where the log's memory does. The view is valid until the next {@link
-     * #truncateFrom} or {@link #purgeTo}.
+     * Points {@code view} at consecutive frames in the log, without copying. It starts with the
+     * frame that holds {@code fromIndex}, which is always included. It ends at {@code toIndex}, at
+     * {@code maxBytes}, or where the log's memory is not contiguous, always with a whole frame. The
+     * view is valid until the next {@link #truncateFrom} or {@link #purgeTo}.
      *
      * @param fromIndex from {@link #firstIndex} to {@link #lastIndex}
      * @return the index of the last entry in the view
@@ -105,9 +104,9 @@ public interface LogStorage extends AutoCloseable {
     void purgeTo(long index);
 
     /**
-     * Removes all entries and continues after the entry of that index and term, which a durable
-     * snapshot covers. Everything up to {@code index} counts as durable at once. After a crash, the
-     * log holds either the new beginning or a first part of the old entries.
+     * Discards all entries, so that the log continues after a durable snapshot with this last
+     * {@code index} and {@code term}. Everything up to {@code index} counts as durable at once.
+     * After a crash, the log is either reset or holds a prefix of the old entries.
      *
      * @param index at least 1
      */

@@ -19,9 +19,9 @@ public interface SnapshotPart {
     int MAX_RECORD_LENGTH = 16 << 20;
 
     /**
-     * A view of the state as it is now. It must not change while later commands are applied, so
-     * copy the state, or copy it on write. Null if there are no snapshots: the whole log is kept.
-     * If this or the view throws, the snapshot is given up with a warning, and tried again later.
+     * Returns a frozen view of the current state, which later commands must not change. Return null
+     * if snapshots are not supported; the whole log is then kept. If this method or the view
+     * throws, the node warns and tries again later.
      */
     default SnapshotView snapshot() {
         return null;

@@ -42,9 +42,8 @@ public interface StorageFactory {
     }
 
     /**
-     * Opens what is left of damaged storage, for an operator who accepts the loss of the rest:
-     * entries that a power failure may have taken, or those behind a damaged place of the log. What
-     * is cut off is kept in a file beside the log.
+     * Opens damaged storage, accepting the loss of the entries that cannot be recovered. Whatever
+     * is cut off the log is saved in a file beside it.
      *
      * @throws StorageException if the directory belongs to another node or cluster, is in use or
      *         empty, or if nothing in it can be used

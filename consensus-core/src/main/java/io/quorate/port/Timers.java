@@ -15,10 +15,9 @@ public interface Timers {
     void schedule(long id, long deadlineMs);
 
     /**
-     * Lets a timer expire after a duration, counted from the present entry. Corrections of the date
-     * do not move it, and time in which the cluster has no leader does not count. A timer of the
-     * same number is replaced. In a cluster that is not upgraded it is a timer for the date that
-     * lies {@code delayMs} ahead.
+     * Schedules a timer to expire {@code delayMs} after the current entry, replacing one with the
+     * same id. Clock corrections and time without a leader do not count. Before the cluster's
+     * upgrade it is an ordinary timer for the date {@code delayMs} ahead.
      *
      * @param id      any number
      * @param delayMs milliseconds; at 0 or less it expires soon

@@ -7,12 +7,12 @@ package io.quorate.port;
  */
 public interface UpgradeListener {
     /**
-     * Called once in each process when the cluster is upgraded, before any command after the
-     * upgrade is applied. Earlier commands may still follow, so compare each command's index with
-     * {@code index}.
+     * Called once in each process, before the first command that follows the cluster's upgrade.
+     * Commands from before the upgrade may still be applied after this call, so compare their
+     * indexes with {@code index}.
      *
-     * @param index commands with a higher index come after the upgrade. If the log begins behind
-     *              the upgrade, it is an index before all commands that follow
+     * @param index commands with a higher index come after the upgrade. If the upgrade is older
+     *              than the log, all remaining commands have a higher index
      */
     void onUpgrade(long index);
 }

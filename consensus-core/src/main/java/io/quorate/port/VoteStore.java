@@ -39,19 +39,18 @@ public interface VoteStore extends AutoCloseable {
     }
 
     /**
-     * Stores the id of a member known to have a log while this member's log was empty, or
-     * {@link #NOBODY}. While an id is stored, this member founds no cluster. The default stores
-     * nothing, so a restart forgets the id. Like {@link #store}, it never waits for the disk.
+     * Stores the id of another member that is known to have a log, or {@link #NOBODY}. This keeps a
+     * member with an empty log from founding a second cluster. By default nothing is stored. Never
+     * waits for the disk.
      */
     default void storeLogHolder(final int memberId) {
         // remembered by the running node alone
     }
 
     /**
-     * Marks the storage so that builds from before the cluster's upgrade refuse to open it. The
-     * node stores nothing in a new format before this has returned true. Like {@link #store} it
-     * never waits for the disk, and {@link #isDurable} is false until the mark is durable.
-     * Idempotent. By default there is no mark.
+     * Marks the storage as upgraded, so that old builds refuse to open it. The node writes no new
+     * format until this has returned true. Never waits for the disk; {@link #isDurable} is false
+     * meanwhile. Idempotent. By default there is no mark.
      *
      * @return whether the mark is durable
      */

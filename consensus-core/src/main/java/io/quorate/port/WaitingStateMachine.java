@@ -21,16 +21,17 @@ public interface WaitingStateMachine {
     }
 
     /**
-     * Hands the state machine the waker that ends the waits on a topic. Called once, before
-     * anything else.
+     * Gives the state machine a callback that wakes the queries waiting on a topic. Called once,
+     * before anything else.
      *
      * @param waker ends the waits for a topic; call it on the node's thread, as entries are applied
      */
     void useWaker(Consumer<Object> waker);
 
     /**
-     * Tells whether a query waits, and changes nothing. Called once for each query, when the state
-     * is as current as its level asks. An exception fails only this query.
+     * Returns what a query must wait for before it is answered. Must not change the state. Called
+     * once for each query, when the state is current enough for its read level. An exception fails
+     * only this query.
      *
      * @return null to answer it now
      */

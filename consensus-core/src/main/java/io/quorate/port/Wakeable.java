@@ -6,8 +6,7 @@ public interface Wakeable {
      * Waits until a message may have arrived, {@link #wake} is called, or the timeout expires. Only
      * for the thread that owns the transport.
      *
-     * @return false if the transport cannot wait now, or not for long; the caller then idles in
-     *         another way
+     * @return false if the transport cannot block now; the caller must then idle by other means
      */
     default boolean await(final long timeoutNs) {
         return false;

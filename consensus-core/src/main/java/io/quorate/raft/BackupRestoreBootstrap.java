@@ -42,8 +42,8 @@ public final class BackupRestoreBootstrap {
     }
 
     /**
-     * Starts a storage's empty log after its snapshot, with the forced configuration entry. Closing
-     * the storage makes that durable.
+     * Starts the empty log after the restored snapshot, and appends the new cluster's
+     * configuration. The entry is durable once the storage is closed.
      */
     public void beginLog(final Storage disk) {
         final Snapshot snapshot = disk.snapshots().newest();

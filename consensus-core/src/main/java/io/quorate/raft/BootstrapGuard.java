@@ -67,7 +67,7 @@ final class BootstrapGuard {
         return digest | Long.MIN_VALUE;
     }
 
-    /** A negative hash of the members that this member's file lists. */
+    /** Returns a hash of the members in this member's configuration file; always negative. */
     long listDigest() {
         return listDigest;
     }
@@ -83,7 +83,7 @@ final class BootstrapGuard {
         }
     }
 
-    /** Starts to count answers anew, as this member begins a pre-vote or a vote. */
+    /** Resets the members' answers when this member starts a pre-vote or a vote. */
     void onElection(final long number) {
         if (state.lastIndex() > 0) {
             return;
@@ -103,8 +103,8 @@ final class BootstrapGuard {
     }
 
     /**
-     * Sends an inquiry to each member once a heartbeat, except to voters that this candidate is
-     * asking for votes.
+     * Asks each member, once a heartbeat, whether it has a log. Skips those that get a vote
+     * request.
      */
     int emit(final Outbound outbound) {
         if (!isAsking()) {
@@ -124,7 +124,7 @@ final class BootstrapGuard {
         return sent;
     }
 
-    /** Builds the inquiry by which a member without a vote takes part in an election. */
+    /** Builds the request that asks {@code member} whether it has a log. */
     private RequestVote inquiryTo(final Configuration.Member member) {
         return inquiry.term(state.term() + 1).inquiry(true).preVote(true).ordered(isOrdered())
                 .electionNumber(member.isVoter() ? NO_ELECTION : electionNumber)
@@ -139,7 +139,7 @@ final class BootstrapGuard {
         return retryNs / RETRIES_PER_HEARTBEAT;
     }
 
-    /** When to ask again, at the latest at {@code otherwiseNs}. */
+    /** Returns when to repeat the inquiries, or {@code otherwiseNs} if that is earlier. */
     long nextDueNs(final long otherwiseNs) {
         final long dueNs = state.nowNs() + retryNs;
         return isAsking() && dueNs - otherwiseNs < 0 ? dueNs : otherwiseNs;
@@ -167,8 +167,7 @@ final class BootstrapGuard {
     }
 
     /**
-     * Answers the inquiry of a member with an empty log: returns the reason, if any, not to found a
-     * cluster.
+     * Answers an empty member's question of whether a log exists, in the form of a vote refusal.
      */
     VoteRefusal answerInquiry(final RequestVote request) {
         if (state.lastIndex() > 0) {
@@ -181,9 +180,7 @@ final class BootstrapGuard {
                 : VoteRefusal.ONLY_ASKED;
     }
 
-    /**
-     * Classifies a vote reply. A build that sends no digest is assumed to list the same members.
-     */
+    /** Returns what a vote reply says about the sender's log and its list of members. */
     private Answer answerIn(final VoteReply reply) {
         if (reply.hasLog()) {
             return Answer.HAS_LOG;
@@ -197,9 +194,9 @@ final class BootstrapGuard {
     }
 
     /**
-     * Notes a message of the leader while this log does not name the members. If the leader has
-     * committed an entry that names them, this member cannot be elected without it (§5.4.1). If it
-     * has not, the cluster is being founded with this member, which may have to lead it.
+     * Handles a leader's message while this log has no configuration yet. If the leader has
+     * committed one, this member must wait for that log (§5.4.1). Otherwise the cluster is still
+     * being founded, and this member stays free to lead.
      */
     void onLeaderMessage(final Message message) {
         if (state.membership.index() > 0) {
@@ -238,14 +235,14 @@ final class BootstrapGuard {
         return state.membership.index() == 0 ? state.logHolder() : VoteStore.NOBODY;
     }
 
-    /** Whether this member must leave elections to those that have the log. */
+    /** Whether this member must not start elections, as it lacks a log that another has. */
     boolean waitsForLog() {
         return logHolder() != VoteStore.NOBODY && !isOrdered();
     }
 
     /**
-     * Whether this member knows of an existing log, and so refuses a candidate with an empty log.
-     * If an operator has ordered the founding, only the log of a member that still answers counts.
+     * Returns whether another member is known to have a log, so that a candidate with an empty log
+     * must be refused. If {@code isFoundingOrdered}, only members that still answer count.
      */
     boolean knowsLog(final boolean isFoundingOrdered) {
         for (final Configuration.Member member : state.configuration().members()) {
@@ -257,8 +254,8 @@ final class BootstrapGuard {
     }
 
     /**
-     * Whether the members' answers allow this candidate, whose log is empty, to found the cluster
-     * once a quorum has voted for it.
+     * Returns whether this candidate may found the cluster. Every other member must have reported
+     * an empty log, unless an operator has allowed silent ones.
      */
     boolean mayFound() {
         for (final Configuration.Member member : state.configuration().members()) {
@@ -272,10 +269,7 @@ final class BootstrapGuard {
 
     // ---- an operator's order --------------------------------------------------------------------
 
-    /**
-     * Allows this member, for a few election timeouts, to found the cluster without the members
-     * that do not answer.
-     */
+    /** Lets this member bootstrap without the silent members, for a few election timeouts. */
     void order() {
         hasOrder = true;
         orderedNs = state.nowNs();
@@ -289,7 +283,7 @@ final class BootstrapGuard {
         return hasOrder && state.lastIndex() == 0 && state.nowNs() - orderedNs < orderNs;
     }
 
-    /** Whether every member has had time to object to the operator's order to found the cluster. */
+    /** Whether an operator has forced the founding, and the wait for silent members is over. */
     boolean hasWaitedForSilent() {
         return isOrdered() && state.nowNs() - orderedNs >= silenceNs;
     }

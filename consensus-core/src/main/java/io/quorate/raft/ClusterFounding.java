@@ -26,7 +26,7 @@ public final class ClusterFounding {
         /** It waits to be added to a cluster. */
         JOINS;
 
-        /** Whether this answer prevents founding a cluster, even on an operator's order. */
+        /** Whether this answer prevents founding a cluster, even if an operator forces it. */
         public boolean isObjection() {
             return this != SILENT && this != EMPTY;
         }
@@ -65,9 +65,9 @@ public final class ClusterFounding {
     }
 
     /**
-     * Starts an election to found the cluster with a majority of the listed voters, unless a member
-     * objects within the shortest election timeout. Earlier reports of an existing log are ignored.
-     * Call it after {@link Raft#onTime}.
+     * Forces the bootstrap: starts an election that needs only a majority of the listed voters. Any
+     * member can still object within the shortest election timeout. Earlier reports of an existing
+     * log are ignored. Call it after {@link Raft#onTime}.
      *
      * @return false if this member has a log, follows a leader or is no voter
      */
@@ -83,8 +83,8 @@ public final class ClusterFounding {
     }
 
     /**
-     * Whether the order to found the cluster can still succeed: it is recent, no member objects,
-     * and a majority answers.
+     * Whether a forced bootstrap can still succeed: it is recent, no member objects, and a majority
+     * answers.
      */
     public boolean isOrderOpen() {
         if (!guard.hasWaitedForSilent()) {

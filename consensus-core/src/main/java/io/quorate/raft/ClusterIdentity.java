@@ -69,7 +69,7 @@ public final class ClusterIdentity {
         return identity;
     }
 
-    /** Whether a message comes from this cluster, as far as both sides know their identities. */
+    /** Returns false if a message is known to come from another cluster. */
     boolean isOwn(final Message message) {
         final long its = message.clusterIdentity();
         if (its != identity) {
@@ -90,7 +90,7 @@ public final class ClusterIdentity {
                 || type == MessageType.TIMEOUT_NOW;
     }
 
-    /** Whether a client's request is for this cluster, or for any. */
+    /** Whether a client's request names this cluster's identity, or none. */
     public boolean isTargetOf(final Message request) {
         return request.clusterIdentity() == UNKNOWN || request.clusterIdentity() == identity;
     }

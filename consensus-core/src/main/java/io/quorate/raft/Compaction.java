@@ -70,14 +70,13 @@ public final class Compaction {
     }
 
     /**
-     * Sets the check of whether this member's state machine has a snapshot to restore. The result
-     * is reported to the leader.
+     * Sets the supplier that tells whether a snapshot is being restored, for the leader to know.
      */
     public void watchRestore(final BooleanSupplier isRestoring) {
         follower.watchRestore(isRestoring);
     }
 
-    /** The last entry that every member has on disk, as the leader knows; 0 on other members. */
+    /** Returns the highest index that is durable on all members; 0 unless this member leads. */
     public long matchedByAll() {
         long lowest = state.durableIndex();
         for (final ReplicationProgress peer : tracker.peers()) {
@@ -87,7 +86,7 @@ public final class Compaction {
     }
 
     /**
-     * Returns the lowest last index of the snapshots that this leader is sending;
+     * Returns the last index of the oldest snapshot that this leader is sending;
      * {@link Long#MAX_VALUE} if it sends none. Later entries must stay in the log.
      */
     public long lowestIndexInTransfer() {

@@ -148,7 +148,7 @@ public final class Configuration {
         return new Configuration(members, isForced, ClusterIdentity.UNKNOWN, false);
     }
 
-    /** The ids of the members that vote in that role, before or after a change; ascending. */
+    /** Returns the ids of the members whose {@code role} is voter, in ascending order. */
     static List<Integer> voters(final List<Member> members,
             final Function<Member, MemberRole> role) {
         return members.stream().filter(member -> role.apply(member) == MemberRole.VOTER)
@@ -228,9 +228,7 @@ public final class Configuration {
         return payload;
     }
 
-    /**
-     * Marks an encoded configuration as that of a snapshot which covers the {@link FormatUpgrade}.
-     */
+    /** Marks a snapshot's encoded configuration to say that the cluster is upgraded. */
     static void markUpgraded(final MutableDirectBuffer encoded) {
         encoded.putInt(4, encoded.getInt(4, LITTLE_ENDIAN) | UPGRADED, LITTLE_ENDIAN);
     }
@@ -298,8 +296,8 @@ public final class Configuration {
     }
 
     /**
-     * The same members with the identities that {@code reported} returns for their ids. An identity
-     * that is already known never changes.
+     * Returns a copy in which unknown storage identities are filled in from {@code reported}, by
+     * member id. Known identities never change.
      */
     Configuration bindIdentities(final LongUnaryOperator reported) {
         return new Configuration(members.stream().map(m -> m.identity != UNBOUND ? m

@@ -63,14 +63,15 @@ final class Election {
     }
 
     /**
-     * Credits this cycle's heartbeats at the current time, and checks whether the leader is silent.
+     * Advances the election timer and leader stickiness to the current time, taking this cycle's
+     * heartbeats into account.
      */
     void runTimer() {
         stickiness.onTime(timer.hasHeartbeat());
         timer.onTime();
     }
 
-    /** Starts a pre-vote if the timer has expired and no promise forbids it (thesis §6.4.1). */
+    /** Starts a pre-vote if the timer has expired and no lease forbids it (thesis §6.4.1). */
     void startIfDue() {
         if (!timer.isElectionDue()) {
             return;
@@ -89,18 +90,18 @@ final class Election {
         }
     }
 
-    /** When this member starts an election if no leader appears; preferred members come first. */
+    /** When this member starts an election if no leader appears; later for a low priority. */
     long dueNs() {
         return timer.deadlineNs() + (timer.isLeaderGone() ? 0
                 : ElectionPriority.delayNs(state.configuration(), state.id, priorityDelayNs));
     }
 
-    /** Whether this member is a voter, with the storage that the cluster knows. */
+    /** Whether this member may lead: it is a voter, and its storage was not replaced. */
     boolean mayLead() {
         return state.membership.mayLead(state.commitIndex()) && !state.isDisplaced();
     }
 
-    /** Whether log, priority and health allow an election now. */
+    /** Whether this member's log, priority and health allow it to start an election now. */
     private boolean isWilling() {
         return !bootstrap.waitsForLog()
                 && ElectionPriority.isWilling(state, timer.leaderlessNs() >= lastResortNs);
@@ -138,7 +139,10 @@ final class Election {
         }
     }
 
-    /** Acts on the votes so far: goes on to the real vote, leads, gives up, or starts again. */
+    /**
+     * Counts the votes so far. A won pre-vote starts the real vote, and a won vote makes this
+     * member leader. A loss ends the candidacy, and a timeout starts a new pre-vote.
+     */
     void countVotes() {
         if (!state.membership.mayLead(state.commitIndex()) || bootstrap.waitsForLog()
                 || tally.isLost()) {
@@ -156,7 +160,7 @@ final class Election {
 
     // ---- a voter answers ------------------------------------------------------------------------
 
-    /** Grants or refuses a vote or pre-vote. A voter that has a leader keeps its term. */
+    /** Answers a vote request. A voter that still has a leader refuses, and keeps its term. */
     void onRequestVote(final RequestVote request, final int slot) {
         final boolean isTransfer = request.isTransfer() && !request.isPreVote();
         if (request.isInquiry()) {
@@ -207,8 +211,8 @@ final class Election {
     }
 
     /**
-     * Whether this term's one vote is still free for that candidate (§5.2). A pre-vote for a newer
-     * term always is.
+     * Returns whether this member can still vote for the candidate in the requested term (§5.2).
+     * For a pre-vote in a newer term it always can.
      */
     private boolean isVoteFree(final RequestVote request) {
         if (request.isPreVote() && request.term() > state.term()) {
@@ -220,11 +224,9 @@ final class Election {
     }
 
     /**
-     * Abandons this member's pre-vote in favour of a preferred candidate, when both have learned at
-     * once that their leader's process has ended. Otherwise they would split the vote. The other's
-     * log is at least as complete, or its pre-vote would have been refused. This member yields only
-     * once until a leader is known, as the other may be able to send but not receive, and would
-     * never win.
+     * Abandons this member's pre-vote if a preferred member is a candidate too, after the leader's
+     * process has ended. This avoids a split vote. It yields only once until a leader is known, as
+     * the other candidate may be unable to win.
      */
     private void yieldIfPreferred(final int otherId) {
         if (state.role() == Role.PRE_CANDIDATE && timer.isLeaderGone()
@@ -268,7 +270,7 @@ final class Election {
         tally.begin();
     }
 
-    /** Makes this member the leader. One that has won only as a last resort hands over at once. */
+    /** Makes this member the leader. If unhealthy or of priority 0, it hands over at once. */
     private void becomeLeader() {
         timer.onElected();
         state.checkInvariants();                      // of the messages received as a candidate

@@ -12,9 +12,8 @@ final class ElectionPriority {
     }
 
     /**
-     * Returns how much longer than its election timeout a member waits: one whole range of timeouts
-     * for each voter of higher priority. Those voters thus start first, whatever timeouts they
-     * draw.
+     * Returns the extra delay before member {@code id} starts an election: {@code rangeNs} for each
+     * voter of higher priority. Those voters thus always time out first.
      */
     static long delayNs(final Configuration configuration, final int id, final long rangeNs) {
         final Configuration.Member self = configuration.member(id);
@@ -34,8 +33,8 @@ final class ElectionPriority {
     }
 
     /**
-     * Returns how many voters start an election before member {@code id} when the process of leader
-     * {@code goneId} has ended.
+     * Returns how many voters are preferred to member {@code id} as the next leader, not counting
+     * the dead leader {@code goneId}.
      */
     static int rank(final Configuration configuration, final int id, final int goneId) {
         int rank = 0;
@@ -59,8 +58,8 @@ final class ElectionPriority {
     }
 
     /**
-     * Whether a member may start an election without waiting for the last resort: it has a priority
-     * above 0, or no voter has.
+     * Returns whether the priority of member {@code id} lets it start elections normally. Priority
+     * 0 does only if all voters have it.
      */
     static boolean mayStartElection(final Configuration configuration, final int id) {
         return priority(configuration, id) > 0 || votersAbove(configuration, 0, id) == 0;

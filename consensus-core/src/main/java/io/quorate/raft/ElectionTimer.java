@@ -58,7 +58,7 @@ final class ElectionTimer {
         hasLeaderMessage = true;
     }
 
-    /** Whether a heartbeat of this term waits for {@link #onTime}. */
+    /** Returns whether a heartbeat has arrived that {@link #onTime} has not processed yet. */
     boolean hasHeartbeat() {
         return hasHeartbeat;
     }
@@ -76,7 +76,7 @@ final class ElectionTimer {
         return lastLeaderMessageNs;
     }
 
-    /** How long there has been no leader, at most since the start of this member. */
+    /** Returns how long this member has known no leader, counted from its start at the earliest. */
     long leaderlessNs() {
         return state.nowNs() - leaderKnownNs;
     }
@@ -87,8 +87,8 @@ final class ElectionTimer {
     }
 
     /**
-     * Stops watching the old leader when a newer term begins. Waits for the new leader no longer
-     * than it would have waited for the old one.
+     * Stops watching the old leader when a newer term begins. The election deadline is not
+     * postponed by this.
      */
     void forgetLeader() {
         hasHeartbeat = false;
@@ -105,7 +105,7 @@ final class ElectionTimer {
         isRestartDue = true;
     }
 
-    /** Waits for a leader for one round of the schedule. */
+    /** Sets the election deadline one election timeout from now, and clears any suspicion. */
     void waitForLeader() {
         isWatchingLeader = false;
         isLeaderSuspected = false;
@@ -120,8 +120,8 @@ final class ElectionTimer {
     }
 
     /**
-     * Sets the timeout of one round of votes. After the leader's process has ended it is short,
-     * differs between members, and doubles with each election.
+     * Sets the timeout for a round of votes. If the leader's process is known to have ended, the
+     * timeout starts short and doubles with each election.
      */
     void startElectionRound() {
         waitForLeader();
@@ -193,9 +193,9 @@ final class ElectionTimer {
     }
 
     /**
-     * Starts an election soon if the leader's process has ended. All survivors learn that at the
-     * same instant, so each waits for as many slots as there are members preferred to it: a random
-     * delay would be longer or collide.
+     * Schedules an election if the leader's process has ended. All survivors learn of that at once,
+     * so each waits one time slot for every member preferred to it. That is faster than a random
+     * delay, and avoids split votes.
      */
     private void applyConnectionLoss() {
         if (isConnectionLost) {
@@ -212,8 +212,8 @@ final class ElectionTimer {
     }
 
     /**
-     * How long to wait for preferred members after a promise has run out; 0 unless the leader's
-     * process is known to have ended.
+     * Returns how long this member lets preferred members go first; 0 unless the leader's process
+     * is known to have ended.
      */
     long rankDelayNs() {
         return isLeaderGone ? rankDelayNs : 0;

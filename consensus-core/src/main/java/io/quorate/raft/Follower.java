@@ -36,9 +36,9 @@ final class Follower {
     }
 
     /**
-     * Follows a leader, from the next message on. In a new term only committed entries are known to
-     * agree with the leader's log. In the same term the agreed index stays: the leader may have
-     * received a report of those entries and then never sends them again.
+     * Starts following a leader. In a new term, only the committed entries are known to match its
+     * log. Within the same term the match index is kept, as the leader will not resend acknowledged
+     * entries.
      */
     void begin() {
         if (agreedTerm != state.term()) {
@@ -150,7 +150,9 @@ final class Follower {
         return 1;
     }
 
-    /** Commits up to the last entry of a leader's snapshot with which this log agrees. */
+    /**
+     * Handles a snapshot whose last entry this log already has, by committing up to {@code index}.
+     */
     void onSnapshotAgreed(final long index, final long newRound) {
         round = Math.max(round, newRound);
         agreedIndex = Math.max(agreedIndex, index);

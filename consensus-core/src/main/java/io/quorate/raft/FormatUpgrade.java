@@ -39,8 +39,8 @@ public final class FormatUpgrade {
     }
 
     /**
-     * Whether the cluster is upgraded as of an entry. All members give the same answer for a
-     * committed entry, in every replay.
+     * Returns whether the cluster is upgraded as of entry {@code index}. For a committed entry, the
+     * answer is the same on all members and never changes.
      *
      * @param index an entry of the log, the one before its first, or the last of a snapshot
      */
@@ -54,8 +54,8 @@ public final class FormatUpgrade {
     }
 
     /**
-     * Whether the log has the upgrade, committed or not. A leader may then append entries in new
-     * formats, as none of them can be committed without it.
+     * Whether the log has the upgrade entry, committed or not. Later entries may use the new
+     * formats, as they cannot be committed without it.
      */
     public boolean isInLog() {
         return log.upgradeIndex() != Long.MAX_VALUE;
@@ -79,17 +79,15 @@ public final class FormatUpgrade {
                 + (member == null || member.address().isEmpty() ? "" : " at " + member.address());
     }
 
-    /**
-     * Makes this member found clusters that are not upgraded. For tests; call it before any cycle.
-     */
+    /** Makes clusters that this member bootstraps start without the upgrade. For tests only. */
     public void foundWithoutUpgrade() {
         foundsUpgraded = false;
     }
 
     /**
-     * Notes the build of a message's sender, and returns whether the message counts. Once the log
-     * has the upgrade, an old build is part of no quorum and gets no read index. It may still lead:
-     * then the upgrade was not committed, and its entry will be replaced.
+     * Records whether a message's sender is an old build, and returns whether to process the
+     * message. Once the log has the upgrade, an old build's replies and read requests are ignored.
+     * Its messages as leader still count, as they prove that the upgrade was not committed.
      */
     boolean admits(final Message message) {
         if (message.newestVersion() >= Message.NEWEST_VERSION) {
@@ -107,8 +105,8 @@ public final class FormatUpgrade {
     }
 
     /**
-     * Whether a leader's message may be stored now: one of an upgraded cluster only after the
-     * storage's upgrade mark is durable. If not, the leader sends it again.
+     * Returns whether a leader's message may be stored now. A message in the new format is dropped
+     * until this storage is durably marked as upgraded; the leader resends it.
      */
     boolean mayStore(final Message message) {
         return !message.isUpgraded() || markStorage();
@@ -122,14 +120,14 @@ public final class FormatUpgrade {
         return isMarked;
     }
 
-    /** Whether this member, if elected, founds a cluster that is upgraded from its first entry. */
+    /** Whether this member, if elected, would start a new cluster that is already upgraded. */
     boolean isFounding() {
         return log.lastIndex() == 0 && foundsUpgraded && oldBuilds().isEmpty();
     }
 
     /**
-     * Stores the upgrade mark together with the vote if this candidate founds a cluster. Its first
-     * entry then need not wait for the disk.
+     * Marks the storage as upgraded if this candidate is founding a cluster. The mark is synced
+     * with the vote, which saves a sync later.
      */
     void onElection() {
         if (isFounding()) {
@@ -137,9 +135,7 @@ public final class FormatUpgrade {
         }
     }
 
-    /**
-     * Stores the upgrade mark together with the vote if the candidate founds an upgraded cluster.
-     */
+    /** Marks an empty storage as upgraded if the candidate starts a new, upgraded cluster. */
     void onRequestVote(final Message request) {
         if (request.isUpgraded() && log.lastIndex() == 0) {
             markStorage();

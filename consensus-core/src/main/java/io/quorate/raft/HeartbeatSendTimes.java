@@ -61,9 +61,7 @@ final class HeartbeatSendTimes {
         return round > 0 && round >= firsts[slot(Math.max(0, milestones - MILESTONES))];
     }
 
-    /**
-     * Returns a time no later than the sending of {@code round}, which must still be remembered.
-     */
+    /** Returns a lower bound of the time at which {@code round} was sent; it must be remembered. */
     long sentNs(final long round) {
         long low = Math.max(0, milestones - MILESTONES);
         long high = milestones - 1;

@@ -21,9 +21,9 @@ public final class LastResort {
     }
 
     /**
-     * Starts a term above all that this member knows, as the first of the two recovery steps. Close
-     * the storage before the second step, so that the term is durable: an entry whose term was lost
-     * in a crash would keep the member from starting. This step alone changes nothing else.
+     * Performs the first of two recovery steps: stores a term higher than any that this member
+     * knows. Close the storage before the second step, so that the term is durable before an entry
+     * uses it.
      *
      * @param disk the opened storage of that member
      * @throws IllegalArgumentException naming a survivor that is no member

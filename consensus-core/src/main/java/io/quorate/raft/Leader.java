@@ -190,7 +190,8 @@ final class Leader {
     /**
      * Starts the heartbeat rounds that are due and counts the acknowledged ones.
      *
-     * @return false if this leader must step down: no quorum acknowledges it, or it is no voter
+     * @return false if this leader must step down, as it has lost its quorum or is no longer a
+     *     voter
      */
     boolean onTime(final long nowNs) {
         if (nowNs - quorumContactNs(nowNs) > state.config.electionTimeoutNsMin()) {

@@ -101,16 +101,16 @@ final class LeaderLease {
     }
 
     /**
-     * Ends the lease for the rest of the term: another member was told to start an election, which
-     * ignores promises.
+     * Gives up the lease for the rest of the term. Call it for a leadership transfer, whose
+     * election ignores lease promises.
      */
     void giveUpLease() {
         isLeaseGivenUp = true;
     }
 
     /**
-     * Ends the lease until a new round is acknowledged: the clock stood still, so earlier rounds
-     * are older than they seem.
+     * Suspends the lease until a new heartbeat round is acknowledged. Call it when the clock has
+     * stood still, as the lease may then have expired unnoticed.
      */
     void distrustClock() {
         firstLeaseRound = rounds.newest() + 1;

@@ -30,7 +30,7 @@ final class LeaderStickiness {
         requestedPromiseNs = Math.max(requestedPromiseNs, promiseNs);
     }
 
-    /** Extends stickiness and promise from now on, if this cycle has brought a heartbeat. */
+    /** Renews leader stickiness and the lease promise if a heartbeat has arrived in this cycle. */
     void onTime(final boolean hasHeartbeat) {
         if (hasHeartbeat) {
             stickyUntilNs = state.nowNs() + state.config.electionTimeoutNsMin();

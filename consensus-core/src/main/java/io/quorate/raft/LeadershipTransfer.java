@@ -104,8 +104,8 @@ final class LeadershipTransfer {
     }
 
     /**
-     * Whether {@code peer} is a better target than {@code than}. A peer that is not silent wins;
-     * then the longer log, which takes less time to complete.
+     * Returns whether {@code peer} is a better transfer target than the other peer. A responsive
+     * peer beats a silent one; otherwise the longer log wins.
      */
     private boolean isBetter(final ReplicationProgress peer, final ReplicationProgress than) {
         return isSilent(peer) == isSilent(than) ? peer.matchIndex() > than.matchIndex()
@@ -168,9 +168,9 @@ final class LeadershipTransfer {
     }
 
     /**
-     * Decides the transfer's outcome after this member has stepped down. It is done when the target
-     * leads, and lost when another member leads or none does in time. If the caller named no
-     * target, any other leader counts, as a replaced target may still win.
+     * Sets the transfer's outcome once this member has stepped down. It is {@code DONE} if the
+     * target leads, or any other member if no target was named. It is {@code LOST} if the wrong
+     * member leads, or none in time.
      */
     private void awaitSuccessor(final long nowNs) {
         if (!hasSteppedDown) {

@@ -48,7 +48,10 @@ public final class Membership {
         return entries.getFirst().index();
     }
 
-    /** Whether a change of voters is under way. Other configuration entries delay nothing. */
+    /**
+     * Returns whether the voters are changing: the configuration is joint, or the entry that ends a
+     * joint one is not committed.
+     */
     boolean isChanging(final long commitIndex) {
         return current().isJoint() || index() > commitIndex
                 && entries.stream().skip(1).limit(1).anyMatch(e -> e.configuration().isJoint());
@@ -60,8 +63,8 @@ public final class Membership {
     }
 
     /**
-     * Whether this member is in a configuration of its log or snapshot. Until then it must not
-     * vote, as it can't know who may be elected.
+     * Returns whether any configuration in the log or snapshot includes this member. A member that
+     * was never included must not vote.
      */
     boolean hasBeenMember() {
         final int self = slots.idOf(MemberSlots.SELF);
@@ -80,8 +83,8 @@ public final class Membership {
     }
 
     /**
-     * Whether this member may lead. A voter whose removal is not committed may: if only its log has
-     * that entry, no other member could win (thesis §4.2.2).
+     * Returns whether this member may lead. A removed voter still may until its removal is
+     * committed (thesis §4.2.2).
      */
     boolean mayLead(final long commitIndex) {
         return isVoter() || index() > commitIndex && entries.stream().skip(1).findFirst()
@@ -126,8 +129,8 @@ public final class Membership {
     }
 
     /**
-     * Whether the members are the same as in the configuration entry at {@code index}. Ignores the
-     * identities of their storages, which leaders add on their own.
+     * Whether the members are unchanged since the configuration at {@code index}, ignoring storage
+     * identities.
      */
     boolean isUnchangedSince(final long index) {
         return entries.stream().filter(entry -> entry.index() == index).findFirst()
@@ -192,9 +195,9 @@ public final class Membership {
     }
 
     /**
-     * Returns the slot of a message's sender. The sender need not be a member according to this
-     * log, which may be behind. Returns -1, and counts the message as refused, if the sender has
-     * this member's own id.
+     * Returns the slot of a message's sender, assigning one even if this log does not know the
+     * sender yet. Returns -1 and counts a refusal if the sender has this member's id, or no slot is
+     * free.
      */
     int senderSlot(final Message message) {
         final int slot = slots.assign(message.from(), isNamed);
@@ -202,8 +205,8 @@ public final class Membership {
     }
 
     /**
-     * Returns the sender's slot if {@code identity} is the storage that the configuration names for
-     * it; else -1. A member that has lost its disk thus cannot vote twice.
+     * Returns the sender's slot; -1 if the configuration names a storage other than
+     * {@code identity} for it. This keeps a member that has lost its disk from voting twice.
      */
     int senderSlot(final Message message, final long identity) {
         final int slot = senderSlot(message);

@@ -160,8 +160,8 @@ public record MembershipChange(long configurationIndex, List<Wanted> members) {
     }
 
     /**
-     * Returns the configuration for the first step of the change, which leaves the voters as they
-     * are. It adds future voters as learners, and has all changes that do not concern voters.
+     * Returns the first configuration of the change: future voters join as learners, and changes
+     * that do not affect voters take effect.
      */
     Configuration withLearners(final Configuration now) {
         final List<Configuration.Member> next = new ArrayList<>();

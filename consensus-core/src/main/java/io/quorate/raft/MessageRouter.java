@@ -67,9 +67,8 @@ final class MessageRouter {
     }
 
     /**
-     * Passes a vote request to the {@link Election}, which adopts its term only if this member may
-     * vote. The candidate need not be in this member's configuration, which may be older than the
-     * candidate's.
+     * Passes a vote request to the {@link Election}, unless this member's storage was replaced.
+     * Candidates that this member's configuration does not list yet are accepted too.
      */
     private void onRequestVote(final RequestVote request) {
         final int slot = membership.senderSlot(request);
@@ -100,8 +99,8 @@ final class MessageRouter {
     }
 
     /**
-     * Whether the sender leads the newest term; if so, this member follows it. A leader of an older
-     * term is told the newer term.
+     * Whether a message comes from the current leader, which this member then follows. An outdated
+     * leader is sent the newer term.
      */
     private boolean isFromLeader(final Message message, final long promiseNs) {
         final int slot = membership.senderSlot(message);

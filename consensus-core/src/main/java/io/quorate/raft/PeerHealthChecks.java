@@ -108,8 +108,7 @@ final class PeerHealthChecks {
     }
 
     /**
-     * Whether this member has the role that the check's sender expects: its leader, or its
-     * follower, in the same term.
+     * Whether this member is still the leader, or the follower, that the check's sender expects.
      */
     private boolean isGood(final int slot) {
         final boolean doesItsPart = isOfFollower[slot] ? state.leaderId() == replyTo[slot]

@@ -45,7 +45,7 @@ final class PreferredLeaderPolicy {
         isInterim = isElectedAsLastResort && nowNs - mayTransferNs >= 0;
     }
 
-    /** Whether this leader accepts no commands yet, as a better leader may take over at once. */
+    /** Whether this leader refuses commands for now, as it may hand over to a better one. */
     boolean isInterim() {
         return isInterim;
     }
@@ -68,7 +68,7 @@ final class PreferredLeaderPolicy {
         return next.id;
     }
 
-    /** The healthy voter with the longest log that has answered and may lead. */
+    /** Returns the healthy, responsive voter with the longest log; null if there is none. */
     private ReplicationProgress bestSuccessor(final ReplicationProgress[] peers) {
         ReplicationProgress best = null;
         for (final ReplicationProgress peer : peers) {
@@ -95,7 +95,9 @@ final class PreferredLeaderPolicy {
         return isDue ? preferred : null;
     }
 
-    /** The member with the highest priority above this leader's, of those that keep up. */
+    /**
+     * The up-to-date voter with the highest priority above this leader's; null if there is none.
+     */
     private ReplicationProgress mostPreferred(final long nowNs, final ReplicationProgress[] peers) {
         ReplicationProgress most = null;
         int priority = ElectionPriority.priority(state.configuration(), state.id);

@@ -47,8 +47,7 @@ final class ProgressTracker {
     /**
      * Tracks the members of the newest configuration, and those that have just been removed.
      *
-     * @param before    the previous configuration; a member that is not in it starts anew, even if
-     *                  it was removed a moment ago and is still tracked
+     * @param before    the previous configuration; members that are not in it get fresh progress
      * @param nextRound the next heartbeat round to begin
      */
     void update(final Configuration before, final long nextRound, final long nowNs) {
@@ -135,7 +134,7 @@ final class ProgressTracker {
                 : MemberProblem.NONE;
     }
 
-    /** Puts the next troubled member into the leader's message, which has room for only one. */
+    /** Names one member with a problem in the heartbeat message; such members take turns. */
     private void nameNextTroubled() {
         for (int step = 1; step <= peers.length; step++) {
             final ReplicationProgress peer = peers[(named + step) % peers.length];
@@ -164,8 +163,8 @@ final class ProgressTracker {
     }
 
     /**
-     * Stops replicating to removed members, once they have had an election timeout to receive the
-     * committed entry that removes them. Called at the start of a heartbeat round.
+     * Stops replicating to removed members one election timeout after their removal is committed.
+     * Called at the start of a heartbeat round.
      */
     void dropRemoved(final long nowNs) {
         if (!state.isConfigurationCommitted()) {

@@ -140,18 +140,12 @@ public final class Raft {
         return leader.transfer.outcome();
     }
 
-    /**
-     * Returns the part that tells why a member with an empty log cannot found a cluster yet, and
-     * takes an operator's order to found it.
-     */
+    /** Returns the cluster's bootstrap: why it waits, and how an operator can force it. */
     public ClusterFounding founding() {
         return founding;
     }
 
-    /**
-     * Returns the part that knows where in the log the new formats begin, and which members run an
-     * old build.
-     */
+    /** Returns the state of the format upgrade, and of the members that run old builds. */
     public FormatUpgrade upgrade() {
         return state.upgrade;
     }
@@ -161,7 +155,7 @@ public final class Raft {
         return state.stateLimits;
     }
 
-    /** The members that the leader cannot count on, and why. */
+    /** Returns the tracker of members that are silent, behind or otherwise unhealthy. */
     public UnhealthyMemberTracker troubles() {
         return troubles;
     }
@@ -185,8 +179,8 @@ public final class Raft {
     }
 
     /**
-     * Reports that another member's process has ended. Call it after the messages of each cycle
-     * until the process is back, as a message that was still under way counts as a sign of life.
+     * Reports that another member's process has ended. Repeat the call in each cycle, after its
+     * messages, until the process is back: a late message would otherwise clear the suspicion.
      */
     public void onConnectionLost(final int memberId) {
         checks.onConnectionLost(memberId);
@@ -300,8 +294,8 @@ public final class Raft {
     }
 
     /**
-     * Marks entries up to {@code index} as committed, as the state machine's store has them. Call
-     * it before the first duty cycle.
+     * Sets the commit index at startup to {@code index}, which the state machine's own store has
+     * already applied. Call it before the first duty cycle.
      */
     public void alreadyCommitted(final long index) {
         state.commitTo(index);
@@ -328,9 +322,7 @@ public final class Raft {
         return compaction;
     }
 
-    /**
-     * Whether the configuration names a different storage for this member, which then may not vote.
-     */
+    /** Whether this member's storage is not the one in the configuration, so it may not vote. */
     public boolean isDisplaced() {
         return state.isDisplaced();
     }

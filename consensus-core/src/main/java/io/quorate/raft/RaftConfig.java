@@ -114,8 +114,8 @@ public record RaftConfig(long clusterId, int self, Configuration configuration,
     }
 
     /**
-     * Returns a copy whose lease is {@code percent} of the promise, and whose hold time for a
-     * preferred leader is {@code holdNs}.
+     * A copy with another lease length, in percent of the promise, and preferred leader's hold
+     * time.
      */
     public RaftConfig withLeading(final int percent, final long holdNs) {
         return new RaftConfig(clusterId, self, configuration, heartbeatNs, electionTimeoutNsMin,
@@ -129,8 +129,7 @@ public record RaftConfig(long clusterId, int self, Configuration configuration,
     }
 
     /**
-     * Returns a duration within which an election surely ends, if all members learn at once that
-     * the leader is gone.
+     * The time slot that each member gets for its election after the leader's process has ended.
      */
     long electionSlotNs() {
         return Math.min(ELECTION_SLOT_NS_MAX, electionTimeoutNsMin / ELECTION_SLOTS);

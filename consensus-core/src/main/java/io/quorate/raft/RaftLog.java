@@ -39,9 +39,8 @@ final class RaftLog {
     }
 
     /**
-     * Opens the log of a stopped member. If the log does not reach its newest snapshot, the
-     * snapshot replaces it. A crash between the two steps of installing a snapshot leaves such a
-     * log.
+     * Opens the log of a stopped member. Resets the log to the newest snapshot if it lacks that
+     * snapshot's last entry, as after a crash during an installation.
      */
     static RaftLog open(final Storage disk, final RaftConfig config) {
         final Membership membership = new Membership(config.configuration(), config.self());
@@ -62,7 +61,7 @@ final class RaftLog {
     /**
      * Whether a log holds the entry with {@code index} and {@code term}, or starts just after it.
      *
-     * @throws IllegalStateException if it starts later: entries are missing
+     * @throws IllegalStateException if entries are missing between that entry and the log
      */
     private static boolean holds(final LogStorage storage, final long index, final long term) {
         final long before = storage.firstIndex() - 1;
@@ -166,9 +165,10 @@ final class RaftLog {
     }
 
     /**
-     * Reads entries to send, as one piece of memory; copies only if the log has many small batches.
+     * Reads entries to send into one contiguous buffer. It copies them only if the log stores them
+     * in many small batches.
      *
-     * @return the index of the last; {@link #entries} are the bytes
+     * @return the index of the last entry read; {@link #entries} returns the bytes
      */
     long read(final long fromIndex, final int maxBytes) {
         long last = storage.read(fromIndex, lastIndex(), maxBytes, view);
@@ -216,19 +216,16 @@ final class RaftLog {
         return index >= storage.firstIndex() - 1 && index <= lastIndex() && termAt(index) == term;
     }
 
-    /**
-     * Returns the last index, up to {@code index}, whose term is at most {@code term}. Two logs may
-     * still agree there.
-     */
+    /** Returns the last index, up to {@code index}, whose term is at most {@code term}. */
     long newestAtMost(final long index, final long term) {
         final long known = Math.max(firstIndex() - 1, Math.min(index, lastIndex()));
         return terms.newestAtMost(known, term);
     }
 
     /**
-     * Returns the last index at which this log may agree with another log, whose entries go no
-     * further than {@code index} and {@code term}. Logs agree on whole frames, so the result ends a
-     * frame. A result two or more before {@link #firstIndex} means that this log no longer knows.
+     * Returns the last index at which this log may match a log that ends at {@code index} and
+     * {@code term}. The result is the end of a frame. It is below {@code firstIndex() - 1} if the
+     * match would lie in the purged part.
      */
     long agreementAtMost(final long index, final long term) {
         if (index < firstIndex() - 1) {

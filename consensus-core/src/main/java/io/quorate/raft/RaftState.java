@@ -56,10 +56,7 @@ final class RaftState {
         cluster = new ClusterIdentity(this);
     }
 
-    /**
-     * Sets this member as the sender of {@code message}, an object that is reused for all messages
-     * of its type.
-     */
+    /** Fills in this member as the sender of a reusable message. */
     <M extends Message> M fromSelf(final M message) {
         message.speaker(config.clusterId(), id, incarnation.number());
         return cluster.stamp(message);
@@ -121,7 +118,7 @@ final class RaftState {
         votes.store(term, votedFor, promiseNs);
     }
 
-    /** Returns a member that this member knows to have a log; see {@link BootstrapGuard}. */
+    /** The id of another member that is known to have a log; see {@link BootstrapGuard}. */
     int logHolder() {
         return logHolder;
     }

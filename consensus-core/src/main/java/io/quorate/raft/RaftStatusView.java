@@ -41,8 +41,8 @@ public class RaftStatusView {
     }
 
     /**
-     * When this member last received a message from a leader other than itself, as the start of
-     * that duty cycle; 0 if it never did. The time stays while there is no leader.
+     * Returns when this member last received a message from another leader; 0 if it never did. The
+     * time is that of the receiving duty cycle.
      */
     public long leaderHeardNs() {
         return raft.election.timer.lastLeaderMessageNs();

@@ -28,10 +28,7 @@ public final class Reads {
         requester = new ReadIndexRequester(state);
     }
 
-    /**
-     * Starts a new epoch after term, role or leader have changed. Waiting reads are never
-     * confirmed.
-     */
+    /** Starts a new epoch after term, role or leader changed; earlier reads stay unconfirmed. */
     void onLeadershipChange() {
         epoch++;
         confirmed = 0;
@@ -54,11 +51,11 @@ public final class Reads {
     }
 
     /**
-     * Registers a new read, which is confirmed once {@code confirmed()} reaches the returned
-     * number.
+     * Registers a read and returns its number. The read is confirmed once {@link #confirmed}
+     * reaches that number.
      *
      * @param byLease whether the leader may answer by its lease; matters only on a follower
-     * @return the number that the read joins, or {@link Raft#NOT_LEADER} while no leader is known
+     * @return {@link Raft#NOT_LEADER} while no leader is known
      */
     public long join(final boolean byLease) {
         if (state.role() == Role.LEADER) {
@@ -82,8 +79,8 @@ public final class Reads {
     }
 
     /**
-     * A time, by this member's clock, at which {@link #readIndex} covered all committed entries.
-     * Valid only once a read is {@link #confirmed}.
+     * Returns a local time at which {@link #readIndex} was known to cover all committed entries.
+     * Valid only after a read was confirmed.
      */
     public long currentAsOfNs() {
         return currentAsOfNs;
@@ -113,8 +110,8 @@ public final class Reads {
     }
 
     /**
-     * Whether this member leads and holds the lease, so that no other can lead at that time. It may
-     * then answer reads at once, after applying {@link #leaseIndex}.
+     * Returns whether this member is the leader and its lease holds at {@code nowNs}. If so, it may
+     * answer reads as soon as it has applied {@link #leaseIndex}.
      *
      * @param nowNs read from the clock after the read arrived
      */

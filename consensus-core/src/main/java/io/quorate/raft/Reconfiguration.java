@@ -55,8 +55,8 @@ final class Reconfiguration {
     }
 
     /**
-     * Records that a member has reported its storage's identity. If it {@code isNew} to this
-     * leader, it is due to be written to the log.
+     * Notes that a member has reported its storage identity. A new identity is written to the log
+     * later.
      */
     void onIdentity(final boolean isNew) {
         isBindingDue |= isNew;
@@ -124,7 +124,7 @@ final class Reconfiguration {
     /**
      * Whether a majority of the next voters is alive and up to date.
      *
-     * @param trusted   members that count as alive without a look
+     * @param trusted   members that are assumed to be alive
      * @param heldIndex the last entry that the others must have on disk
      */
     private boolean keepsQuorum(final Configuration next, final Set<Integer> trusted,
@@ -174,7 +174,7 @@ final class Reconfiguration {
         return isBegun || transfer.outcome() == TransferOutcome.UNDER_WAY;
     }
 
-    /** Writes the identities of the members' storages into the log; false if all are there. */
+    /** Appends a configuration with newly reported storage identities; false if it appends none. */
     private boolean bindIdentities(final Configuration current) {
         final Configuration bound = current.bindIdentities(id -> id == state.id
                 ? state.identity() : tracker.progress((int) id).identity());
@@ -199,17 +199,14 @@ final class Reconfiguration {
         }
     }
 
-    /**
-     * Whether the log names the storage of each new voter, so that no other storage can vote as
-     * that member.
-     */
+    /** Whether the log has the storage identity of every new voter. */
     private boolean areNewVotersBound(final Configuration current) {
         return current.members().stream()
                 .filter(m -> requested.newVoters(current).contains(m.id()))
                 .allMatch(member -> member.identity() != Configuration.UNBOUND);
     }
 
-    /** Appends the joint configuration, once enough voters hold all entries up to the change. */
+    /** Appends the joint configuration once most new voters have caught up, or times out. */
     private void enterJoint(final Configuration next, final long nowNs) {
         if (!next.isJoint()) {
             finish(ChangeState.DONE);

@@ -126,9 +126,9 @@ final class ReplicationProgress {
     }
 
     /**
-     * Returns the previous index for a heartbeat: an entry that the peer is known to have, so that
-     * the heartbeat matches even if it overtakes entries. If there are no entries to probe with,
-     * the heartbeat is the probe.
+     * Returns the {@code prevIndex} for a heartbeat. Normally that is the match index, so the
+     * heartbeat is accepted even if it overtakes entries. While probing without entries to send, it
+     * is the index to probe.
      */
     long heartbeatPrev(final long lastIndex) {
         return state == State.PROBE && nextIndex > lastIndex ? nextIndex - 1 : matchIndex;
@@ -149,8 +149,8 @@ final class ReplicationProgress {
      * Records that the peer has accepted entries: its log agrees up to {@code agreed}, and is
      * durable up to {@code match}. A successful probe starts replication.
      *
-     * @param match  the last entry on its disk
-     * @param agreed the last entry that it has at all
+     * @param match  the last matching entry on the peer's disk
+     * @param agreed the last matching entry in the peer's log
      */
     void accepted(final long match, final long agreed) {
         matched(match, agreed);
@@ -176,10 +176,9 @@ final class ReplicationProgress {
     }
 
     /**
-     * Whether a reply with incarnation {@code its} comes from the storage that the peer has open
-     * now. A peer that has restarted may have lost entries that it had acknowledged (by a power
-     * failure, or an old copy of its disk). All that was known of its log is then forgotten, and
-     * replies count again from {@code nextRound} on.
+     * Returns whether a reply comes from the peer's current process. If the reply shows a restart,
+     * the match index is reset, as the peer may have lost entries. Its replies then count again
+     * from {@code nextRound} on.
      *
      * @param its       the incarnation that the reply names
      * @param round     the heartbeat round that it acknowledges
@@ -204,9 +203,8 @@ final class ReplicationProgress {
     }
 
     /**
-     * Handles a rejection: the peer lacks the entry {@code rejectedPrev}, and the logs may agree up
-     * to {@code probeAt}. Messages that are still in flight will be rejected, too. So replication
-     * resumes only when the probe has arrived behind them, and not at the next heartbeat's reply.
+     * Handles a rejected append: the peer lacks entry {@code rejectedPrev}. Starts probing after
+     * {@code probeAt}, where the logs may match, unless the rejection is stale.
      */
     void rejected(final long rejectedPrev, final long probeAt) {
         final boolean isStale = rejectedPrev <= matchIndex || state == State.SNAPSHOT
@@ -219,7 +217,7 @@ final class ReplicationProgress {
         }
     }
 
-    /** Makes a heartbeat due at the start of a round, and a loss check if replies are overdue. */
+    /** Schedules a heartbeat, and a check for lost entries if the peer's replies are overdue. */
     void onHeartbeatRound() {
         isHeartbeatDue = true;
         snapshotTransfer.onHeartbeatRound();
@@ -229,7 +227,7 @@ final class ReplicationProgress {
         isLossCheckDue = isProbing || isOverdue();
     }
 
-    /** Whether to send an append without entries whose predecessor is {@link #lastSentIndex}. */
+    /** Whether to send an empty append, to find out if the entries in flight were lost. */
     boolean isLossCheckDue() {
         return isLossCheckDue;
     }
@@ -251,14 +249,14 @@ final class ReplicationProgress {
     }
 
     /**
-     * Treats the entries in flight as lost and probes again, as the log no longer has the entry
-     * that a loss check would name.
+     * Treats the entries in flight as lost, and starts probing again. Call it when the log no
+     * longer has the last entry that was sent.
      */
     void giveUpInFlight() {
         becomeProbe(state == State.PROBE ? nextIndex : agreedIndex + 1);
     }
 
-    /** Makes a heartbeat due, and nothing else, for a round that only confirms reads. */
+    /** Schedules an extra heartbeat, for a round that only confirms reads. */
     void requestHeartbeat() {
         isHeartbeatDue = true;
     }
@@ -303,7 +301,7 @@ final class ReplicationProgress {
         isUnhealthy = saysSo;
     }
 
-    /** Whether the peer reports that it is not healthy enough to lead, or has no state yet. */
+    /** Whether the peer reports that it is too unhealthy to lead, or is restoring a snapshot. */
     boolean isUnhealthy() {
         return isUnhealthy || isRestoring;
     }

@@ -37,7 +37,7 @@ final class SnapshotReceiver {
         reply = state.fromSelf(SnapshotReply.allocated());
     }
 
-    /** Writes a chunk, or reports that this log needs no snapshot. */
+    /** Stores a snapshot chunk from the leader, or replies that this log has those entries. */
     void onInstallSnapshot(final InstallSnapshot message) {
         if (!isPossible(message)) {
             state.malformed++;

@@ -89,8 +89,8 @@ final class SnapshotSendProgress {
     }
 
     /**
-     * Counts a heartbeat round. After several rounds without progress, the newest byte is sent
-     * again. The peer then reports a gap if earlier bytes were lost rather than slow.
+     * Counts a heartbeat round. After several rounds without progress it resends the last byte,
+     * which makes the peer report any lost chunks.
      */
     void onHeartbeatRound() {
         if (snapshot != null && ++idleRounds > IDLE_ROUNDS_MAX) {

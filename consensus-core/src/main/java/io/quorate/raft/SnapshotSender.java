@@ -36,8 +36,7 @@ final class SnapshotSender {
     }
 
     /**
-     * Cancels the transfer to a dead peer at the start of a heartbeat round, so that the snapshot
-     * and the log after it need not be kept for that peer.
+     * Cancels the snapshot transfer if the peer seems dead, so that it stops holding back the log.
      */
     void onHeartbeatRound(final ReplicationProgress peer) {
         if (!isAlive(peer)) {

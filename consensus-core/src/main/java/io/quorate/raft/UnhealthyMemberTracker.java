@@ -27,7 +27,7 @@ public final class UnhealthyMemberTracker {
         Arrays.fill(reported, MemberProblem.NONE);
     }
 
-    /** Records the troubled member that a leader's message names. */
+    /** Records which member has a problem, according to a leader's message. */
     void onAppendEntries(final AppendEntries message) {
         isLeaderDegraded = message.isDegraded();
         if (message.trouble() != MemberProblem.NONE) {

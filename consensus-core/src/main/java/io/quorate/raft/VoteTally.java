@@ -54,8 +54,8 @@ final class VoteTally {
      * Records a voter's answer. A voter that refuses only for a while is asked again after that
      * time.
      *
-     * @param isLeaderGone whether the voter is about to learn that its leader's process has ended;
-     *                     it is then asked again sooner
+     * @param isLeaderGone whether the leader's process has ended; the voter is then asked again
+     *                     sooner
      */
     void record(final VoteReply reply, final int slot, final boolean isLeaderGone) {
         if (isStale(reply, slot)) {
@@ -83,8 +83,8 @@ final class VoteTally {
     }
 
     /**
-     * Whether a quorum has granted its votes; this member's own counts once it is durable. With an
-     * empty log it needs the answers of all listed members, too.
+     * Returns whether a quorum has voted for this member, and its own vote is durable. A candidate
+     * with an empty log also needs an answer from every listed member.
      */
     boolean isWon() {
         return quorum().reached(answers) == GRANTED && state.isHardStateDurable()

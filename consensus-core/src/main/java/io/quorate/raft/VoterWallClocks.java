@@ -61,8 +61,8 @@ public final class VoterWallClocks {
     }
 
     /**
-     * Gives the newly arrived readings {@code nowNs} as their time of receipt, which is known only
-     * now.
+     * Stamps the readings that arrived in this cycle with {@code nowNs}. Drops those whose round
+     * trip was too slow.
      */
     void onTime(final long nowNs) {
         if (!hasArrivals) {
@@ -79,9 +79,8 @@ public final class VoterWallClocks {
     }
 
     /**
-     * Returns the latest wall clock time that a majority of agreeing clocks has reached, in both
-     * halves of a joint configuration; {@link #UNKNOWN} if no majority agrees. {@code ownMs} is
-     * this member's reading. Call it on a leader.
+     * Returns the wall clock time on which a majority of the voters agree; {@link #UNKNOWN} if
+     * there is none. A joint configuration needs both majorities. Call it on a leader.
      *
      * @param ownMs this member's reading
      * @param nowNs the monotonic time of that reading
@@ -100,8 +99,8 @@ public final class VoterWallClocks {
     }
 
     /**
-     * The time that a majority has reached, counting only clocks within the tolerance after
-     * {@code earliestMs}.
+     * Returns the time that a majority of the clocks has reached. Only clocks between
+     * {@code earliestMs} and that plus the tolerance count.
      */
     private long reachedFrom(final long earliestMs) {
         for (int slot = 0; slot < nowMs.length; slot++) {

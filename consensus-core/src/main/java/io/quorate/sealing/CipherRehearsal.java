@@ -28,7 +28,7 @@ final class CipherRehearsal {
     private CipherRehearsal() throws GeneralSecurityException {
     }
 
-    /** Starts it, unless that has happened. Any thread may call. */
+    /** Starts the cipher's warm-up in the background, once per JVM. Any thread may call it. */
     static void begin() {
         if (!HAS_BEGUN.get() && !HAS_BEGUN.getAndSet(true)) {
             HandshakeThreads.daemon(CipherRehearsal::run, "quorate-cipher-rehearsal").start();
@@ -48,7 +48,7 @@ final class CipherRehearsal {
         }
     }
 
-    /** The long frame also shows the JIT those paths of the cipher that short ones never take. */
+    /** Whether the JIT has compiled the cipher, judging by the time that a long frame takes. */
     private boolean isCompiled() {
         final long startNs = System.nanoTime();
         sealAndOpen(LONG_FRAME);

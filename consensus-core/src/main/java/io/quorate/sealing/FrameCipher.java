@@ -107,7 +107,7 @@ final class FrameCipher {
         }
     }
 
-    /** A client that only ever has short frames is spared the rehearsal. */
+    /** Starts the cipher's warm-up if a frame of {@code length} bytes is long enough to need it. */
     private static void rehearseFor(final int length) {
         if (length >= CipherRehearsal.LONG_FRAME) {
             CipherRehearsal.begin();

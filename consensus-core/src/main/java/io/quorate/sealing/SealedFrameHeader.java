@@ -59,7 +59,7 @@ public final class SealedFrameHeader {
     }
 
     /**
-     * Whether a frame is meant for an {@link SealedStreamInitiator}: an answer to a HELLO, or a
+     * Whether a frame is meant for a {@link SealedStreamInitiator}: an answer to a HELLO, or a
      * notice.
      */
     public static boolean isResponse(final DirectBuffer frame, final int offset, final int length) {
@@ -67,10 +67,7 @@ public final class SealedFrameHeader {
         return type == ANSWER || type == NOTICE;
     }
 
-    /**
-     * Returns a frame's type; {@link #INVALID} if its version, length or detail do not fit that
-     * type.
-     */
+    /** Returns a frame's type; {@link #INVALID} if its header is not valid for that type. */
     static int typeOf(final DirectBuffer frame, final int offset, final int length) {
         if (isClear(frame, offset, length)
                 || frame.getByte(offset + VERSION_AT) != Message.NEWEST_VERSION) {
@@ -103,7 +100,9 @@ public final class SealedFrameHeader {
         return body;
     }
 
-    /** Returns sixteen bits of a public key. They let a responder skip a HELLO for another key. */
+    /**
+     * Returns 16 bits of a public key, by which a responder can tell that a HELLO is not for it.
+     */
     static int hintOf(final byte[] publicKey) {
         return (publicKey[0] & 0xff) | (publicKey[1] & 0xff) << Byte.SIZE;
     }

@@ -65,7 +65,7 @@ public final class SealedStreamInitiator {
     /**
      * Runs the next steps of a handshake. Call it several times a second.
      *
-     * @return whether it should be called again at once, as a handshake is about to end
+     * @return whether to call it again at once
      */
     public boolean tend(final long nowNs, final HandshakeFrameSender toResponder) {
         noticeChanges(nowNs);
@@ -100,7 +100,7 @@ public final class SealedStreamInitiator {
         }
     }
 
-    /** Begins a new handshake at once, as something has changed that may let it succeed. */
+    /** Starts a new handshake now, without waiting for the retry delay. */
     public void callAgain(final long nowNs) {
         isWanted = true;
         isQuiet = false;
@@ -108,7 +108,8 @@ public final class SealedStreamInitiator {
     }
 
     /**
-     * Stops repeating HELLOs, as the responder seems to have no key and would count each of them.
+     * Stops resending HELLO frames. Call it when the responder seems to have no key, as it would
+     * count each frame as an error.
      */
     public void keepQuiet() {
         isQuiet = true;
@@ -152,10 +153,9 @@ public final class SealedStreamInitiator {
     }
 
     /**
-     * Handles a frame that {@linkplain SealedFrameHeader#isResponse is a response}, if it is for
-     * this stream.
+     * Handles a handshake answer or a notice, if it is meant for this stream.
      *
-     * @return whether it is an answer, which {@link #tend} will soon have checked
+     * @return whether it is an answer; {@link #tend} then completes the handshake
      */
     public boolean onResponse(final DirectBuffer frame, final int offset, final int length) {
         final int keyId = SealedFrameHeader.keyIdOf(frame, offset);
@@ -236,20 +236,17 @@ public final class SealedStreamInitiator {
                         : FrameCipher.REJECTED;
     }
 
-    /**
-     * Returns the responder's authenticated key; null while there is none and the stream is not
-     * sealed.
-     */
+    /** Returns the responder's authenticated key; null until the handshake is complete. */
     public TrustedKey peer() {
         return keys == null ? null : keys.peer();
     }
 
-    /** Whether the HELLOs of the present handshake were sent. */
+    /** Whether all HELLO frames of the current handshake were sent. */
     public boolean hasCalled() {
         return sent > 0 && sent == hellos.size();
     }
 
-    /** Why the two ends have no keys in common; null unless that is known. */
+    /** Returns why the handshake cannot succeed with these keys; null if no reason is known. */
     public String whyNoKeys() {
         if (hellos.isEmpty() || !unrefused.isEmpty()) {
             return keys == null && list.ofMember(route.to()).isEmpty()

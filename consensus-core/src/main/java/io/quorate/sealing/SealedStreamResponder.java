@@ -49,8 +49,8 @@ public final class SealedStreamResponder {
     /**
      * Decrypts a frame with the current session keys, or with those of a new handshake.
      *
-     * @return the length of its message in {@link SealingContext#opened}, which may be 0;
-     *         negative if it is no such frame: pass it to {@link #onOther} then
+     * @return the length of the message in {@link SealingContext#opened}; negative if the frame
+     *     could not be decrypted and should go to {@link #onOther}
      */
     public int open(final DirectBuffer frame, final int offset, final int length) {
         if (SealedFrameHeader.typeOf(frame, offset, length) != SealedFrameHeader.SEALED) {
@@ -110,8 +110,8 @@ public final class SealedStreamResponder {
     }
 
     /**
-     * Tells the initiator to try its next key, which is usual while a list has two for this member.
-     * No key is needed to cause this, so more than a few in a row are only counted.
+     * Handles a HELLO for a key that this member does not have, by telling the initiator to try its
+     * next key. Anybody can send such frames, so the answers are rate limited.
      */
     private void onHelloForAnotherKey(final int keyId, final long nowNs) {
         final long aheadNs = Math.max(0, otherKeyAtNs - nowNs);
@@ -135,10 +135,7 @@ public final class SealedStreamResponder {
         notices.add(frame);
     }
 
-    /**
-     * Collects a computed handshake answer, drops keys that are no longer listed, and sends
-     * notices.
-     */
+    /** Advances the handshake: takes a finished answer, drops revoked keys, and sends notices. */
     public void tend(final long nowNs, final HandshakeFrameSender toInitiator) {
         if (computing != null && computing.isDone()) {
             final HandshakeAnswer answer = computing.join();
@@ -209,10 +206,7 @@ public final class SealedStreamResponder {
         return isAnswerDue ? pending.payload : null;
     }
 
-    /**
-     * Whether the waiting HELLO was answered before, which means that the first answer has not
-     * arrived.
-     */
+    /** Whether the initiator has repeated its HELLO, which means that the first answer was lost. */
     public boolean isAnswerRepeated() {
         return isAnswerRepeated;
     }

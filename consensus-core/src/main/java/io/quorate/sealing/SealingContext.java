@@ -75,11 +75,10 @@ public final class SealingContext {
     }
 
     /**
-     * Detects a new list of keys, and a suspension of this machine, in which the monotonic clock
-     * stops and the wall clock goes on. Call it several times a second, before {@code tend} of the
-     * connections.
+     * Checks whether the list of keys has changed or the machine was suspended. Call it several
+     * times a second, before the connections' own {@code tend}.
      *
-     * @return whether there was one of these
+     * @return whether either has happened
      */
     public boolean tend(final long nowNs) {
         final long aheadNs = TimeUnit.MILLISECONDS.toNanos(environment.wallClock().time()) - nowNs;
@@ -99,7 +98,7 @@ public final class SealingContext {
         return keyring;
     }
 
-    /** Whether connections to members may use clear text where they have no keys in common. */
+    /** Whether connections to members may fall back to clear text if they share no keys. */
     public boolean acceptsClear() {
         return keyring.members() == SecurityMode.ACCEPTED;
     }
@@ -162,7 +161,7 @@ public final class SealingContext {
         return result;
     }
 
-    /** Whether a valid HELLO with that fingerprint comes for the first time. Any thread. */
+    /** Whether a HELLO with this fingerprint is new, not a replay. Any thread may call it. */
     boolean isNewHello(final long fingerprint) {
         synchronized (answeredHellos) {
             if (answeredHellos.size() > HELLOS_REMEMBERED) {

@@ -28,8 +28,8 @@ final class SessionKeys {
     }
 
     /**
-     * Returns {@code keys} with their peer's entry from {@code list}; null if the list does not
-     * allow that peer.
+     * Returns {@code keys} if {@code list} still trusts their peer, else null. Also refreshes the
+     * peer's entry from that list.
      */
     static SessionKeys ifListed(final SessionKeys keys, final KeyList list) {
         final TrustedKey listed = keys == null ? null : list.find(keys.peer.key());

@@ -33,9 +33,9 @@ public final class Keyring {
     }
 
     /**
-     * A keyring whose list the program changes by {@link #replace}.
+     * Creates a keyring with a list of keys that only {@link #replace} changes.
      *
-     * @throws KeyException if the list has no member
+     * @throws KeyException if the list has no member's key
      */
     public static Keyring of(final SecurityMode mode, final OwnKey own, final KeyList list) {
         return mode == SecurityMode.OFF ? OFF
@@ -54,9 +54,9 @@ public final class Keyring {
     }
 
     /**
-     * A keyring with the same list and another mode for clients: {@code security.clients}.
+     * Returns a copy with another security mode for clients, as {@code security.clients} sets it.
      *
-     * @throws KeyException if that mode is stricter than the members', or off while theirs is not
+     * @throws KeyException if the mode differs from the members' and is stricter or off
      */
     public Keyring withClients(final SecurityMode mode) {
         if (mode == clients) {
@@ -135,9 +135,10 @@ public final class Keyring {
     }
 
     /**
-     * Keeps the list up to date with its file, and asks the guard about each new list.
+     * Starts reloading the list of keys when its file changes. {@code guard} may refuse each new
+     * list.
      *
-     * @return ends both; idempotent
+     * @return an idempotent action that stops this
      */
     @Internal
     public Runnable watch(final KeyListChangeGuard guard) {
@@ -153,10 +154,7 @@ public final class Keyring {
         };
     }
 
-    /**
-     * Returns the random numbers that authenticate TCP links, which the transport passes to the
-     * links of the same member or client.
-     */
+    /** Returns the random tokens that authenticate this member's or client's TCP liveness links. */
     @Internal
     public LivenessLinkTokens linkNumbers() {
         return linkNumbers;

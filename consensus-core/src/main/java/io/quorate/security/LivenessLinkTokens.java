@@ -32,8 +32,8 @@ public final class LivenessLinkTokens {
     }
 
     /**
-     * Returns the pair of numbers for a key that connects as {@code memberId}, or as a client (0).
-     * Later calls return the same pair.
+     * Returns the link tokens of a key that connects as {@code memberId}, or as a client (0). They
+     * are drawn on the first call.
      */
     public synchronized Pair give(final PeerKey key, final int memberId) {
         final Holder holder = new Holder(key, memberId);
@@ -45,7 +45,7 @@ public final class LivenessLinkTokens {
         return given.get(holder);
     }
 
-    /** Withdraws the numbers of keys that are not on that list. */
+    /** Revokes the tokens of all keys that are not in {@code list}. */
     public synchronized void keepListed(final KeyList list) {
         given.keySet().removeIf(holder -> {
             final TrustedKey listed = list.find(holder.key());
@@ -67,9 +67,8 @@ public final class LivenessLinkTokens {
     }
 
     /**
-     * Returns the number with which this member answers a watcher that has presented {@code shown};
-     * {@link #NONE} if {@code shown} was not given to that watcher, or is withdrawn. Allocates
-     * nothing and loads no class.
+     * Returns the token with which to answer a watcher that has presented the token {@code shown};
+     * {@link #NONE} if that is not valid. Allocates nothing and loads no class.
      */
     public long answerTo(final int watcherId, final long shown) {
         final long[] numbers = table;
@@ -81,20 +80,18 @@ public final class LivenessLinkTokens {
         return NONE;
     }
 
-    /** Keeps the pair that a member has given to this end. */
+    /** Stores the tokens received from member {@code memberId}. */
     public void put(final long clusterId, final int watcherId, final int memberId,
             final Pair pair) {
         received.put(new Link(clusterId, watcherId, memberId), pair);
     }
 
-    /**
-     * Forgets the pair that a member has given, as the connection to that member is in clear text.
-     */
+    /** Forgets the tokens received from member {@code memberId}. */
     public void remove(final long clusterId, final int watcherId, final int memberId) {
         received.remove(new Link(clusterId, watcherId, memberId));
     }
 
-    /** The pair that a member has given to this end; null if there is none. */
+    /** Returns the tokens received from member {@code memberId}; null if there are none. */
     public Pair of(final long clusterId, final int watcherId, final int memberId) {
         return received.get(new Link(clusterId, watcherId, memberId));
     }

@@ -71,9 +71,8 @@ final class CachedReplies {
     }
 
     /**
-     * Returns a block for a new reply. Reuses the block of the session's oldest reply if that
-     * reply's sequence number is less than {@code below}; such a reply is never long. Otherwise
-     * takes a free block.
+     * Returns a block for a new reply. It reuses the session's oldest reply if that reply's
+     * sequence number is less than {@code below}, and otherwise takes a free block.
      */
     private int blockOf(final int slot, final long below) {
         final int head = heads[slot];
@@ -106,7 +105,7 @@ final class CachedReplies {
     }
 
     /**
-     * Keeps a reply whose sequence number is the session's highest.
+     * Caches the session's newest reply.
      *
      * @param settled the client has received all replies below that number, so they may be
      *                overwritten

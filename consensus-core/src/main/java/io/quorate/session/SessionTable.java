@@ -185,8 +185,8 @@ public final class SessionTable implements SnapshotPart {
     }
 
     /**
-     * Decides what to do with the session's command {@code number}. Numbers that the client no
-     * longer waits for are passed over and never executed.
+     * Decides whether the session's command {@code number} is new, a repetition or out of sequence.
+     * Numbers that the client has given up are skipped.
      */
     private SessionAction classify(final long number) {
         seq = number;

@@ -34,7 +34,7 @@ final class FrameBacklog {
     }
 
     /**
-     * Adds a frame; {@code sender} is its client, or 0 for a member.
+     * Adds a frame; {@code sender} is the client's number, or 0 if a member sent it.
      *
      * @return false if it was dropped
      */
@@ -50,7 +50,10 @@ final class FrameBacklog {
         return true;
     }
 
-    /** Whether the node shall read nothing now. Begins to drop frames once the pause is over. */
+    /**
+     * Returns whether the node should stop reading because this backlog is full. After a short
+     * pause it returns false again, and frames are dropped instead.
+     */
     boolean pausesReading() {
         if (isFull && !isDropping) {
             isDropping = clock.nanoTime() - fullSinceNs >= PAUSE_NS;

@@ -23,7 +23,7 @@ final class FrameQueue {
     private int takenLength;
     private int next;                                    // of the taken frames
 
-    /** Adds a frame; {@code sender} is its client, or 0 for a member. */
+    /** Adds a frame; {@code sender} is the client's number, or 0 if a member sent it. */
     void add(final long sender, final DirectBuffer frame, final int offset, final int length) {
         final int at = addedLength;
         added.putLong(at + SENDER, sender);

@@ -19,7 +19,7 @@ final class MemberAddressMerger {
     private final Map<Integer, Peer> merged = new TreeMap<>();
     private final Map<Integer, Long> movedNs = new HashMap<>();
 
-    /** Sets the members of one group, and returns those of all. */
+    /** Updates one group's members, and returns the merged members of all groups. */
     List<Peer> update(final Object group, final List<Peer> members, final long nowNs) {
         final List<Peer> before = byGroup.put(group, List.copyOf(members));
         for (final Peer member : members) {

@@ -134,8 +134,8 @@ public final class ShardConfig {
     }
 
     /**
-     * Returns one shard's share of a limit in bytes, not below a minimum unless the limit is. A
-     * limit of 0, which is off, stays 0.
+     * Divides a limit in bytes among the shards. A share is at least a fixed minimum, but never
+     * more than the whole limit. So 0, which means off, stays 0.
      */
     private static long share(final long bytes, final int shards) {
         return Math.min(bytes, Math.max(bytes / shards, BREAKER_BYTES_MIN));

@@ -30,8 +30,8 @@ public final class ShardMap {
     }
 
     /**
-     * The cluster id of a shard's Raft group. It contains the number of shards, so a client or
-     * member that was told another number reaches no group, and never a wrong one.
+     * Returns the cluster id of a shard's Raft group. The id includes the shard count, so a client
+     * or member with a wrong count reaches no group at all.
      * <pre>
      *  62           52          42                       0
      *  +-------------+-----------+-----------------------+

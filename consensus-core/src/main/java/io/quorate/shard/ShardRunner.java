@@ -63,7 +63,7 @@ final class ShardRunner {
         return work;
     }
 
-    /** How long the group needs no cycle unless something arrives; 0 or less if it needs one. */
+    /** How long the group may sleep unless something arrives; 0 or less if it has work now. */
     long idleNs(final long nowNs) {
         return isResting && !isWoken ? deadlineNs - nowNs : 0;
     }

@@ -153,10 +153,7 @@ public final class ShardedClient implements AutoCloseable {
         return shortestNs;
     }
 
-    /**
-     * Runs the clients of all shards until this is closed. Treats errors of the transport as the
-     * thread of a {@link QuorateClient} does.
-     */
+    /** Runs the clients of all shards until closed; errors go to the uncaught exception handler. */
     private void run() {
         try {
             while (!isClosed) {

@@ -52,9 +52,8 @@ final class SharedClientTransport implements TransportFactory, Wakeable {
     }
 
     /**
-     * Returns a supplier that tells whether a group's client has work: something to receive,
-     * something to resend as there was no room, or a lost connection. For the thread that runs the
-     * clients.
+     * Returns a check of whether a group's client has work: a reply, a message to resend, or a lost
+     * connection. Use it on the thread that runs the clients.
      */
     BooleanSupplier inputOf(final long groupId) {
         return groupById.get(groupId)::hasInput;

@@ -46,7 +46,7 @@ abstract class SharedConnectionsView implements Transport {
     }
 
     /**
-     * The unencrypted connections. Only the first group reports them, so that a member warns once.
+     * The unencrypted connections; empty for all groups but the first, to avoid repeated warnings.
      */
     @Override
     public List<ClearText> clearText() {

@@ -92,8 +92,8 @@ final class SharedTransport implements TransportFactory, Wakeable {
     }
 
     /**
-     * Returns a supplier that tells whether an open group has something to receive, or to resend as
-     * the transport had no room. For the thread that runs the group.
+     * Returns a check of whether a group has messages to receive or to resend. Use it on the thread
+     * that runs the group.
      */
     BooleanSupplier inputOf(final long groupId) {
         return group(groupId)::hasInput;
@@ -192,9 +192,8 @@ final class SharedTransport implements TransportFactory, Wakeable {
     }
 
     /**
-     * Connects to the members of all groups. Each member's address comes from the first group that
-     * has one. If each group tried addresses in turn, they would keep each other from finding the
-     * member.
+     * Connects to the members of all groups. If groups name different addresses for a member, the
+     * first group's wins.
      */
     private void connectAll() {
         final Map<Integer, Peer> all = new TreeMap<>();

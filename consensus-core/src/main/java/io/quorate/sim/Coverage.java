@@ -36,16 +36,16 @@ public final class Coverage {
     }
 
     /**
-     * Counts a fault that struck a node acting as {@code part}; {@code isJoint} tells whether the
-     * configuration was joint.
+     * Counts a fault that hit a node in the role {@code part}, during a joint configuration if
+     * {@code isJoint}.
      */
     public void count(final Fault fault, final Part part, final boolean isJoint) {
         struck[fault.ordinal()][part.ordinal()][isJoint ? 1 : 0]++;
     }
 
     /**
-     * Returns how often a fault struck a node acting as {@code part}; {@code isJoint} selects joint
-     * configurations or the others.
+     * Returns how often a fault hit a node in the role {@code part}, during joint configurations if
+     * {@code isJoint}, else outside them.
      */
     public long of(final Fault fault, final Part part, final boolean isJoint) {
         return struck[fault.ordinal()][part.ordinal()][isJoint ? 1 : 0];

@@ -53,7 +53,7 @@ public final class CoverageTable {
         return name.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
-    /** Formats a count: in thousands beyond five digits, and as a dot for zero. */
+    /** Formats a count: a dot for zero, and in thousands if it has more than five digits. */
     private static String number(final long count) {
         return count == 0 ? "." : count < MANY ? Long.toString(count) : count / 1000 + "k";
     }

@@ -156,7 +156,7 @@ public enum Fault {
         return hasSwitch;
     }
 
-    /** Returns the share of runs that have this fault without requesting it, from 0 to 1. */
+    /** Returns the probability, from 0 to 1, that a run has this fault by default. */
     public double share() {
         return share;
     }

@@ -72,7 +72,7 @@ public final class Rehearsal {
     /**
      * Runs the cluster until the virtual time {@code untilNs}.
      *
-     * @throws SimulationFailure if a rule was seen broken
+     * @throws SimulationFailure if a checker finds a violation
      */
     public void passUntil(final long untilNs) {
         try {
@@ -95,9 +95,7 @@ public final class Rehearsal {
         return sim.node(id).counters();
     }
 
-    /**
-     * How far a member's monotonic clock, which has a random origin, is ahead of {@link #nowNs}.
-     */
+    /** Returns the offset of a member's monotonic clock from {@link #nowNs}. */
     public long aheadNs(final int id) {
         return sim.node(id).clock().nanoTime() - nowNs();
     }

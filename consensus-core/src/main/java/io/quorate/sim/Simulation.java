@@ -50,7 +50,7 @@ public final class Simulation {
         faults = new FaultSwitches(seed);
     }
 
-    /** Creates a simulation; all that is not set is drawn at random from {@code seed}. */
+    /** Creates a simulation. Every setting that is left unset is drawn from {@code seed}. */
     public static Simulation of(final long seed) {
         return new Simulation(seed);
     }
@@ -82,7 +82,7 @@ public final class Simulation {
         return this;
     }
 
-    /** Sets whether faults aim at moments within duty cycles and at joint configurations. */
+    /** Sets whether faults are timed to hit within duty cycles and joint configurations. */
     Simulation ambushes(final boolean isAmbushed) {
         set.put("ambushes", Boolean.toString(isAmbushed));
         this.isAmbushed = isAmbushed;
@@ -203,7 +203,7 @@ public final class Simulation {
     /**
      * Runs the simulation and returns its report.
      *
-     * @throws SimulationFailure when a rule was seen broken
+     * @throws SimulationFailure if a checker finds a violation
      */
     public SimulationReport run() {
         final SimulationRun run = new SimulationRun(this);

@@ -112,7 +112,7 @@ final class SimulationRun {
                 ofLoad.seed());
     }
 
-    /** Runs the simulation. The order of forks and of beginnings decides what a seed gives. */
+    /** Runs the simulation. Reordering its steps changes what each seed does. */
     SimulationReport toTheEnd() {
         final Nemesis nemesis = new Nemesis(sim, random.fork());
         final SeededRandom ofLoad = random.fork();

@@ -42,9 +42,8 @@ public final class Disk {
     }
 
     /**
-     * Allocates every block of a file by writing zeros from its start on. With {@link
-     * Durability#FSYNC} the zeros are forced to the disk, too; otherwise the allocation by the file
-     * system is enough. A failure may leave the file empty.
+     * Fills a file with zeros, so that all its blocks are allocated. With {@link Durability#FSYNC}
+     * it also syncs them. A failure may leave the file empty.
      */
     public static void fill(final FileChannel channel, final long bytes,
             final Durability durability) throws IOException {
@@ -55,10 +54,7 @@ public final class Disk {
         }
     }
 
-    /**
-     * Overwrites a file with zeros and forces them. The file already has its blocks, and its pages
-     * are in the cache.
-     */
+    /** Zeroes and syncs a file whose blocks are already allocated and cached. */
     public static void refill(final FileChannel channel, final long bytes) throws IOException {
         forceZeros(channel, bytes, STRIDE);
     }
@@ -87,9 +83,9 @@ public final class Disk {
     }
 
     /**
-     * Whether a write at {@code position} failed only for lack of space: it would have grown the
-     * file, and the file can still be emptied and synced, which this call tries. The test
-     * recognizes a quota whatever the language of error messages.
+     * Returns whether a write at {@code position} failed only because the disk or quota is full. It
+     * assumes so if the write would have grown the file, and the file can still be truncated and
+     * synced. The test empties the file.
      */
     private static boolean lacksOnlyRoom(final FileChannel channel, final long position) {
         try {

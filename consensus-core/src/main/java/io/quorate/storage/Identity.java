@@ -7,10 +7,7 @@ public final class Identity {
     private Identity() {
     }
 
-    /**
-     * Returns a random number that is not 0. Two storages never get the same one, for all practical
-     * purposes.
-     */
+    /** Returns a random, non-zero identity for a new storage. */
     public static long draw() {
         final SecureRandom random = new SecureRandom();
         long identity = 0;

@@ -168,8 +168,8 @@ public class LogChunk {
     }
 
     /**
-     * Returns the last entry from {@code first} on that ends by position {@code limit}. It is the
-     * entry before the frame that crosses the limit; there must be such a frame.
+     * Finds the last entry whose frame ends by position {@code limit}. The first frame always
+     * counts, however long it is.
      */
     private int lastWithin(final int first, final int limit) {
         final int low = positions.floor(first, limit);

@@ -73,8 +73,8 @@ final class OffHeapIntList {
     /**
      * Searches a rising list for the last value that is at most {@code atMost}.
      *
-     * @param from the first ordinal to look at; its value is at most {@code atMost}
-     * @return the ordinal of the value
+     * @param from the position to start at; its value must be at most {@code atMost}
+     * @return the position of the value found
      */
     int floor(final int from, final int atMost) {
         int low = from;

@@ -42,8 +42,8 @@ public interface Codec {
     byte[] encode(Object value, Type type) throws Exception;
 
     /**
-     * Decodes a value of that type. It should fail for a field that it does not know: a member that
-     * ignores part of a command gets another state than the members that do not.
+     * Decodes a value of the given type. It should throw on an unknown field, as a member that
+     * ignored the field would diverge from the others.
      */
     Object decode(byte[] bytes, Type type) throws Exception;
 

@@ -50,8 +50,8 @@ final class InOrderSubmitter {
     }
 
     /**
-     * Submits queued commands in order as far as their checks have ended, and drops those whose
-     * check failed. Callbacks may block, so they run outside the lock.
+     * Submits the queued commands whose checks have passed, in order, and fails those whose checks
+     * have failed. Callbacks run outside the lock.
      */
     private void release() {
         final List<Runnable> completions = new ArrayList<>();

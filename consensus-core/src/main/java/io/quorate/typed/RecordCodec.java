@@ -21,8 +21,8 @@ final class RecordCodec implements Codec {
     }
 
     /**
-     * Encodes a value, and passes each field, constant and variant that a reader must know to
-     * {@code onUsed}.
+     * Encodes a value. Reports to {@code onUsed} each field, enum constant and subclass that
+     * appears in the encoding.
      */
     byte[] encode(final Object value, final Type type, final Consumer<Object> onUsed) {
         return Cbor.write(new CborTreeBuilder(onUsed).tree(value, type));

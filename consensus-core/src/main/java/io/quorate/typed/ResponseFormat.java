@@ -26,7 +26,7 @@ final class ResponseFormat {
         return ByteBuffer.allocate(1 + encoded.length).put(VALUE).put(encoded).array();
     }
 
-    /** Encodes a refusal. A reason that is a string is sent only once, as the message. */
+    /** Encodes a refusal with its reason, both as text and, unless it is a string, by the codec. */
     static byte[] refusal(final Object reason, final Codec codec) throws Exception {
         final Class<?> type = StoredNames.classOf(reason);
         final byte[] message = text(reason.toString());

@@ -102,9 +102,9 @@ public abstract class TypedStateMachine implements StateMachine {
     }
 
     /**
-     * Makes snapshots of the state as one value, so that the log can be shortened. The value is
-     * encoded at once, while the member waits, so it needs no copy. For more than a few MiB,
-     * override {@link #snapshot}, {@link #beginRestore} and {@link #restore} instead.
+     * Enables snapshots for a state that can be encoded as one value. The member waits while it is
+     * encoded, so the state needs no copy. For more than a few MiB, override {@link #snapshot},
+     * {@link #beginRestore} and {@link #restore} instead.
      *
      * @param state   returns the whole state
      * @param restore replaces the whole state

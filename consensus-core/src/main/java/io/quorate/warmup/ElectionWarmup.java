@@ -102,8 +102,8 @@ public final class ElectionWarmup {
     }
 
     /**
-     * Returns the transport in a different class for each member. The JIT compiler would otherwise
-     * specialise calls for one class, and discard that code at the real node's first such call.
+     * Wraps the transport in a class that differs for each member. With a single class, the JIT
+     * would compile code that it must discard once the real transport appears.
      */
     @SuppressWarnings("DuplicateBranches")
     private static Transport ofOwnClass(final int id, final Transport transport) {

@@ -77,7 +77,7 @@ public final class AppendEntries extends Message {
         return MemberProblem.of(flags() >>> TROUBLE_SHIFT & 3);
     }
 
-    /** The {@linkplain #tagOf tag} of the member that {@link #trouble} is about. */
+    /** Returns the low byte of the id of the member that {@link #trouble} is about. */
     public int troubledTag() {
         return flags() >>> TAG_SHIFT;
     }

@@ -45,7 +45,7 @@ public record BackupSnapshotOffer(long clusterId, long lastIndex, long lastTerm,
                 .putLong(position).array();
     }
 
-    /** Encodes the record's components in their order; the version takes the remaining bytes. */
+    /** Encodes this offer's fields in their declared order. */
     public byte[] encode() {
         final byte[] text = version.getBytes(UTF_8);
         return ByteBuffer.allocate(VERSION + text.length).order(LITTLE_ENDIAN).putLong(clusterId)

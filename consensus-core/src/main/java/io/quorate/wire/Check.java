@@ -29,7 +29,7 @@ public final class Check extends Message {
         return withOwnBuffer(new Check());
     }
 
-    /** Whether a leader checks a follower; otherwise a follower checks its leader. */
+    /** True if a leader checks a follower; false if a follower checks its leader. */
     public boolean isOfFollower() {
         return flag(OF_FOLLOWER);
     }

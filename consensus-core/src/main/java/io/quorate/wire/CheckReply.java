@@ -35,7 +35,7 @@ public final class CheckReply extends Message {
         return flag(OF_FOLLOWER);
     }
 
-    /** Whether the sender leads, or follows the checking leader, in the term of the check. */
+    /** Whether the sender confirms its expected role, leader or follower, in the check's term. */
     public boolean isGood() {
         return flag(GOOD);
     }

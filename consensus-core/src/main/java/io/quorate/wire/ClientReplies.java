@@ -84,8 +84,7 @@ public final class ClientReplies extends Message {
     }
 
     /**
-     * Writes a record of one reply where {@link #lengthOf} bytes are free; returns where the next
-     * one starts.
+     * Writes a record with one reply at {@code at}, which must have room; returns the record's end.
      */
     public static int write(final MutableDirectBuffer body, final int at, final int outcome,
             final int leaderId, final long correlation, final long index,
@@ -100,8 +99,8 @@ public final class ClientReplies extends Message {
     }
 
     /**
-     * Whether a reply can be added to the last record of a body: it has the same outcome, leader
-     * and length, and the next correlation and index.
+     * Returns whether a reply can be merged into the body's last record. It needs the same outcome,
+     * leader and length, and the next correlation id and index.
      *
      * @param record where that record starts
      */

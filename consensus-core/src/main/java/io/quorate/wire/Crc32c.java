@@ -29,7 +29,7 @@ public final class Crc32c {
         return ~update(~0, buffer, offset, length);
     }
 
-    /** The checksum of the bytes whose checksum is {@code crc}, followed by these. */
+    /** Extends the checksum {@code crc} over further bytes. */
     static int extend(final int crc, final DirectBuffer buffer, final int offset,
             final int length) {
         return ~update(~crc, buffer, offset, length);

@@ -92,9 +92,9 @@ public final class EntryFrame {
     }
 
     /**
-     * Returns the length of the frame at {@code at}, or -1 unless it is complete, intact, of a
-     * known type and begins with entry {@code index}. Never throws, and reads nothing at or beyond
-     * {@code limit}.
+     * Validates the frame at {@code at}, and returns its length. Returns -1 if it is incomplete,
+     * damaged, of an unknown type, or does not begin with entry {@code index}. Never throws, and
+     * reads nothing at or beyond {@code limit}.
      */
     public static int check(final DirectBuffer buffer, final int at, final int limit,
             final long index) {

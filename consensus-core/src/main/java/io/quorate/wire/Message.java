@@ -203,7 +203,7 @@ public abstract class Message {
         return buffer.getByte(NEWEST_VERSION_AT);
     }
 
-    /** Whether this frame has wire version 5: it may carry what only an upgraded cluster writes. */
+    /** Whether this frame uses wire version 5, which only an upgraded cluster writes. */
     public final boolean isUpgraded() {
         return buffer.getByte(VERSION_AT) == NEWEST_VERSION;
     }

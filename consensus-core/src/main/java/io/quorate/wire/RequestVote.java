@@ -45,8 +45,8 @@ public final class RequestVote extends Message {
     }
 
     /**
-     * Whether the previous leader transfers its leadership to the candidate, so that voters need
-     * not keep their promises to it (thesis §3.10).
+     * Whether the election is part of a leadership transfer, so voters ignore their lease promises
+     * (thesis §3.10).
      */
     public boolean isTransfer() {
         return flag(TRANSFER);
@@ -61,8 +61,8 @@ public final class RequestVote extends Message {
     }
 
     /**
-     * Whether all other members have told the candidate that their logs are empty, like its own, or
-     * an operator has ordered it to go on without the silent ones.
+     * Returns whether the candidate, whose log is empty, may found the cluster. All other members
+     * have reported empty logs, or an operator has allowed silent ones.
      */
     public boolean hasAskedAll() {
         return flag(ASKED_ALL);

@@ -108,8 +108,8 @@ public final class SnapshotCheck {
     }
 
     /**
-     * Whether a BEGIN block has the expected format, cluster and last entry, or an END block the
-     * expected digest. True for other blocks.
+     * Returns whether the current block's fields are as expected: format, cluster and last entry
+     * for BEGIN, the digest for END. Other blocks always pass.
      */
     private boolean isAsPromised() {
         return switch (section) {

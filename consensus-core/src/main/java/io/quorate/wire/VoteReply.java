@@ -67,8 +67,8 @@ public final class VoteReply extends Message {
     }
 
     /**
-     * How long the voter still refuses all candidates, in nanoseconds; 0 if it refused for another
-     * reason.
+     * Returns for how many more nanoseconds the voter refuses all candidates; 0 if that is not why
+     * it refused.
      */
     public long remainingNs() {
         return Math.max(0, getLong(REMAINING_NS));

@@ -43,7 +43,8 @@ public final class WallClockEntry {
     }
 
     /**
-     * Whether a majority agrees on the entry's date, so that a date which is behind may jump to it.
+     * Returns whether the date may jump forward to this entry's value instead of drifting there.
+     * That is allowed when a majority of the clocks agree on it.
      */
     public static boolean isJump(final DirectBuffer payload, final int at) {
         return payload.getLong(at + JUMP, LITTLE_ENDIAN) == 1;

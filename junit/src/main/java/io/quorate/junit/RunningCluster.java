@@ -51,7 +51,7 @@ final class RunningCluster<M extends StateMachine> implements AutoCloseable {
         }
     }
 
-    /** Starts all members, and returns once all of them have the first leader's entry. */
+    /** Starts all members, and waits until each has the first leader's first entry. */
     static <M extends StateMachine> RunningCluster<M> start(final int size,
             final IntFunction<M> stateMachines, final List<UnaryOperator<ClusterConfig>> settings) {
         ClusterConfig config = ClusterConfig

@@ -29,15 +29,14 @@ public final class Change {
         return bytes;
     }
 
-    /** Whether the key was removed: by a delete, with its session, or after its time. */
+    /** Whether the key was removed: deleted, expired, or gone with its session. */
     public boolean isRemoval() {
         return bytes == null;
     }
 
     /**
-     * Returns the version from which a later watch of the same keys can resume. Within a
-     * {@link State}, all changes but the last have version 0, which restarts a watch with the whole
-     * state.
+     * Returns this change's version, from which a later watch can resume. In a {@link State} only
+     * the last change has one; the others have 0, which restarts a watch from the whole state.
      */
     public long version() {
         return version;

@@ -89,8 +89,9 @@ public final class Coordinator extends ForwardingStateMachine
     }
 
     /**
-     * Wraps a service's state machine. A {@link PersistentStateMachine} commits the coordinator's
-     * whole state with each checkpoint, so keep few keys in the {@link Store} beside one.
+     * Wraps a service's state machine in a coordinator. If the service is a
+     * {@link PersistentStateMachine}, each of its checkpoints includes the whole {@link Store}, so
+     * keep that small.
      */
     public static Coordinator around(final StateMachine service) {
         return new Coordinator(service);

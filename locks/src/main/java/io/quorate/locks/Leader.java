@@ -4,8 +4,9 @@ package io.quorate.locks;
 @FunctionalInterface
 public interface Leader {
     /**
-     * Leads for one term, on a thread of its own. The thread is interrupted when the term ends, and
-     * should return then. Returning earlier, or throwing, lets the next in line lead.
+     * Does the leader's work for one term, on a thread of its own. When the term ends, the thread
+     * is interrupted and this method should return. Returning earlier, or throwing, gives up the
+     * leadership.
      */
     void lead(Term term) throws Exception;
 }

@@ -35,9 +35,7 @@ public final class Lock implements AutoCloseable {
         return new Condition(claim.name, token());
     }
 
-    /**
-     * Whether the lock is still held. It may be lost unnoticed in a pause right after this call.
-     */
+    /** Whether the lock is still held. It may be lost at any moment after this returns. */
     public boolean isHeld() {
         synchronized (connection) {
             return claim.isHeld();

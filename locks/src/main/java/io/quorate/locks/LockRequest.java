@@ -48,10 +48,7 @@ final class LockRequest {
         return lease.request(op).withNumber(number);
     }
 
-    /**
-     * Whether the claim still waits for a decision. Reads the clocks, so a grant that arrives after
-     * the lease has ended does not count.
-     */
+    /** Whether the claim still waits for a decision; false once the session has expired. */
     private boolean isWaiting() {
         return lease.isAlive() && onDecided != null;
     }

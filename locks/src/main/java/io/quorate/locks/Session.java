@@ -58,7 +58,7 @@ public final class Session implements AutoCloseable {
     /**
      * Opens a session with a timeout of 10 s; see {@link SessionBuilder#open}.
      *
-     * @param client stays the caller's, and must be closed after the session
+     * @param client the caller must close it, after the session
      * @param owner  a name for observers, such as a host's; it need not be unique
      */
     public static Session open(final QuorateClient client, final String owner) {
@@ -85,10 +85,7 @@ public final class Session implements AutoCloseable {
         return this;
     }
 
-    /**
-     * Whether the session is neither lost nor closed. It may be lost unnoticed in a pause right
-     * after this call.
-     */
+    /** Whether the session is still open. It may be lost at any moment after this returns. */
     public boolean isOpen() {
         synchronized (connection) {
             return lease.isAlive() && !isClosed;
@@ -96,8 +93,8 @@ public final class Session implements AutoCloseable {
     }
 
     /**
-     * Calls {@code handler} once, on another thread, with the reason when the session is lost; also
-     * if it is lost already.
+     * Registers a handler that gets the reason when the session is lost, or at once if it is
+     * already. It runs once, on another thread.
      */
     public void onLost(final Consumer<String> handler) {
         synchronized (connection) {
@@ -170,11 +167,11 @@ public final class Session implements AutoCloseable {
     }
 
     /**
-     * Starts to compete for leadership, which is the lock {@code name}, and returns at once. After
-     * each term, once {@code leader} has returned, it queues again, in a new session if this one is
-     * lost.
+     * Joins the election for the leadership {@code name}, and returns at once. {@code leader} runs
+     * for each term that this process wins. After a term the process queues again, with a new
+     * session if this one was lost.
      *
-     * @return ends it; that interrupts the leader, and waits for it to return
+     * @return a registration; closing it interrupts {@code leader} and waits until it has returned
      */
     public Registration lead(final String name, final Leader leader) {
         final LeaderThread thread =
@@ -193,9 +190,9 @@ public final class Session implements AutoCloseable {
     }
 
     /**
-     * Reports the holder of the lock or leadership {@code name} to {@code observer}: at once, and
-     * after each change. The calls come one at a time, on another thread. A short term between two
-     * calls may be missed.
+     * Tells {@code observer} who holds the lock or leadership {@code name}: once now, and after
+     * each change. Calls come one at a time on another thread, and may skip a holder that came and
+     * went.
      */
     public Registration observe(final String name, final Consumer<Optional<Holder>> observer) {
         final LockHolderWatch observation =

@@ -72,9 +72,9 @@ public final class SessionBuilder {
     }
 
     /**
-     * Sets whether members learn that this process was killed before it has freed its memory and
-     * closed its other files, like {@code detector.link-unshare}. True by default. Needs JDK 22 or
-     * newer.
+     * Sets whether the listener gets a file descriptor table of its own, as with
+     * {@code detector.link-unshare}. Members then notice a kill of this process sooner. True by
+     * default. Needs JDK 22 or newer.
      */
     public SessionBuilder unshared(final boolean isOn) {
         isUnshared = isOn;
@@ -105,8 +105,8 @@ public final class SessionBuilder {
     }
 
     /**
-     * Opens the listener by which members monitor this process; returns null if no address was set
-     * and the default one fails.
+     * Opens the TCP port by which members monitor this process. Failure throws if the user chose
+     * the address, and otherwise returns null.
      */
     private OwnerLivenessPort listen() {
         try {

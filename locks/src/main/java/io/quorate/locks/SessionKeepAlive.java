@@ -40,7 +40,7 @@ class SessionKeepAlive {
         timeoutNs = TimeUnit.MILLISECONDS.toNanos(opening.ms());
     }
 
-    /** Creates a lease for a new session of the same owner. */
+    /** Creates the keep-alive for a new session of the same owner. */
     SessionKeepAlive successor() {
         return new SessionKeepAlive(connection, opening);
     }
@@ -82,7 +82,7 @@ class SessionKeepAlive {
         });
     }
 
-    /** Ends the lease because {@code response} shows that the session cannot go on. */
+    /** Ends the session, as {@code response} shows that it cannot go on. */
     void onRefusal(final CoordinatorResponse response) {
         end(response.status() == ResponseStatus.NO_SESSION ? "the cluster has ended it"
                 : response.text());

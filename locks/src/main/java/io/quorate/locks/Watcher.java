@@ -12,11 +12,10 @@ public interface Watcher {
     void onChange(Change change);
 
     /**
-     * Receives the current state, which replaces all that the watcher knows. It is called first,
-     * unless the watch resumes from a version, and again whenever the cluster no longer has changes
-     * that the watch missed. By default it passes the state to {@link #onChange}, removals first. A
-     * watcher that keeps keys from an earlier watch must override this, and drop those that the
-     * state lacks.
+     * Receives the current state of all watched keys, which replaces what the watcher knew. Called
+     * when a watch starts without a version, and whenever missed changes are no longer available.
+     * By default it calls {@link #onChange} for each removal, then for each key. Override it if the
+     * watcher keeps keys from an earlier watch, to drop those that are gone.
      */
     default void onState(final State state) {
         state.removed().forEach(this::onChange);

@@ -60,7 +60,7 @@ public final class BootstrapReplicates {
                 estimate * Math.pow(Math.max(1, high / estimate), stretch));
     }
 
-    /** The factor by which a ratio's interval is widened; the side with fewer forks decides. */
+    /** The factor that widens a ratio's confidence interval to allow for few forks. */
     static double stretchOfRatio(final int forksA, final int forksB) {
         return stretch(Math.min(forksA, forksB), forksA + forksB - 2);
     }

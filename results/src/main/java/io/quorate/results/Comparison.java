@@ -78,7 +78,7 @@ public record Comparison(
                     : headlines.stream().anyMatch(row::isCalled);
         }
 
-        /** Returns a copy of these options in which {@code rows} names the headline rows. */
+        /** Returns a copy of these options with {@code rows} as the rows that matter most. */
         public Options about(final List<String> rows) {
             return new Options(effect, allowDifferent, seed, List.copyOf(rows));
         }
@@ -138,8 +138,8 @@ public record Comparison(
     }
 
     /**
-     * Gives each row its verdict. Headline rows and detail rows are judged separately; each group
-     * may show a false difference in one of 20 tables.
+     * Gives each row its verdict. The 5 % chance of a false difference applies to all headline rows
+     * together, and separately to all detail rows.
      */
     static List<ComparisonRow> judge(
             final List<ComparisonRow.Unjudged> rows, final Options options) {
@@ -167,9 +167,7 @@ public record Comparison(
         return List.of(judged);
     }
 
-    /**
-     * Whether {@code row} is a headline, one that the comparison is about. Other rows are details.
-     */
+    /** Whether {@code row} is one of the comparison's main results, not a detail. */
     public boolean isHeadline(final ComparisonRow row) {
         return options.isAbout(row, rows);
     }
@@ -179,7 +177,7 @@ public record Comparison(
         return rows.stream().filter(row -> isHeadline(row) && row.verdict() == verdict).count();
     }
 
-    /** Whether there are headlines, and each is different or equivalent. */
+    /** Whether the comparison is conclusive: it has main results, and each has a clear verdict. */
     public boolean isSettled() {
         return rows.stream().anyMatch(this::isHeadline)
                 && count(ComparisonVerdict.INCONCLUSIVE) == 0;
@@ -192,8 +190,7 @@ public record Comparison(
     }
 
     /**
-     * Returns the settings of run {@code of} that differ from those of {@code other}, plus the
-     * benchmark parameters {@code params}.
+     * The settings in which the first run differs from the second, together with {@code params}.
      */
     private static SortedMap<String, String> settings(
             final RecordedRun of,

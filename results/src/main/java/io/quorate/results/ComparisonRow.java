@@ -63,8 +63,8 @@ public record ComparisonRow(
     }
 
     /**
-     * Compares quantile {@code q} of two series. Uses each fork's own quantile if all forks have
-     * enough observations, else a bootstrap over all observations.
+     * Compares quantile {@code q} of two series. It compares the forks' quantiles if each fork has
+     * enough observations, and otherwise uses a bootstrap.
      *
      * @param isInTurns whether the forks of A and B ran in turns
      */
@@ -109,8 +109,8 @@ public record ComparisonRow(
     }
 
     /**
-     * Returns the two-sided p-value for a true ratio of 1, from the distance to 1 relative to the
-     * interval's width. {@code freedom} is the degrees of freedom.
+     * Estimates the two-sided p-value of the hypothesis that the ratio is 1, from its confidence
+     * interval. {@code freedom} is the degrees of freedom.
      */
     private static double chance(final Interval ratio, final int freedom) {
         final double off = Math.abs(Math.log(ratio.estimate()));
@@ -124,11 +124,10 @@ public record ComparisonRow(
     }
 
     /**
-     * Estimates how many more forks would make the interval either exclude 1 or fit into the band
-     * of effects too small to matter. The interval shrinks with the square root of the forks, and
-     * with Student's t. Returns 0 if there is no ratio, as with a median of 0.
+     * Estimates how many more forks it would take to reach a verdict, either different or
+     * equivalent. Returns 0 if there is no ratio.
      *
-     * @param divisor of the allowed chance of error, for a row that is one of several
+     * @param divisor by which Holm's correction divides the significance level
      */
     static int moreForks(final Interval ratio, final int forks, final double effect,
             final int divisor) {
@@ -155,10 +154,10 @@ public record ComparisonRow(
     }
 
     /**
-     * Returns a copy of this row with its verdict, given the p-value {@code chance}.
+     * Returns a copy of this row with its verdict.
      *
-     * @param chance  of a ratio as far from 1, or farther, if A and B were equal
-     * @param divisor of the allowed chance of error, for a row that is one of several
+     * @param chance  the p-value of the ratio
+     * @param divisor by which Holm's correction divides the significance level
      */
     ComparisonRow judged(final double chance, final int divisor, final double effect) {
         final int forks = Math.min(a.forks(), b.forks());

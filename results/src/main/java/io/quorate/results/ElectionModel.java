@@ -30,8 +30,8 @@ public record ElectionModel(int nodes, int survivors, double timeoutMin, double 
             "detector", "election-timeout", "election", "random", "evidence", "timeout");
 
     /**
-     * Returns the model for trials with {@code params} on a perfect machine; empty unless the
-     * trials detect the leader's failure by a timeout. Under load, commands count as heartbeats.
+     * Returns the election model for a benchmark's {@code params}; empty unless the leader's
+     * failure is detected by a timeout.
      */
     public static Optional<ElectionModel> of(final Map<String, String> params) {
         final String min = params.getOrDefault("electionTimeoutMinMs", "");
@@ -80,8 +80,8 @@ public record ElectionModel(int nodes, int survivors, double timeoutMin, double 
     }
 
     /**
-     * Returns how many rival candidates, starting within one latency of the first candidate, deny
-     * it a majority.
+     * Returns the smallest number of rival candidates that keeps the first candidate from winning a
+     * majority.
      */
     private int tooMany() {
         return survivors - nodes / 2;
@@ -102,10 +102,9 @@ public record ElectionModel(int nodes, int survivors, double timeoutMin, double 
     }
 
     /**
-     * Returns the probability that a pause of {@code pauseMs} makes a healthy leader step down
-     * (check quorum). It steps down if, on waking, the last heartbeat that a majority answered is
-     * older than the shortest election timeout. That heartbeat was sent up to one interval before
-     * the pause.
+     * Returns the probability that a healthy leader steps down after a pause of {@code pauseMs}. It
+     * does if its last acknowledged heartbeat is then older than the shortest election timeout. The
+     * pause starts at a random point between two heartbeats.
      *
      * @param pauseMs how long the leader stands still
      */

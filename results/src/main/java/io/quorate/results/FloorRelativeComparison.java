@@ -21,8 +21,8 @@ final class FloorRelativeComparison {
     }
 
     /**
-     * Returns a row that compares the medians, relative to the floor benchmark, for each pair that
-     * has a floor in both runs.
+     * Returns rows that compare A and B after dividing each by its own run's floor benchmark.
+     * Benchmarks without a floor in both runs get no row.
      */
     List<ComparisonRow.Unjudged> rows() {
         final List<ComparisonRow.Unjudged> rows = new ArrayList<>();
@@ -37,8 +37,8 @@ final class FloorRelativeComparison {
     }
 
     /**
-     * Whether a row reflects the machine's speed: it belongs to a floor benchmark, or {@code all}
-     * also has it relative to the floor.
+     * Returns whether a row depends on the machine's speed. That holds for a floor benchmark's row,
+     * and for a row that {@code all} also has in a floor-relative version.
      */
     static boolean isOfMachine(final ComparisonRow row, final List<ComparisonRow> all) {
         return FLOORS.contains(row.benchmark()) || all.stream().anyMatch(other ->

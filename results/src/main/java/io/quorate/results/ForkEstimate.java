@@ -32,10 +32,9 @@ public record ForkEstimate(double log, double variance, double freedom) {
     }
 
     /**
-     * Estimates the ratio of two sides whose forks ran alternately. Each fork is divided by its
-     * neighbour, which cancels what the machine did to both. With fewer than {@value #PAIRS_MIN}
-     * pairs it treats the sides as separate samples, which gives a narrower interval. Forks without
-     * a partner are left out of the pairs.
+     * Estimates the ratio of two sides whose forks ran alternately. It divides the forks pair by
+     * pair, which cancels the machine's drift. With fewer than {@link #PAIRS_MIN} pairs it treats
+     * the sides as independent samples.
      */
     public static ForkEstimate ofTurns(final double[] numerators, final double... denominators) {
         final int pairs = Math.min(numerators.length, denominators.length);

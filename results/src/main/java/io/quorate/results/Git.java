@@ -23,7 +23,7 @@ public record Git(String sha, String branch, Boolean dirty) {
 
     private static final int SHORT = 7;
 
-    /** The checkout that the running code was built in, wherever the command was typed. */
+    /** Returns the revision of the checkout in which the running code was built. */
     public static Git ofThisBuild() {
         try {
             return ofBuild(Path.of(

@@ -51,9 +51,7 @@ final class HiccupMeter {
         lateNs[at] = byNs;
     }
 
-    /**
-     * Returns the full length of the longest delay that ended after {@code fromNs} or still lasts.
-     */
+    /** Returns the longest pause that has ended since {@code fromNs}, or is still going on. */
     synchronized long longestSince(final long fromNs) {
         long longest = Math.max(0, System.nanoTime() - dueNs);
         for (int i = 0; i < Math.min(hiccups, REMEMBERED); i++) {

@@ -58,8 +58,8 @@ public final class HistogramObservations implements Observations {
     }
 
     /**
-     * Returns a copy without the iterations that {@code leftOut} selects by fork and position; null
-     * if none remains.
+     * Returns a copy without the iterations for which {@code leftOut}, given fork and iteration
+     * number, is true; null if none remains.
      */
     HistogramObservations without(final BiPredicate<Integer, Integer> leftOut) {
         final List<List<SortedMap<Double, Long>>> kept = IntStream.range(0, histograms.size())

@@ -89,9 +89,9 @@ public final class Histograms {
     }
 
     /**
-     * Merges the logs of several forks into {@code hlog}, each after a comment with its fork
-     * number, and writes the overall percentiles beside it. Forks are not marked by tags, as
-     * HdrHistogram's own tools read only untagged intervals.
+     * Merges the histogram logs of several forks into {@code hlog}, and writes the overall
+     * percentiles beside it. A comment line marks each fork, because HdrHistogram's tools skip
+     * tagged intervals.
      */
     static void merge(final Map<Path, Integer> forks, final Path hlog) throws IOException {
         Files.deleteIfExists(hlog);

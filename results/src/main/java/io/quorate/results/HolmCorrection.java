@@ -15,7 +15,7 @@ final class HolmCorrection {
     private HolmCorrection() {
     }
 
-    /** The divisor of each row's significance level, in the order of the rows. */
+    /** Returns, for each p-value, the number by which to divide its significance level. */
     static int[] divisors(final List<Double> chances) {
         final int[] order = IntStream.range(0, chances.size()).boxed()
                 .sorted(Comparator.comparing(chances::get)).mapToInt(Integer::intValue).toArray();

@@ -27,7 +27,7 @@ public final class HtmlReport {
      * Creates a report on the finished runs in {@code folders}, in order. The first run is the
      * baseline.
      *
-     * @throws ResultsException for a folder that is not whole
+     * @throws ResultsException if a folder holds no complete run
      */
     public static HtmlReport of(final List<Path> folders) {
         return new HtmlReport(folders.stream().map(RecordedRun::open).toList());

@@ -80,10 +80,10 @@ public final class InterruptedRun {
     }
 
     /**
-     * Prepares the folder for the next fork. The run records steal time and pressure only from now
-     * on.
+     * Reopens the run's folder, after setting aside what the interrupted fork has left. Host noise
+     * is recorded only from now on.
      *
-     * @throws ResultsException naming the file, if what is broken can't be set aside
+     * @throws ResultsException if a file cannot be moved
      */
     public RunFolder resume() {
         final int ended = forks();
@@ -104,7 +104,7 @@ public final class InterruptedRun {
     /**
      * Resumes a run that keeps its own record of finished forks.
      *
-     * @param from when the last of them had ended
+     * @param from when the last finished fork ended
      */
     public RunFolder resume(final Instant from) {
         setAside(run, from);

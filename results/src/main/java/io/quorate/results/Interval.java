@@ -19,9 +19,7 @@ public record Interval(double estimate, double low, double high) {
         return from <= low && high <= to;
     }
 
-    /**
-     * A copy of this interval of a positive figure, widened by that factor on a logarithmic scale.
-     */
+    /** Returns a copy that is {@code factor} times as wide on a logarithmic scale. */
     Interval stretched(final double factor) {
         return new Interval(
                 estimate,

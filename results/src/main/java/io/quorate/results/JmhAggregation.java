@@ -25,10 +25,7 @@ enum JmhAggregation {
         this.score = score;
     }
 
-    /**
-     * Returns the aggregation that reproduces the score of each of the {@code results} of metric
-     * {@code name}.
-     */
+    /** Finds how JMH aggregated metric {@code name}, by testing which way reproduces its scores. */
     static JmhAggregation of(final String name, final List<JsonNode> results) {
         return Stream.concat(Stream.of(usual(name, results.get(0).path("scoreUnit").asText())),
                 Stream.of(values()))

@@ -24,8 +24,8 @@ final class LatencyLogReader {
     }
 
     /**
-     * Reads all latency logs, in the order of their names. Leaves out the samples that
-     * {@code quiet} marks as disturbed; none if it is null.
+     * Reads all latency logs of a run, sorted by name. If {@code quiet} is not null, leaves out the
+     * samples that it marks as disturbed.
      */
     static List<Series> read(final Path run, final DisturbedSamples quiet) {
         final Path hist = run.resolve(RunPart.HIST);
@@ -47,7 +47,7 @@ final class LatencyLogReader {
     /**
      * Reads one log as a series; null if the log is empty.
      *
-     * @param typed the parameters by the name of their log, which abbreviates paths
+     * @param typed each log's full parameters, by the log's name
      */
     private static Series series(final Path log, final Map<String, Map<String, String>> typed,
             final DisturbedSamples quiet) {

@@ -31,10 +31,7 @@ public record NeedlessElections(double seen, double hours, double atMost, double
     public static final int BURST_GAP_MINUTES = 10;
     private static final double CONFIDENCE = 0.95;
 
-    /**
-     * Estimates needless elections from the pauses of a leader's host; the model decides which
-     * pauses end its term.
-     */
+    /** Estimates how many needless elections the sampled pauses of a leader's host would cause. */
     public static NeedlessElections of(final PauseSample sample, final ElectionModel model) {
         double seen = 0;
         double squares = 0;
@@ -49,7 +46,7 @@ public record NeedlessElections(double seen, double hours, double atMost, double
                 Math.max(seen, beyond(sample, model)) / hours);
     }
 
-    /** How many needless elections each burst would have caused, in order of time. */
+    /** Returns, for each burst of pauses, the needless elections that it would have caused. */
     static List<Double> bursts(final PauseSample sample, final ElectionModel model) {
         final List<Double> bursts = new ArrayList<>();
         long endMs = 0;                          // of the newest minute with such an election
@@ -84,10 +81,8 @@ public record NeedlessElections(double seen, double hours, double atMost, double
     }
 
     /**
-     * Estimates how many elections pauses longer than those seen would cause in the sample's time.
-     * It extrapolates from each pause length and the number of pauses at least that long, and takes
-     * the highest result. A sample without pauses counts as having one of the shortest length that
-     * is recorded.
+     * Estimates the elections that pauses longer than those observed would cause, over the sample's
+     * duration. It extrapolates from each observed pause length, and returns the highest result.
      */
     private static double beyond(final PauseSample sample, final ElectionModel model) {
         final double needed = model.timeoutMin() * (model.timeoutMin() - model.heartbeat());

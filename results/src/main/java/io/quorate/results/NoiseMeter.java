@@ -51,7 +51,7 @@ public final class NoiseMeter {
         return new Moment(HostNoiseSnapshot.now(), switches());
     }
 
-    /** Takes a reading without pressure and context switches, which costs about 0.1 ms. */
+    /** Takes a quick reading, in about 0.1 ms, that omits pressure and context switches. */
     public Moment briefly() {
         final HostNoiseSnapshot noise = HostNoiseSnapshot.stealAlone();
         return new Moment(noise, -1);

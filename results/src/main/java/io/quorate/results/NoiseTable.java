@@ -32,7 +32,7 @@ public final class NoiseTable {
                         : "Without them:\n\n" + SummaryTable.render(left));
     }
 
-    /** Formats the noise of two compared runs, and repeats the rows without disturbed samples. */
+    /** Formats the noise of two compared runs, and their comparison without disturbed samples. */
     static String render(final Comparison comparison) {
         final RecordedRun a = comparison.a();
         final RecordedRun b = comparison.b();

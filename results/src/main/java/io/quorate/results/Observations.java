@@ -11,8 +11,8 @@ public sealed interface Observations permits SingleValueObservations, HistogramO
     double max();
 
     /**
-     * Returns the exact quantile {@code q}, in (0, 1), of all observations, even if they are too
-     * few for it.
+     * Returns quantile {@code q} of all observations, even if the sample is too small to be
+     * reliable. {@code q} lies between 0 and 1, exclusive.
      */
     double quantile(double q);
 

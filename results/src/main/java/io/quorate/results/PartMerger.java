@@ -27,7 +27,7 @@ final class PartMerger {
         this.parts = run.resolve(RunPart.PARTS);
     }
 
-    /** Merges all parts, and keeps them; a line that a killed JVM left unfinished is left out. */
+    /** Merges the files of all forks without deleting them. Skips incomplete last lines. */
     void merge() throws IOException {
         if (!Files.exists(parts)) {
             return;

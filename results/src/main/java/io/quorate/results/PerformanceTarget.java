@@ -44,8 +44,8 @@ public record PerformanceTarget(String figure, boolean isAtLeast, double bound, 
     }
 
     /**
-     * Creates a target for the figure {@code measured}. The interval of {@code forks} is scaled so
-     * that its estimate is that figure.
+     * Creates a target that compares {@code measured} with {@code bound}. It takes the relative
+     * width of its confidence interval from {@code forks}.
      */
     public static PerformanceTarget of(final String figure, final boolean isAtLeast,
             final double bound, final double measured, final ForkEstimate forks) {
@@ -64,9 +64,7 @@ public record PerformanceTarget(String figure, boolean isAtLeast, double bound, 
         return isAtLeast ? value >= bound : value <= bound;
     }
 
-    /**
-     * Judges the confidence interval against the bound, or the figure alone if it has no interval.
-     */
+    /** Returns whether the target is met, missed or open, by the confidence interval if any. */
     public Verdict verdict() {
         if (interval == null) {
             return isMet() ? Verdict.MET : Verdict.MISSED;

@@ -56,8 +56,8 @@ public record Plot(String id, String title, String note, String xAxis, List<Pane
      */
     public record Point(double x, Interval y, boolean isFailed) {
         /**
-         * Creates the point at {@code x} for quantile {@code q} of a series, divided by
-         * {@code unit}. Its interval comes from the forks. Empty if the sample is too small.
+         * Creates a plot point at {@code x} whose y is the series' quantile {@code q} divided by
+         * {@code unit}. Empty if the sample is too small.
          */
         static Optional<Point> of(final double x, final Series series, final double q,
                 final double unit) {

@@ -14,9 +14,7 @@ record PlotAxis(double min, double max, boolean isLog, List<Double> ticks) {
     private static final int TICKS_MAX = 7;
     private static final double MARGIN = 0.08;           // of the length, at each end
 
-    /**
-     * A logarithmic axis that labels the values themselves, or round ones if they are too close.
-     */
+    /** A logarithmic axis with a tick at each value, or at round values if they are too close. */
     static PlotAxis ofValues(final List<Double> sorted) {
         final double first = sorted.get(0);
         final double last = sorted.get(sorted.size() - 1);
@@ -52,7 +50,7 @@ record PlotAxis(double min, double max, boolean isLog, List<Double> ticks) {
         return fine.size() <= TICKS_MAX + 1 ? fine : steps(min, max, 1);
     }
 
-    /** Returns each power of ten times each of {@code factors}, from {@code min} to {@code max}. */
+    /** Returns the ticks from {@code min} to {@code max}: powers of ten times {@code factors}. */
     private static List<Double> steps(final double min, final double max, final int... factors) {
         return IntStream.rangeClosed((int) Math.floor(Math.log10(min)), (int) Math.log10(max) + 1)
                 .boxed().flatMap(power -> IntStream.of(factors)

@@ -23,9 +23,8 @@ public record Quantile(double q, long n, OptionalDouble value, double max) {
     }
 
     /**
-     * Returns the smallest sample size n for quantile {@code q}: {@code 1 - q^n >= 0.95}, the
-     * chance that one of n observations lies beyond it. That is 5 for the median, 29 for p90, 299
-     * for p99, 2995 for p99.9. Below the median the rule applies to the lower tail.
+     * How many observations are needed to report quantile {@code q}: enough that one lies beyond it
+     * with 95 % probability. That is 5 for the median, 29 for p90, 299 for p99 and 2995 for p99.9.
      */
     public static long needed(final double q) {
         final double towardsTail = Math.max(q, 1 - q);

@@ -17,7 +17,7 @@ public final class Quantiles {
         this.sorted = sorted;
     }
 
-    /** The quantiles of a sample that is not empty; nanoseconds are exact up to 104 days. */
+    /** Creates the quantiles of a non-empty sample; values are exact up to 2^53. */
     public static Quantiles of(final long[] sample) {
         return of(Arrays.stream(sample).asDoubleStream().toArray());
     }

@@ -17,8 +17,8 @@ final class ReportCards {
     }
 
     /**
-     * Returns a card for each headline result of each run: name, figure, unit, and what the figure
-     * is based on.
+     * Returns the data of the report's summary cards: one for each failover, election or throughput
+     * result of each run.
      */
     static List<Map<String, Object>> cards(final List<RecordedRun> runs) {
         final List<Map<String, Object>> cards = new ArrayList<>();

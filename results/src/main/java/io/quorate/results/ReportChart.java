@@ -37,8 +37,8 @@ record ReportChart(
     }
 
     /**
-     * Splits this chart so that no part has too many of the curves under {@code key}; returns none
-     * if it has no curves.
+     * Splits this chart into several if it has too many curves. {@code key} names the list of
+     * curves in the chart's data.
      */
     List<ReportChart> split(final String key) {
         final List<ReportChart> charts = new ArrayList<>();

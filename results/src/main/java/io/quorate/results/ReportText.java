@@ -11,8 +11,8 @@ final class ReportText {
     }
 
     /**
-     * Formats those {@code params} that vary among the run's series of {@code benchmark}, such as
-     * {@code heartbeatMs=10}; empty if none varies.
+     * Formats the parameters whose values differ between the run's results for {@code benchmark},
+     * such as {@code heartbeatMs=10}; empty if there are none.
      */
     static String varying(
             final RecordedRun run, final String benchmark, final Map<String, String> params) {

@@ -58,7 +58,7 @@ public final class RunFolder {
         return create(results, plan, environment, Git.ofThisBuild(), Instant.now());
     }
 
-    /** Creates the folder for a run of another build than the running one. */
+    /** Creates the folder for a run of the build {@code git}, rather than the running one. */
     public static RunFolder create(final Path results, final RunPlan plan,
             final Environment environment, final Git git) {
         return create(results, plan, environment, git, Instant.now());
@@ -164,8 +164,8 @@ public final class RunFolder {
     }
 
     /**
-     * Does all of {@link #finish} that needs room on the disk. Runs that belong together are all
-     * sealed before the first is finished, so that either all or none of them can be resumed.
+     * Performs the steps of {@link #finish} that write to the disk. Seal all related runs before
+     * finishing any, so that a full disk leaves all of them resumable.
      */
     public void seal() {
         try {

@@ -36,8 +36,8 @@ public final class RunPlotBuilder {
     }
 
     /**
-     * Plots elections, failovers and commits against the heartbeat, a curve for each leader check
-     * interval.
+     * Plots election time, failover time and throughput against the heartbeat interval. Each leader
+     * check interval gets a curve.
      */
     public List<Plot> byHeartbeat() {
         final List<RecordedRun> experiments =
@@ -114,8 +114,8 @@ public final class RunPlotBuilder {
     }
 
     /**
-     * Builds curves of two or more points over {@code param}, each named by what tells it from the
-     * others.
+     * Groups the wanted series into curves with {@code param} on the x axis. Drops curves with only
+     * one point.
      */
     private Map<String, List<Plot.Point>> curves(final String param, final Predicate<Series> wanted,
             final BiFunction<RecordedRun, Series, Optional<Plot.Point>> point) {

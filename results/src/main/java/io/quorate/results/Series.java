@@ -72,8 +72,7 @@ public record Series(
     }
 
     /**
-     * Whether this series is the achieved rate of an open loop, and is below 99 % of the requested
-     * rate.
+     * Whether this series is an open loop's throughput, and fell below 99 % of the offered rate.
      */
     public boolean missedItsRate() {
         final String rate = params.getOrDefault("rate", "");

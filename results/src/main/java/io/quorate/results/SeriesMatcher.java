@@ -84,8 +84,7 @@ final class SeriesMatcher {
     }
 
     /**
-     * Returns, for a heading, the parameters of A (if {@code sideA}) or B that differ on the other
-     * side.
+     * The parameters in which runs A and B differ, with A's values if {@code sideA}, else with B's.
      */
     SortedMap<String, String> differing(final boolean sideA) {
         final SortedMap<String, String> differing = new TreeMap<>();

@@ -35,8 +35,8 @@ final class SeriesReader {
     }
 
     /**
-     * Reads all series of a run. Leaves out the samples that {@code quiet} marks as disturbed; none
-     * if it is null.
+     * Reads all series of a run. If {@code quiet} is not null, leaves out the samples that it marks
+     * as disturbed.
      */
     static List<Series> read(final Path run, final DisturbedSamples quiet) {
         final SeriesReader reader = new SeriesReader(quiet);
@@ -56,10 +56,7 @@ final class SeriesReader {
         return List.copyOf(reader.byKey.values());
     }
 
-    /**
-     * Adds the next forks of a benchmark from JMH's results. Forks are numbered as in the noise
-     * record: in the order in which they ran, across all JMH modes.
-     */
+    /** Adds a series from JMH's results, numbering its forks in the order in which they ran. */
     private void addOfJmh(final Series series) {
         final int forks = series.observations().forks();
         final int first =

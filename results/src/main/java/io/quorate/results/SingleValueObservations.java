@@ -25,8 +25,8 @@ public final class SingleValueObservations implements Observations {
     }
 
     /**
-     * Returns a copy without the observations that {@code leftOut} selects by fork and position;
-     * null if none remains.
+     * Returns a copy without the observations for which {@code leftOut}, given fork and position,
+     * is true; null if none remains.
      */
     SingleValueObservations without(final BiPredicate<Integer, Integer> leftOut) {
         final List<double[]> kept = new ArrayList<>();

@@ -92,7 +92,7 @@ public final class Sweep {
         cells.put(cell.key(), cell);
     }
 
-    /** A view with only these cells, as a folder may hold others that were measured differently. */
+    /** Returns a view with only the cells that have these keys. */
     public Sweep only(final Collection<String> keys) {
         final Sweep some = new Sweep(folder);
         some.cells.putAll(cells);
@@ -112,8 +112,8 @@ public final class Sweep {
     }
 
     /**
-     * Returns the Pareto front, best p99 first: the cells that no other beats in both p99 and the
-     * bound on needless elections.
+     * Returns the Pareto front of p99 election time and needless elections, sorted by p99. No other
+     * cell is better than one of these in both.
      */
     public List<SweepCell> front() {
         final List<SweepCell> front = new ArrayList<>();

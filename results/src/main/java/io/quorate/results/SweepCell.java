@@ -71,8 +71,8 @@ public record SweepCell(String mode, int nodes, int heartbeatMs, int timeoutMinM
     }
 
     /**
-     * Returns the 95 % upper limit of needless elections per hour. That is 3 per observed time if
-     * none was seen, and 4.7 if one was.
+     * Returns the upper 95 % confidence limit of needless elections per hour. It is above 0 even if
+     * none was observed.
      *
      * @see NeedlessElections#atMost
      */

@@ -19,9 +19,9 @@ final class TimelineChart {
     }
 
     /**
-     * Returns the chart's data: members' states over time, marks, the ends of phases, and requests.
+     * Converts a trial's timeline to chart data: the members' states, the phases and the requests.
      *
-     * @param endMs when the trial's headline ended, and what followed, if that is known
+     * @param endMs the end of the measured time; the chart extends a little beyond it
      */
     static Map<String, Object> of(final Timeline timeline, final double endMs) {
         final double end = 1.15 * endMs;

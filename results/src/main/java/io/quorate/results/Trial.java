@@ -100,7 +100,7 @@ public record Trial(
         return Disturbance.isIn(flags);
     }
 
-    /** Whether the trial counts: measured, not warm-up, and with a time. */
+    /** Whether this trial counts in the results: it is no warm-up, and has a valid time. */
     public boolean isMeasured() {
         return Collections.disjoint(flags, List.of(WARMUP, FAILED, MISSED));
     }

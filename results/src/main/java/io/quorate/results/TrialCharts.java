@@ -117,8 +117,8 @@ final class TrialCharts {
     }
 
     /**
-     * Returns quantiles of the election model, spaced more densely in the tail; empty if no known
-     * timeout determines the election.
+     * Returns the election times that the model predicts, as points of a quantile curve. Empty if
+     * the model does not apply to {@code params}.
      */
     private static List<double[]> model(final Map<String, String> params) {
         final Optional<ElectionModel> model = ElectionModel.of(params);

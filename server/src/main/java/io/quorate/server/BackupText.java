@@ -30,9 +30,7 @@ final class BackupText implements BackupProgress {
         }
     }
 
-    /**
-     * Prints a back-up's time and a table of its shards, beginning with the word {@code verdict}.
-     */
+    /** Prints {@code verdict} with the back-up's time, followed by a table of its shards. */
     static void print(final String verdict, final BackupInfo info, final CommandOutput out) {
         out.print(verdict + ": the back-up of " + info.time().truncatedTo(ChronoUnit.SECONDS));
         out.set("time", info.time().toString());

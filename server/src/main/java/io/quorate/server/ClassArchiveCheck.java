@@ -17,7 +17,7 @@ final class ClassArchiveCheck {
         run(System.getProperty(MARK), System.getProperty("java.vm.info", ""), err);
     }
 
-    /** Warns once if the JVM uses no class archive, that is, if its description lacks "sharing". */
+    /** Warns if the JVM has rejected the class archive; a marker file prevents repeats. */
     static void run(final String mark, final String jvmInfo, final PrintWriter err) {
         if (mark == null || jvmInfo.contains("sharing")) {
             return;

@@ -66,8 +66,8 @@ public final class ClientCommand extends Verb {
     }
 
     /**
-     * Returns access to the cluster of FILE, with {@code --timeout}, or {@code unlessGiven} if that
-     * is absent.
+     * Opens access to the cluster that FILE describes. Calls time out after {@code --timeout}, or
+     * after {@code unlessGiven} without that option.
      */
     ClusterAccess cluster(final Duration unlessGiven) {
         if (timeout != null) {

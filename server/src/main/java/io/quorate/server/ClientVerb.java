@@ -24,8 +24,8 @@ abstract class ClientVerb implements Callable<Integer> {
     /**
      * Performs the action, and gives its result to {@code out} as text and as JSON.
      *
-     * @throws CommandFailedException  if it was not done, or the answer is a no
-     * @throws BadInputException if the words do not fit the cluster
+     * @throws CommandFailedException  if the action has failed, or its answer is negative
+     * @throws BadInputException if the arguments do not fit the cluster
      */
     abstract void run(ClusterAccess cluster, CommandOutput out);
 

@@ -117,7 +117,7 @@ final class ClusterAccess {
     /**
      * Makes one or several calls through a client that is closed afterwards.
      *
-     * @throws IllegalStateException if that was not done; the message says why
+     * @throws IllegalStateException if the call has failed
      */
     <T> T ask(final Function<QuorateClient, CompletableFuture<T>> question) {
         return ask(connectThrough(cluster.members()), question);
@@ -172,7 +172,7 @@ final class ClusterAccess {
     /**
      * Waits for a call.
      *
-     * @throws IllegalStateException if it was not done; the message says why
+     * @throws IllegalStateException if the call has failed
      */
     static <T> T join(final CompletableFuture<T> call) {
         try {

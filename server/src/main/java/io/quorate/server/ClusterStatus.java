@@ -41,8 +41,8 @@ record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
     }
 
     /**
-     * Returns the status of a member that knows the leader of the newest term; the leader's own if
-     * it answered.
+     * Returns the most authoritative status of a shard: the newest leader's own, or else that of a
+     * member which knows that leader.
      */
     private Optional<MemberStatus> witness(final int shard) {
         return answers.stream().map(answer -> answer.of(shard))

@@ -14,7 +14,7 @@ public final class Durations {
     /**
      * Reads a number of seconds, minutes or hours.
      *
-     * @throws BadInputException for anything else; the message says what would do
+     * @throws BadInputException for any other text
      */
     public static Duration parse(final String text) {
         final Matcher duration = DURATION.matcher(text);

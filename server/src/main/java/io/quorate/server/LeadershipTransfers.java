@@ -29,7 +29,7 @@ final class LeadershipTransfers {
     /**
      * Transfers the leadership of the cluster or of all its shards, and prints the results.
      *
-     * @throws IllegalStateException if something was not; the message says why
+     * @throws IllegalStateException if a transfer has failed
      */
     void run() {
         try (ShardedClient client = cluster.connectToAllShards()) {
@@ -58,8 +58,8 @@ final class LeadershipTransfers {
     }
 
     /**
-     * Waits for a call. Removes the leader's name from a refusal, so that equal refusals of
-     * different shards have the same text.
+     * Waits for a call's result. Strips the leader's name from a refusal's message, so that equal
+     * refusals of different shards can be grouped.
      */
     private static <T> T await(final CompletableFuture<T> call) {
         try {
@@ -86,8 +86,8 @@ final class LeadershipTransfers {
     }
 
     /**
-     * Whether further attempts are pointless, as no member answers or the intended leader does not.
-     * Each attempt would last a timeout, during which its shard accepts no commands.
+     * Returns whether to give up on the remaining shards, because the target or the whole cluster
+     * does not answer. Each further attempt would block its shard for a timeout.
      */
     private boolean isHopeless(final String refusal) {
         if (!refusal.startsWith(Outcome.REFUSED + ":")) {

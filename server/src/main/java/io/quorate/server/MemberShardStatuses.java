@@ -120,8 +120,8 @@ record MemberShardStatuses(Peer member, List<MemberStatus> shards, String proble
     }
 
     /**
-     * Returns shard 0's explanation if it reports an address problem, such as a cloned member,
-     * which leaves the health green. All shards share their addresses, so one is enough.
+     * Returns shard 0's explanation if it reports an address problem, such as a cloned member;
+     * otherwise an empty map. One shard is enough, as all have the same addresses.
      */
     private static Map<Integer, Explanation> ofAddresses(final ShardedClient client) {
         final Explanation why = client.shard(0).explain().exceptionally(silence -> null).join();

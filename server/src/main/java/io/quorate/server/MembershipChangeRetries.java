@@ -44,9 +44,9 @@ final class MembershipChangeRetries {
     /**
      * Sends the change, with retries, until the membership is as wanted.
      *
-     * @param timeout no attempt begins after it
-     * @return false if they were so before
-     * @throws BadInputException     if the difference does not fit the members
+     * @param timeout the time after which no new attempt begins
+     * @return false if no change was needed
+     * @throws BadInputException     if the change does not fit the current members
      * @throws IllegalStateException if the change was refused, or has not ended in time
      */
     boolean run(final Sender leader, final Duration timeout) {

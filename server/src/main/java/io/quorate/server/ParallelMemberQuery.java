@@ -23,7 +23,7 @@ import org.agrona.CloseHelper;
 final class ParallelMemberQuery<T> {
     /** What one member has said of its copy of one shard. */
     record Said<T>(Peer member, int shard, T answer) {
-        /** The fields that name the member that has answered. */
+        /** Returns the JSON fields that identify the answering member and shard. */
         Json source() {
             return new Json().with("member", member.id()).with("shard", shard);
         }

@@ -84,8 +84,8 @@ public final class RecoverCommand extends Verb {
     }
 
     /**
-     * Returns the shards to recover. A new member list for a sharded cluster needs
-     * {@code --shards}, as the survivor with the longest log may differ by shard.
+     * Returns the shards to recover. If the members change, {@code --shards} is required, because
+     * the best survivor may differ from shard to shard.
      */
     private Collection<Integer> shardsOf(final NodeConfig config) {
         if (shards.isEmpty() && config.shards() > 1 && !members.isEmpty()) {

@@ -28,9 +28,9 @@ public final class RemoteCluster {
     }
 
     /**
-     * Reads the file.
+     * Reads the cluster's description from {@code file}.
      *
-     * @throws BadInputException if it names none; the message says why
+     * @throws BadInputException if the file is invalid
      */
     public static RemoteCluster of(final Path file) {
         try {
@@ -76,9 +76,8 @@ public final class RemoteCluster {
     }
 
     /**
-     * Returns a client builder for {@code shard}, counted from 0, still without members. With
-     * several shards each client would need its own links to the members, so the clients use none
-     * and only wait for answers.
+     * Returns a client builder for {@code shard}, counted from 0, without any members yet. In a
+     * sharded cluster it has no liveness links, as each shard's client would need its own.
      */
     ClientBuilder client(final int shard) {
         return ShardConfig.client(config, shard)
@@ -102,7 +101,7 @@ public final class RemoteCluster {
     /**
      * Connects a client of all shards to those members.
      *
-     * @throws BadInputException if that can't be; the message says why
+     * @throws BadInputException if the settings or an address cannot be used
      */
     ShardedClient connectToAll(final List<Peer> members, final Duration timeout) {
         try {
@@ -115,7 +114,7 @@ public final class RemoteCluster {
     /**
      * Adds {@code members} to the builder {@code client}, and connects it.
      *
-     * @throws BadInputException if that can't be; the message says why
+     * @throws BadInputException if the settings or an address cannot be used
      */
     public static QuorateClient connect(final ClientBuilder client, final List<Peer> members) {
         members.forEach(member -> client.member(member.id(), member.address()));

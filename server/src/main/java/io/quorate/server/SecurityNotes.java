@@ -78,7 +78,7 @@ final class SecurityNotes {
     }
 
     /**
-     * Whether keys could be required: each member has answered, and all its connections have keys.
+     * Whether {@code security = required} would work: all connections of all members are encrypted.
      */
     static boolean couldRequire(final List<MemberShardStatuses> answers) {
         return all(answers,

@@ -12,8 +12,8 @@ final class StatusExplanation {
     }
 
     /**
-     * Prints one member's explanation of the first shard with findings. Prints nothing if all
-     * answering members report green health and no cloned member.
+     * Prints an explanation of the first shard for which any member reports a problem; prints
+     * nothing if there is none.
      */
     static void print(final List<MemberShardStatuses> answers, final int shards,
             final CommandOutput out) {

@@ -51,7 +51,7 @@ final class StopSignal {
         return isRaised;
     }
 
-    /** Reports that the member has stopped. After a signal, ends the process with that code. */
+    /** Reports that the member has stopped. After a signal, exits with {@code code}. */
     void finish(final int code) {
         exitCode = code;
         finished.countDown();

@@ -36,10 +36,10 @@ final class TransferRetries {
     }
 
     /**
-     * Attempts the transfer, with retries, until the member leads; else throws the last attempt's
-     * exception.
+     * Tries the transfer until the target member leads. Throws the last attempt's exception if it
+     * gives up.
      *
-     * @return false if it did so before
+     * @return false if the member was already the leader
      */
     boolean run() {
         while (true) {

@@ -23,14 +23,14 @@ public final class AnswerOrder {
         }
     }
 
-    /** Stops holding answers back for earlier ones, which may have been lost. */
+    /** Stops waiting for missing answers, as their commands may have been lost. */
     public void onLoss() {
         isLossy = true;
     }
 
     /**
-     * Passes an answer to the handler, with those that waited for it; holds it back if an earlier
-     * one is missing.
+     * Passes answers to the handler in command order. An answer that arrives early is held until
+     * the earlier ones have arrived.
      */
     public void onAnswer(final long number, final LongConsumer handler) {
         if (number >= next) {

@@ -17,14 +17,14 @@ import java.util.TreeMap;
  */
 record CommitMeasurement(String layout, int payload, int window, double perSecond, double p50Ns,
         double p99Ns, double bytesPerOp, double cpuNsPerOp) {
-    /** Encodes these figures as the words of one line. */
+    /** Encodes this measurement as one line of {@code key=value} pairs. */
     String words() {
         return "layout=" + layout + " payload=" + payload + " window=" + window + " perSecond="
                 + perSecond + " p50Ns=" + p50Ns + " p99Ns=" + p99Ns + " bytesPerOp=" + bytesPerOp
                 + " cpuNsPerOp=" + cpuNsPerOp;
     }
 
-    /** Decodes figures from the result of {@link #words}. */
+    /** Parses a line that {@link #words} has written. */
     static CommitMeasurement of(final String words) {
         final Map<String, String> map = new TreeMap<>();
         for (final String word : words.split(" ", -1)) {

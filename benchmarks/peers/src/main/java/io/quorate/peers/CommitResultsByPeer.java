@@ -28,13 +28,13 @@ final class CommitResultsByPeer {
         this.results = results;
     }
 
-    /** The cells of a system, one for each layout. */
+    /** Returns a system's table cells for this payload and window, one for each thread layout. */
     List<Cell> cells(final PeerKind kind, final int payload, final int window) {
         return kind.layouts().stream().map(layout -> new Cell(kind, layout, payload, window))
                 .toList();
     }
 
-    /** All cells that have figures. */
+    /** Returns all table cells that have measurements. */
     Stream<Cell> cells() {
         return results.keySet().stream().flatMap(kind -> plan.payloads().stream()
                 .flatMap(payload -> plan.windows().stream()
@@ -42,7 +42,7 @@ final class CommitResultsByPeer {
                 .filter(cell -> !of(cell).isEmpty());
     }
 
-    /** The cell of a system's layout with the highest median throughput. */
+    /** Returns the table cell of the system's fastest thread layout, by median throughput. */
     Cell fastest(final PeerKind kind, final int payload, final int window) {
         return cells(kind, payload, window).stream()
                 .max(Comparator.comparingDouble(cell -> of(cell).isEmpty() ? 0

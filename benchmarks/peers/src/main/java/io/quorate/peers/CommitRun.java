@@ -45,7 +45,7 @@ final class CommitRun {
         warmUp = new JitWarmUpMonitor(peer, Math.max(plan.warmUpNs(), kind.warmUpNs()));
     }
 
-    /** Warms up and measures one payload and window; no command is outstanding afterwards. */
+    /** Warms up, measures commits for one payload length and window, and drains the window. */
     CommitMeasurement measure(final int payload, final int window) {
         final ClosedLoop loop = new ClosedLoop(new PeerLoadTarget(peer), window, payload);
         if (answered > 0) {
@@ -75,8 +75,8 @@ final class CommitRun {
     }
 
     /**
-     * Records the latencies at each of the plan's rates, up to the first that the peer misses. A
-     * rate above the best of its closed loops is not tried, as its queue might take minutes to end.
+     * Records the latencies at each planned rate, until the peer cannot keep up. Skips rates above
+     * {@code bestPerSecond}, whose backlog might take minutes to drain.
      */
     void measureRates(final int payload, final double bestPerSecond) {
         for (final int rate : plan.rates()) {
@@ -153,7 +153,7 @@ final class CommitRun {
     /**
      * Checks that the leader applied exactly the commands that were answered.
      *
-     * @throws SafetyViolation if it did not
+     * @throws SafetyViolation if it applied fewer or more
      */
     void verify() {
         awaitApplied(peer, answered, number -> {});

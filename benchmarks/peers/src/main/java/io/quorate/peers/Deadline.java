@@ -19,8 +19,8 @@ public final class Deadline {
     /**
      * Waits until {@code condition} holds; throws on timeout, naming {@code what}.
      *
-     * @param what names it, for the exception
-     * @throws IllegalStateException if it does not within {@value #SECONDS} seconds
+     * @param what describes the condition, for the exception
+     * @throws IllegalStateException if it does not hold within {@value #SECONDS} seconds
      */
     public static void await(final String what, final BooleanSupplier condition) {
         final long startNs = System.nanoTime();

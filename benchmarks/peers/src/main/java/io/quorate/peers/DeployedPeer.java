@@ -29,8 +29,8 @@ public abstract class DeployedPeer<N extends ProcessNode> extends EmbeddedPeer<N
     }
 
     /**
-     * Restarts a node. The cluster is incomplete until the node has applied what the leader has
-     * applied by now, and its JVM has then warmed up.
+     * Restarts a node. The node counts as back once it has caught up with the leader and its JVM
+     * has warmed up.
      */
     @Override
     public final void restart(final int node) {

@@ -24,7 +24,7 @@ enum ElectionTimingPreset {
         return this == COMMON ? OF_ALL : kind.lowest();
     }
 
-    /** The choice with that label. */
+    /** Returns the preset with the given label. */
     static ElectionTimingPreset ofLabel(final String label) {
         return label.equals(COMMON.label) ? COMMON : LOWEST;
     }

@@ -53,8 +53,8 @@ final class FailoverRun {
     }
 
     /**
-     * Runs the load for at least {@code forNs}, and until all nodes take part, a leader is known
-     * and commands are answered.
+     * Runs the load for at least {@code forNs}. Continues until all nodes are back, a leader is
+     * known and a new command is answered.
      */
     private void steady(final long forNs) {
         final long startNs = System.nanoTime();

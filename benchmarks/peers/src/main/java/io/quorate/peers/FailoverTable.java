@@ -54,8 +54,8 @@ final class FailoverTable {
     }
 
     /**
-     * Returns a system's median failover time in nanoseconds, with the mean of each fork; empty if
-     * there are too few failovers.
+     * Returns a system's median failover time in nanoseconds, together with each fork's mean time.
+     * Empty if there are too few failovers.
      */
     Optional<MedianOverForks> figure(final PeerKind kind, final ElectionTimingPreset setting) {
         final double[] ns = failoversNs(kind, setting);

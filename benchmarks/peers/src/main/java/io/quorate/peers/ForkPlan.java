@@ -57,8 +57,8 @@ record ForkPlan(Durability durability, List<Integer> payloads, List<Integer> win
     }
 
     /**
-     * Returns the command lengths to measure on each cluster of a fork. Processes are slow to start
-     * and to compile, so one cluster of processes serves all lengths.
+     * Returns the payload lengths to measure, in one list for each cluster that the fork starts. A
+     * cluster of processes is slow to start, so it gets all lengths; other clusters get one each.
      */
     List<List<Integer>> payloadsByCluster(final PeerKind kind) {
         return kind.equals(PeerKind.QUORATE_DEPLOYED)

@@ -113,12 +113,12 @@ final class ForkResult {
         return failoversNs.getOrDefault(setting, List.of());
     }
 
-    /** Returns why a layout has no commit results; empty if there was no error. */
+    /** The error that ended the commit measurements of a thread layout; empty if there was none. */
     String commitError(final String layout) {
         return commitErrors.getOrDefault(layout, deathError);
     }
 
-    /** Returns why a setting has no failover results; empty if there was no error. */
+    /** The error that ended the failover runs with a timing preset; empty if there was none. */
     String failoverError(final ElectionTimingPreset setting) {
         return failoverErrors.getOrDefault(setting, "");
     }

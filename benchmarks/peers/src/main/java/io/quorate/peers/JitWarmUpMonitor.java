@@ -40,8 +40,8 @@ final class JitWarmUpMonitor {
     }
 
     /**
-     * Continues the warm-up for another load on the same JVMs, for at least {@code leastNs}.
-     * Earlier quiet seconds count, but the last one must be under the new load.
+     * Restarts the warm-up for a new load on the same JVMs; it lasts at least {@code leastNs}. The
+     * compilers must then be quiet for at least one more second.
      */
     void resume(final long leastNs) {
         this.leastNs = leastNs;

@@ -15,14 +15,14 @@ record MedianOverForks(double median, List<Double> forks) {
         return forks.stream().mapToDouble(Double::doubleValue).toArray();
     }
 
-    /** Compares this figure with {@code bound}, a lower limit if {@code isAtLeast}. */
+    /** Creates a target for this figure; {@code bound} is its minimum or its maximum. */
     PerformanceTarget bar(final String what, final boolean isAtLeast, final double bound) {
         return PerformanceTarget.of(what, isAtLeast, bound, median, ForkEstimate.of(byFork()));
     }
 
     /**
-     * Compares the ratio of this figure to {@code other} with {@code bound}. The forks of the two
-     * peers ran alternately.
+     * Creates a performance target for this figure divided by {@code other}. The forks of the two
+     * peers must have run alternately.
      */
     PerformanceTarget bar(final String what, final boolean isAtLeast, final double bound,
             final MedianOverForks other) {

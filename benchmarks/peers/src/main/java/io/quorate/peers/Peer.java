@@ -39,8 +39,8 @@ public interface Peer extends AutoCloseable {
     void restart(int node);
 
     /**
-     * Returns whether all nodes take part and none has just started. A node in its own process
-     * needs time to start, and the leader must not be killed until then.
+     * Returns whether all nodes have joined the cluster and finished starting. The benchmark kills
+     * no leader until then.
      */
     default boolean isComplete() {
         return true;
@@ -62,10 +62,7 @@ public interface Peer extends AutoCloseable {
         return 0;
     }
 
-    /**
-     * The part of {@link #outsideCpuNs} that the JIT compilers of those processes took, if it is
-     * known.
-     */
+    /** The nanoseconds of {@link #outsideCpuNs} that were spent in JIT compilers; 0 if unknown. */
     default long outsideCompilerNs() {
         return 0;
     }

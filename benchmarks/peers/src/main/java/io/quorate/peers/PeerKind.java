@@ -178,7 +178,7 @@ public final class PeerKind implements Comparable<PeerKind> {
         return lowest;
     }
 
-    /** Returns the Quorate mode to compare this system with: the one used in the same way. */
+    /** The variant of Quorate to compare with: the one whose client connects in the same way. */
     public PeerKind measure() {
         return switch (way) {
             case NETWORK -> QUORATE;
@@ -193,9 +193,8 @@ public final class PeerKind implements Comparable<PeerKind> {
     }
 
     /**
-     * Returns the system's layouts: its arrangements of threads, media drivers and batch sizes. All
-     * are measured, as the fastest for one outstanding command is not the fastest for a thousand.
-     * Failovers use the first layout.
+     * Returns the names of the system's layouts, which are arrangements of threads, media drivers
+     * and batch sizes. Commits are measured in all layouts, failovers only in the first.
      */
     List<String> layouts() {
         return layouts;
@@ -221,7 +220,7 @@ public final class PeerKind implements Comparable<PeerKind> {
         return starter.apply(config, layout);
     }
 
-    /** The cheapest durability that still keeps a log on a disk, if the system has one. */
+    /** The cheapest durability that this system supports, preferring one with a log on disk. */
     Durability easiest() {
         return Stream.of(Durability.PAGE_CACHE, Durability.FSYNC, Durability.MEMORY)
                 .filter(durability -> equals(ETCD) ? durability != Durability.MEMORY
@@ -237,7 +236,7 @@ public final class PeerKind implements Comparable<PeerKind> {
     /**
      * The peer of that name.
      *
-     * @throws IllegalArgumentException naming those that there are
+     * @throws IllegalArgumentException if there is none; the message lists the valid names
      */
     public static PeerKind of(final String label) {
         return ALL.stream().filter(kind -> kind.label.equals(label)).findFirst()

@@ -21,8 +21,8 @@ final class PeerLoadTarget implements LoadTarget {
     }
 
     /**
-     * Creates a target for an open loop. While no command is outstanding, the target sleeps for
-     * microseconds, as the peer's own wait could delay the next command by up to a millisecond.
+     * Creates a target for an open loop. It idles in sleeps of microseconds, as the peer's own wait
+     * could delay the next command by a millisecond.
      */
     static PeerLoadTarget ofOpenLoop(final Peer peer) {
         final PeerLoadTarget target = new PeerLoadTarget(peer);

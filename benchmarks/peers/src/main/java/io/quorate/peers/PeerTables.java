@@ -96,7 +96,7 @@ final class PeerTables {
         return cells;
     }
 
-    /** Formats the median throughput, and half of its spread as a percentage. */
+    /** Formats the forks' median throughput, and their deviation (half the range) in percent. */
     private static List<String> rate(final List<CommitMeasurement> forks) {
         final double[] rates = forks.stream().mapToDouble(CommitMeasurement::perSecond).sorted()
                 .toArray();

@@ -220,7 +220,7 @@ public final class PeersCommand extends Verb {
                 : isFull ? ALL_PAYLOADS : List.of(32);
     }
 
-    /** The durabilities to measure. Each gets its own run, as unequal ones are never compared. */
+    /** Returns the durability levels to measure. Each level gets a separate run. */
     private List<Durability> levels() {
         if (durability == null) {
             return isFull && !isResumed ? List.of(Durability.PAGE_CACHE, Durability.FSYNC)

@@ -56,7 +56,7 @@ final class PeersRun implements AutoCloseable {
         return new PeersRun(side, new RunRecorder(run.resume(newest(run.path().resolve(FORKS)))));
     }
 
-    /** When the newest file of a directory was written. */
+    /** The latest modification time of the files in a directory; the epoch if there are none. */
     private static Instant newest(final Path directory) {
         if (!Files.exists(directory)) {
             return Instant.EPOCH;

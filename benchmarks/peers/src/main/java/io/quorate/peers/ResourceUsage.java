@@ -42,9 +42,7 @@ record ResourceUsage(long cpuNs, long allocatedBytes, long hostNs) {
                 hostNs - earlier.hostNs);
     }
 
-    /**
-     * The share of all processors that other processes used during a measurement of that length.
-     */
+    /** The share of the host's processor time that other processes used within {@code tookNs}. */
     double othersShare(final long tookNs) {
         return Math.max(0, (double) (hostNs - cpuNs) / tookNs
                 / Runtime.getRuntime().availableProcessors());

@@ -85,7 +85,7 @@ public final class BenchmarkCatalogue {
      * anything is started.
      *
      * @param names the names of the parameters that were typed
-     * @throws BadInputException with one sentence
+     * @throws BadInputException if the input is invalid
      */
     static void check(final Collection<BenchmarkListEntry> benchmarks, final Options typed,
             final List<String> names) {
@@ -115,7 +115,7 @@ public final class BenchmarkCatalogue {
     }
 
     /**
-     * Refuses {@code -t} for benchmarks whose state belongs to the one thread that measures.
+     * Refuses JMH's {@code -t} for benchmarks that support only one thread.
      *
      * @throws BadInputException naming the first of them
      */
@@ -133,8 +133,8 @@ public final class BenchmarkCatalogue {
     }
 
     /**
-     * Refuses JMH's {@code -prof async} where it would fail after the measurement: it names a
-     * directory after the benchmark and all of its parameters.
+     * Refuses JMH's {@code -prof async} if the name of its output directory would be too long. JMH
+     * builds that name from all parameters, and would fail only after the measurement.
      */
     static void checkProfilers(final Collection<BenchmarkListEntry> benchmarks,
             final Options typed) {
@@ -173,7 +173,7 @@ public final class BenchmarkCatalogue {
                 }));
     }
 
-    /** The parameters' fields, of the benchmark's class and of the states that its methods take. */
+    /** Returns the {@code @Param} fields of a benchmark and of its state classes. */
     private static Stream<Field> stateFields(final BenchmarkListEntry benchmark) {
         try {
             final Class<?> type = Class.forName(benchmark.getUserClassQName(), false,

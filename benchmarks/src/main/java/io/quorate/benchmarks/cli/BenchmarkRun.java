@@ -109,7 +109,7 @@ public final class BenchmarkRun implements AutoCloseable {
         return folder.path();
     }
 
-    /** Returns the profilers that each recorded run has, but for those that the options name. */
+    /** The standard profilers, for latency and noise, that {@code options} does not name yet. */
     static List<String> missingProfilers(final Options options) {
         return Stream.of(LatencyProfiler.class, NoiseProfiler.class).map(Class::getName)
                 .filter(name -> options.getProfilers().stream()
@@ -118,8 +118,8 @@ public final class BenchmarkRun implements AutoCloseable {
     }
 
     /**
-     * Runs JMH once and keeps its JSON. A failed benchmark is counted, and the next one runs. The
-     * format's {@code endRun} is not called, as there may be more to run.
+     * Runs JMH once and stores its JSON result. A failed benchmark is counted and does not stop the
+     * others. Does not call the format's {@code endRun}, as more runs may follow.
      */
     public Collection<RunResult> run(final Options options, final OutputFormat format) {
         final BenchmarkFailureCounter tally = new BenchmarkFailureCounter(format);
@@ -158,7 +158,7 @@ public final class BenchmarkRun implements AutoCloseable {
     /**
      * Throws if a benchmark has failed.
      *
-     * @throws IllegalStateException if one did: the folder stays marked then
+     * @throws IllegalStateException if so; the folder stays marked as incomplete
      */
     void check() {
         if (failed > 0) {
@@ -169,7 +169,7 @@ public final class BenchmarkRun implements AutoCloseable {
     }
 
     /**
-     * Does the steps of {@link #finish} that need disk space; the folder stays marked as
+     * Performs those steps of {@link #finish} that write to the disk. The folder stays marked as
      * incomplete.
      */
     void seal() {
@@ -178,9 +178,9 @@ public final class BenchmarkRun implements AutoCloseable {
     }
 
     /**
-     * Finishes the run and its folder.
+     * Completes the run and marks its folder as finished.
      *
-     * @throws IllegalStateException if a benchmark failed: the folder stays marked then
+     * @throws IllegalStateException if a benchmark failed; the folder stays marked as incomplete
      */
     public void finish() {
         check();

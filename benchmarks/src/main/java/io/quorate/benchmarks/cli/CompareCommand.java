@@ -216,7 +216,7 @@ final class CompareCommand extends Verb {
         return typed().stream().filter(word -> !word.equals(RESUME)).toList();
     }
 
-    /** Gives each side a name of its own, for its folder. */
+    /** The parameters of each side under a unique name, which also names the side's folder. */
     private List<ParameterPreset> named() {
         final List<ParameterPreset> named = new ArrayList<>();
         for (int i = 0; i < sides.size(); i++) {

@@ -39,7 +39,7 @@ record ComparedStages(String benchmark, Map<String, List<String>> typed, Iterati
      */
     record Iterations(Integer trials, Integer warmups, Integer measured, Double warmupSeconds,
             Double seconds) {
-        /** Returns a copy of the stage in which command-line options replace the stage's own. */
+        /** Returns a copy of {@code stage} with the command line's options applied. */
         JmhStage applyTo(final JmhStage stage, final boolean isOfTrials) {
             if (isOfTrials && trials != null) {
                 return new JmhStage(stage.title(), stage.benchmark(), stage.params(), 1,
@@ -108,7 +108,7 @@ record ComparedStages(String benchmark, Map<String, List<String>> typed, Iterati
                 .toList();
     }
 
-    /** Raises a parameter's values to {@code least}; non-numeric values are refused later. */
+    /** Raises each numeric value of parameter {@code key} to at least {@code least}. */
     private static void raise(final Map<String, List<String>> params, final String key,
             final int least) {
         params.put(key, params.getOrDefault(key, List.of("0")).stream()

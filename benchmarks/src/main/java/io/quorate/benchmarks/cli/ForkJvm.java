@@ -35,7 +35,7 @@ final class ForkJvm {
         this.all = all;
     }
 
-    /** The JVM of forks that are started with those options of JMH. */
+    /** Describes the JVM that JMH will fork with these options. */
     static ForkJvm of(final Options options) {
         final List<String> typed = Stream.of(options.getJvmArgsPrepend(), options.getJvmArgs(),
                 options.getJvmArgsAppend()).flatMap(flags -> flags.orElse(List.of()).stream())
@@ -52,8 +52,8 @@ final class ForkJvm {
     }
 
     /**
-     * Refuses flags that the JVM does not know. Quorate's own flags make a JVM ignore what it does
-     * not know, as some are for newer ones; a mistyped flag would go unnoticed in the forks.
+     * Refuses flags that the JVM does not know. Forks would silently ignore a mistyped flag,
+     * because Quorate's own flags tell the JVM to ignore unknown ones.
      *
      * @throws BadInputException with what the JVM says
      */

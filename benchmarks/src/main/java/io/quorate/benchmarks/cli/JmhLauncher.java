@@ -76,7 +76,7 @@ public final class JmhLauncher {
                         + " again (JAVA_TOOL_OPTIONS=-Djmh.ignoreLock=true runs all the same)";
     }
 
-    /** The error for a lock file that this user may not open. */
+    /** Returns the error message for a JMH lock file that belongs to another user. */
     static String foreignLock(final Path lock) {
         String owner;
         try {
@@ -109,7 +109,7 @@ public final class JmhLauncher {
         return words;
     }
 
-    /** Whether JMH is asked for help or for a list, and not to run. */
+    /** Returns whether the options ask JMH only to print its help or a list. */
     static boolean isQuestion(final CommandLineOptions typed) {
         return typed.shouldHelp() || typed.shouldList() || typed.shouldListWithParams()
                 || typed.shouldListProfilers() || typed.shouldListResultFormats();
@@ -129,8 +129,8 @@ public final class JmhLauncher {
     }
 
     /**
-     * Returns options whose JVM flags are Quorate's, then {@code more}, then the user's
-     * {@code -jvmArgsPrepend}.
+     * Returns the options with JVM flags added in this order: Quorate's, {@code more}, and the
+     * user's {@code -jvmArgsPrepend}.
      */
     static ChainedOptionsBuilder withFlags(final Options typed, final List<String> more) {
         final Collection<String> flags = new ArrayList<>(flags());

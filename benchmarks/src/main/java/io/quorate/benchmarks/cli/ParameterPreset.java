@@ -50,7 +50,7 @@ public record ParameterPreset(String name, SortedMap<String, List<String>> param
     /**
      * Finds a preset by its name or file, or parses typed values.
      *
-     * @throws BadInputException with one sentence
+     * @throws BadInputException if the input is invalid
      */
     public static ParameterPreset of(final String word) {
         if (SHIPPED.contains(word)) {

@@ -22,12 +22,12 @@ final class PerformanceBarEvaluator {
     /** One figure of a run: its value over all forks, and that of each. */
     @SuppressWarnings("ArrayRecordComponent")            // never compared
     private record Value(double all, double... forks) {
-        /** Converts a duration into the rate at which that many operations were done in it. */
+        /** Converts this duration of {@code count} operations into a rate. */
         Value asRateOf(final double count) {
             return new Value(count / all, Arrays.stream(forks).map(time -> count / time).toArray());
         }
 
-        /** Adds two figures fork by fork; forks with the same number ran in the same round. */
+        /** Adds another figure to this one, fork by fork. */
         Value plus(final Value other) {
             return new Value(all + other.all,
                     IntStream.range(0, Math.min(forks.length, other.forks.length))
@@ -61,7 +61,7 @@ final class PerformanceBarEvaluator {
                 ForkEstimate.ofTurns(figure.forks(), divisor.forks())));
     }
 
-    /** The factor that converts nanoseconds into seconds, once for each fork. */
+    /** Returns the constant 10^9, the nanoseconds in a second, as a figure with that many forks. */
     private static Value seconds(final int forks) {
         final double[] each = new double[forks];
         Arrays.fill(each, NANOS_PER_SECOND);

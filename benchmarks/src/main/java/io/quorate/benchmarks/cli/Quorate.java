@@ -114,7 +114,7 @@ public final class Quorate {
         }
     }
 
-    /** Replaces {@code tune} by {@code sweep} if the arguments contain a grid. */
+    /** Changes the command {@code tune} to {@code sweep} if an argument lists values to try. */
     static String[] meant(final String... typed) {
         final String[] words = typed.clone();
         if (Stream.of(words).anyMatch(SweepGrid::isAxis) && words[0].equals("tune")) {

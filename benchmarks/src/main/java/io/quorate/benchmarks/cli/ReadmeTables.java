@@ -60,7 +60,7 @@ final class ReadmeTables {
      */
     record Row(String title, String durability, Map<String, String> where, String peerColumn,
             String figureColumn) {
-        /** Each system's figure in the lines that a run printed; empty unless all have one. */
+        /** Finds each system's figure in a run's printed tables; empty if any is missing. */
         Optional<List<String>> figures(final List<Map<String, String>> printed) {
             final List<String> figures = PEERS.stream().flatMap(peer -> printed.stream()
                     .filter(line -> peer.equals(line.get(peerColumn))

@@ -196,9 +196,9 @@ final class RunCommand extends Verb {
     }
 
     /**
-     * Returns {@code -p} options for longer election timeouts if a heartbeat is too slow for the
-     * defaults and the user gave no timeout. All heartbeats get the same timeouts, so that only the
-     * heartbeat varies.
+     * Returns {@code -p} options that lengthen the election timeouts if the default ones are too
+     * short for a chosen heartbeat. Returns none if the user has set a timeout. All heartbeats get
+     * the same timeouts, so that only the heartbeat varies.
      */
     static List<String> timeoutsThatFit(final List<String> words) {
         final CommandLineOptions typed = JmhLauncher.parse(words.toArray(String[]::new));

@@ -53,7 +53,8 @@ public final class RunRecorder implements AutoCloseable {
     }
 
     /**
-     * The newest interrupted run of that name and command line, at this commit.
+     * Finds the newest interrupted run with this name and command line that was made at the current
+     * commit.
      *
      * @throws BadInputException if there is none
      */
@@ -92,14 +93,12 @@ public final class RunRecorder implements AutoCloseable {
         }
     }
 
-    /** Whether the command has several folders, which are only resumed together. */
+    /** Whether the command writes several run folders, which can only be resumed together. */
     private static boolean isOneOfSeveral(final List<String> commandLine) {
         return !commandLine.isEmpty() && List.of("compare", "sweep").contains(commandLine.get(0));
     }
 
-    /**
-     * Returns the end of a message that says how to resume the run; empty if it cannot be resumed.
-     */
+    /** Returns a hint on how to resume the run, to append to a message; empty if there is none. */
     public static String resumeHint(final List<String> commandLine) {
         return switch (commandLine.isEmpty() ? "" : commandLine.get(0)) {
             case "compare", "peers", "quick", "run" ->

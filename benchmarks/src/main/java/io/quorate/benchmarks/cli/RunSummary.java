@@ -191,8 +191,8 @@ final class RunSummary {
     }
 
     /**
-     * Formats the median that the thesis' model predicts, and the measured median's excess over it,
-     * in milliseconds.
+     * Formats two cells in milliseconds: the median election time that the model predicts, and the
+     * measured median minus that prediction.
      */
     private static List<String> besideModel(final Series series) {
         final Quantile median = series.quantile(0.5);
@@ -319,7 +319,7 @@ final class RunSummary {
         }).orElse("-");
     }
 
-    /** The parameters by which this series differs from another of its table. */
+    /** Formats this series' values of the parameters that vary among {@code all}. */
     private static String varying(final Series series, final List<Series> all) {
         final TreeSet<String> names = new TreeSet<>(series.params().keySet());
         names.removeIf(name -> all.stream().map(other -> other.params().get(name))

@@ -42,8 +42,8 @@ final class StageOptions {
     /**
      * Validates the options, and returns the stages that they describe.
      *
-     * @param sides as they were typed
-     * @throws BadInputException for a wrong value, or a parameter that a side has typed as well
+     * @param sides the sides as given on the command line
+     * @throws BadInputException for a wrong value, or a parameter that a side sets too
      */
     ComparedStages stages(final List<String> sides) {
         if (isBelow(trials, 1) || isBelow(measured, 1) || isBelow(warmups, 0)) {

@@ -14,8 +14,8 @@ record StagedRun(List<JmhStage> stages) {
     /**
      * Runs or resumes the stages, and returns the finished folder.
      *
-     * @param words     what was typed
-     * @param isResumed whether to go on with the interrupted run of these words
+     * @param words     the command line
+     * @param isResumed whether to continue an interrupted run of that command line
      */
     Path record(final String name, final List<String> words, final boolean isResumed) {
         try (BenchmarkRun run = isResumed ? BenchmarkRun.resume(name, words)

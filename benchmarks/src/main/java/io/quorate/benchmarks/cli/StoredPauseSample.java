@@ -49,7 +49,8 @@ final class StoredPauseSample {
     }
 
     /**
-     * Samples pauses until the sample covers {@code wanted}, unless another process is sampling.
+     * Samples host pauses until the stored sample is {@code wanted} long. Samples nothing while
+     * another process does so.
      */
     void fill(final Duration wanted) throws IOException {
         final Path lockFile = hlog.resolveSibling(hlog.getFileName() + ".lock");
@@ -75,8 +76,8 @@ final class StoredPauseSample {
     }
 
     /**
-     * Starts a background process that extends the sample to {@code length}, and then writes its
-     * recommendation for {@code options}.
+     * Starts a background process that samples host pauses until the sample is {@code length} long.
+     * That process then writes the result of {@code tune} with {@code options} to a file.
      */
     void fillInBackground(final String length, final List<String> options) throws IOException {
         final Path answer = hlog.resolveSibling(isBusy ? "tune-busy.txt" : "tune.txt");

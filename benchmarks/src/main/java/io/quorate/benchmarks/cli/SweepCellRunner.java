@@ -33,8 +33,8 @@ record SweepCellRunner(boolean isSimulated, int elections, long seed, PauseSampl
     }
 
     /**
-     * Describes how a cell is measured. Cells of earlier versions, which assumed independent
-     * pauses, have {@code pauses=} here.
+     * Returns a text with the conditions under which a grid point is measured. Earlier versions
+     * wrote {@code pauses=} where this one writes {@code bursts=}.
      */
     private String mode(final SweepGrid.Point point) {
         return SweepCell.mode(isSimulated, point.rate(), "elections=" + elections, "seed=" + seed,
@@ -46,8 +46,8 @@ record SweepCellRunner(boolean isSimulated, int elections, long seed, PauseSampl
     }
 
     /**
-     * Returns the simulator's settings for a point. Under load the leader sends a message for each
-     * command, if commands are more frequent than heartbeats.
+     * Returns the simulator's settings for a grid point. Commands count as heartbeats if they are
+     * the more frequent.
      */
     private VirtualClusterSettings settings(final SweepGrid.Point point) {
         return VirtualClusterSettings.of(point.nodes(), point.timeoutMinMs(), point.timeoutMaxMs(),
@@ -71,8 +71,8 @@ record SweepCellRunner(boolean isSimulated, int elections, long seed, PauseSampl
     }
 
     /**
-     * Measures a point in real time. An idle cluster has no client; a cluster under load has one,
-     * which the crash interrupts.
+     * Measures a grid point in real time: elections if its command rate is 0, otherwise failovers
+     * under load.
      */
     private SweepCell real(final SweepGrid.Point point) {
         final Map<String, List<String>> params = point.params();

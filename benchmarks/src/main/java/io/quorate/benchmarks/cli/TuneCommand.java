@@ -148,8 +148,8 @@ final class TuneCommand extends Verb {
     }
 
     /**
-     * Chooses the shortest timeout that is likely, or proven, to cause few enough needless
-     * elections; otherwise the longest.
+     * Returns the index of the shortest timeout whose expected needless elections a day are within
+     * the limit. If there is none, returns the index of the longest.
      */
     private int choose(final PauseSample pauses) {
         for (int i = 0; i < TIMEOUTS_MS.length; i++) {

@@ -24,17 +24,18 @@ public final class AdminClient implements AutoCloseable {
     }
 
     /**
-     * Asks the leader to transfer its leadership to the best candidate. Sends a status request
-     * first, which the client may retry at the next member; the transfer is sent only once.
+     * Asks the leader to transfer its leadership to the best candidate. A status request finds the
+     * leader first, because a transfer request is never retried.
      */
     public void transfer() {
         ordered = client.status().thenCompose(status -> client.transfer(0));
     }
 
     /**
-     * Runs the client. Whether a transfer succeeded shows in the members' roles.
+     * Runs one duty cycle of the client. It does not report whether a transfer succeeded; the
+     * members' roles show that.
      *
-     * @throws IllegalStateException if no leader was there to be given it
+     * @throws IllegalStateException if a transfer request reached no leader
      */
     public void turn() {
         client.doWork();

@@ -18,7 +18,8 @@ public interface ClusterUnderTest extends ObservedGroup, AutoCloseable {
      * Runs the cluster, for a millisecond at most.
      *
      * @param isIdle whether the caller has nothing to do either
-     * @throws IllegalStateException if a member has stopped by itself, or a rule of Raft was broken
+     * @throws IllegalStateException if a member has stopped by itself, or a safety property of Raft
+     *     is violated
      */
     void turn(boolean isIdle);
 
@@ -30,7 +31,7 @@ public interface ClusterUnderTest extends ObservedGroup, AutoCloseable {
     /**
      * Injects a fault into a member.
      *
-     * @param forNs after which it will be {@link #mend mended}
+     * @param forNs how long the fault lasts until {@link #mend} is called
      */
     void strike(int member, Fault fault, FaultStrength by, long forNs);
 
@@ -59,17 +60,17 @@ public interface ClusterUnderTest extends ObservedGroup, AutoCloseable {
     }
 
     /**
-     * Returns a number above all values that earlier scenarios wrote to this cluster, so that old
-     * values are not mistaken for new ones.
+     * Returns the first number that a scenario writes as a value. It is higher than all that
+     * earlier scenarios wrote to this cluster.
      */
     default long firstNumber() {
         return TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
     }
 
     /**
-     * Compares the members' states, as far as they are accessible.
+     * Checks that the members' states agree, if this kind of cluster can read them.
      *
-     * @throws IllegalStateException if a promise of Raft was broken
+     * @throws IllegalStateException if a safety property of Raft is violated
      */
     void verify();
 

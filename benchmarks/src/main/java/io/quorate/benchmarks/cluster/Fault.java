@@ -58,7 +58,7 @@ public enum Fault {
         return this == CRASH || this == KILL9 || replacesDisk();
     }
 
-    /** Returns whether recovery needs an operator's steps, which only {@code endure} takes. */
+    /** Whether this fault replaces a disk, which only {@code quorate endure} supports. */
     private boolean replacesDisk() {
         return this == REPLACED_DISK || this == RESTORED_COPY;
     }
@@ -78,7 +78,7 @@ public enum Fault {
         return this == LOSSY_LINK ? by.share() : this == ONE_WAY ? 0 : 1;
     }
 
-    /** Creates the error for a cluster, named by {@code where}, that cannot inject this fault. */
+    /** Creates the error saying that this fault cannot be injected in {@code where}. */
     public IllegalArgumentException impossibleIn(final String where) {
         return new IllegalArgumentException("fault " + label + " can't be injected in " + where);
     }
@@ -109,7 +109,7 @@ public enum Fault {
     /**
      * The fault of that name.
      *
-     * @throws IllegalArgumentException naming those that there are
+     * @throws IllegalArgumentException if there is none; the message lists the valid names
      */
     public static Fault ofLabel(final String label) {
         return Stream.of(values())

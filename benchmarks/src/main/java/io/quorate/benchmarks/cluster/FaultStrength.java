@@ -13,8 +13,8 @@ public record FaultStrength(long byNs, double share) {
     private static final double SHARE = 0.3;
 
     /**
-     * Returns a strength that makes a leader useless: duty cycles take four times the longest
-     * election timeout, and hardly any message arrives.
+     * Returns a fault strength at which a leader cannot work. A slow node's duty cycles then take
+     * four election timeouts, and a lossy link drops most messages.
      */
     public static FaultStrength crippling(final Fault fault, final long electionTimeoutNsMax) {
         return new FaultStrength(fault == Fault.SLOW_NODE ? 4 * electionTimeoutNsMax : STEP_NS,

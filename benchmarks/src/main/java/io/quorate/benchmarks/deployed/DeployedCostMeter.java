@@ -46,10 +46,9 @@ public final class DeployedCostMeter {
     }
 
     /**
-     * Counts the bytes that the leader writes with {@code fsync}, while a client keeps 1,024
-     * commands outstanding. Files of the log are short, so that they are soon used again: a new
-     * file is filled with zeros first, which a member that has run for a while no longer does.
-     * There are no counts if the kernel keeps none, or if the directory is in memory.
+     * Counts the bytes that the leader writes with {@code fsync} under a window of 1,024 commands.
+     * It uses short segments, so that files are soon reused, as in a long-running member. Returns
+     * no counts if the kernel keeps none, or if the directory is in memory.
      */
     public static SortedMap<String, Long> writtenBytes() {
         final DeployedCostMeter meter = new DeployedCostMeter();

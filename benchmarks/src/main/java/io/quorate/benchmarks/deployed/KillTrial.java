@@ -103,7 +103,7 @@ final class KillTrial implements RepeatableTrial, AutoCloseable {
         return new Result(times(), List.of());
     }
 
-    /** The time to announce the new leader is part of {@link Measure#ESTABLISH_NS} here. */
+    /** Returns the durations of the failover's phases, from the members' counters. */
     private Map<Measure, Long> times() {
         final long stoodNs = successor.counter(NodeCounter.STOOD_NS);
         final long electedNs = successor.counter(NodeCounter.ELECTED_NS);
@@ -123,7 +123,8 @@ final class KillTrial implements RepeatableTrial, AutoCloseable {
     }
 
     /**
-     * Returns the earliest time after the kill that a survivor published in counter {@code time}.
+     * Returns the earliest timestamp in the surviving members' counter {@code time}, ignoring those
+     * from before the kill.
      */
     private OptionalLong first(final NodeCounter time) {
         final List<MemberProcess> members = cluster.members();

@@ -19,7 +19,7 @@ public final class ProcFiles {
                 .sum();
     }
 
-    /** Returns the bytes written: a page counts whenever it becomes dirty, also after a sync. */
+    /** The bytes that a process has written to disk; a page counts again after each sync. */
     static long writtenBytes(final long pid) {
         return number(file(pid, "io"), "write_bytes:");
     }

@@ -26,9 +26,9 @@ final class SyscallTracer {
     }
 
     /**
-     * Runs {@code work} and counts the process's system calls that send, receive or wait. Polls
-     * before a sleep, a yield and a look at the sockets each, are left out: their number depends on
-     * timing. Returns -1, without running the work, if strace is missing or may not trace.
+     * Counts the process's system calls that send, receive or wait while {@code work} runs. Polling
+     * calls are left out, as their number depends on timing. Returns -1, without running the work,
+     * if strace is not available.
      */
     static long calls(final long pid, final Runnable work) {
         if (ProgramFinder.find("strace").isEmpty()) {

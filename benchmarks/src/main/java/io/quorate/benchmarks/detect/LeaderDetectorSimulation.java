@@ -45,7 +45,7 @@ public final class LeaderDetectorSimulation {
         diesNs = atNs;
     }
 
-    /** Advances to that time, and counts how often the leader becomes suspected. */
+    /** Runs until the virtual time {@code untilNs}, counting suspicions of the leader. */
     public void pass(final long untilNs) {
         while (nowNs < untilNs) {
             step(untilNs);

@@ -23,7 +23,7 @@ public final class SeededDisturbances {
         this.seed = seed;
     }
 
-    /** The first time from {@code atNs} on at which the leader is not paused. */
+    /** Returns {@code atNs}, or the end of the pause if the leader is paused at that time. */
     long awakeNs(final long atNs) {
         look(atNs);
         return atNs >= pauseFromNs && atNs < pauseToNs ? pauseToNs : atNs;

@@ -77,7 +77,7 @@ final class CheckedLoad implements AutoCloseable {
         }
     }
 
-    /** The sum of a count of the ledgers. */
+    /** Sums one count over the ledgers of all clients. */
     synchronized long total(final ToLongFunction<WriteLedger> count) {
         return writers.stream().map(Writer::ledger).mapToLong(count).sum();
     }

@@ -149,8 +149,8 @@ public final class EnduranceRun {
     }
 
     /**
-     * Chooses the next fault; each kind occurs once in a round. The first round begins with a kill,
-     * during which a member's directory is copied.
+     * Chooses the next fault from a shuffled list of all kinds. The very first fault is a kill,
+     * which provides the directory copy that a later fault restores.
      */
     private Fault nextStrike() {
         if (next.isEmpty()) {
@@ -171,9 +171,7 @@ public final class EnduranceRun {
                 .toList();
     }
 
-    /**
-     * Chooses the member for a fault: the leader half of the time, unless the fault dictates one.
-     */
+    /** Chooses the member for a fault; for most kinds that is the leader half of the time. */
     private int anyMember(final Fault strike) {
         if (strike == Fault.RESTORED_COPY) {
             final List<Integer> choice = withCopy();

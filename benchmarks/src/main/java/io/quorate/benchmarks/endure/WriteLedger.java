@@ -138,7 +138,7 @@ final class WriteLedger {
     /**
      * Compares a key's value with what was written. Call it when all commands are answered.
      *
-     * @param found null if there is no such key
+     * @param found the stored value; null if there is no such key
      */
     void check(final Key key, final String found) {
         final long value = found == null ? NONE : Long.parseLong(found);

@@ -91,7 +91,7 @@ final class FloorLeader {
         count();
     }
 
-    /** Counts as committed the commands that one follower, and so a majority, holds completely. */
+    /** Counts commands as committed once any follower has acknowledged them. */
     private void count() {
         long furthest = 0;
         for (final long position : acknowledged) {

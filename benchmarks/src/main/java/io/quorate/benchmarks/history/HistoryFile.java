@@ -59,7 +59,7 @@ public final class HistoryFile {
     /**
      * Reads a history from a file.
      *
-     * @throws BadInputException if a line is not what it should be, naming it
+     * @throws BadInputException if a line is malformed
      */
     public static List<HistoryLine> read(final Path file) throws IOException {
         final List<String> lines = Files.readAllLines(file);

@@ -42,7 +42,7 @@ public class ClientTarget implements LoadTarget {
                 members);
     }
 
-    /** Runs an inline client until its call is done; the call's timeout ends it at the latest. */
+    /** Runs an inline client until {@code call} completes or times out, and returns its result. */
     public static <T> T await(final QuorateClient client, final CompletableFuture<T> call) {
         while (!call.isDone()) {
             client.idle(client.doWork());
@@ -50,7 +50,7 @@ public class ClientTarget implements LoadTarget {
         return call.join();
     }
 
-    /** Switches to sleeps of microseconds, for commands that are due by the clock. */
+    /** Makes the target idle in very short sleeps, so that commands are sent on time. */
     public final void watchClock() {
         shortSleeps = Idle.BACKOFF.strategy();
     }

@@ -31,8 +31,8 @@ public final class ClosedLoop extends TimedLoop {
     }
 
     /**
-     * Runs until that many more commands are completed, and leaves the window full. Commands that
-     * the last cycle completes beyond the goal count for the next call.
+     * Runs until {@code commands} more commands are completed, without draining the window. Any
+     * surplus counts towards the next call.
      */
     @Override
     public void complete(final long commands) {

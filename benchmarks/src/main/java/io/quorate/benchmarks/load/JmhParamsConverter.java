@@ -38,7 +38,7 @@ public final class JmhParamsConverter {
                 .collect(Collectors.joining());
     }
 
-    /** Returns the file names that a recorded run may use; earlier builds omitted the directory. */
+    /** Returns the current and the former file name for these parameters. */
     public static List<String> recordedNames(final String prefix,
             final Map<String, String> params) {
         final Map<String, String> earlier = new TreeMap<>(params);

@@ -44,7 +44,7 @@ public final class LatencyLoop extends TimedLoop {
         loop.start(startNs, ratePerSecond);
     }
 
-    /** {@link #drain Drains} the loop, as the interval has all commands that were due in it. */
+    /** Ends the interval, after completing all commands that were due in it. */
     @Override
     public void endInterval() {
         drain();
@@ -62,8 +62,8 @@ public final class LatencyLoop extends TimedLoop {
     }
 
     /**
-     * Ends the schedule now, and completes and records every command that was due until now. If the
-     * cluster was too slow for the rate, that takes a while.
+     * Stops issuing new commands, and waits until all commands due so far are completed and
+     * recorded. That takes a while if the cluster has fallen behind.
      */
     @Override
     public void drain() {

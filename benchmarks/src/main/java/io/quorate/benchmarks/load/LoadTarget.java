@@ -20,7 +20,7 @@ public interface LoadTarget extends AutoCloseable {
     /** How many commands were completed since the target was created. */
     long completed();
 
-    /** How many commands were offered again though the first attempt may have been executed. */
+    /** How many commands were resent after an attempt with an unknown outcome. */
     default long repeated() {
         return 0;
     }

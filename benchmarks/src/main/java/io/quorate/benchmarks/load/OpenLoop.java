@@ -135,8 +135,8 @@ public final class OpenLoop {
     }
 
     /**
-     * Returns the time from {@code fromNs} to the first commit of a request that was due since then
-     * and matches {@code some}; -1 if there is none.
+     * Returns the nanoseconds from {@code fromNs} to the first commit; -1 if there is none. Counts
+     * only requests that match {@code some} and were due at or after {@code fromNs}.
      */
     public long firstCommitAfterNs(final long fromNs, final LongPredicate some) {
         return requests().filter(some).filter(i -> dueNs(i) - fromNs >= 0 && isCommitted(i))

@@ -69,8 +69,8 @@ final class LogFiller {
     /**
      * Fills a log in another process, so that this JVM has never opened it.
      *
-     * @param isKilled whether it ends without closing the log
-     * @throws IllegalStateException with what the process said, if it did not succeed
+     * @param isKilled whether that process ends without closing the log
+     * @throws IllegalStateException with the process's output, if it fails
      */
     static void fillElsewhere(final String storage, final Path directory, final long entries,
             final int payload, final boolean isKilled) {

@@ -76,7 +76,7 @@ public class OpeningBenchmark extends MicroBenchmark {
         isKilled = params.getBenchmark().endsWith(".afterKill");
     }
 
-    /** Fills the log before each measurement, as closing it undoes the effect of a kill. */
+    /** Refills the log for each iteration, as the previous one has closed it cleanly. */
     @Setup(Level.Iteration)
     public void fill() {
         LogFiller.fillElsewhere(storage, member, entries, payload, isKilled);

@@ -54,7 +54,7 @@ public class ChildProcess {
                 .flatMap(List::stream).toList();
     }
 
-    /** Waits a while for the end of a process, whatever interrupts; returns whether it ended. */
+    /** Waits a limited time for a process to exit, ignoring interrupts; returns whether it did. */
     static boolean awaitExit(final Process process) {
         return !process.onExit().completeOnTimeout(process, END_SECONDS, TimeUnit.SECONDS).join()
                 .isAlive();
@@ -121,7 +121,7 @@ public class ChildProcess {
         clean();
     }
 
-    /** Returns what pauses or slows the process; nothing while it does not run. */
+    /** Returns the throttle that pauses or slows the process; empty while it does not run. */
     final Optional<ProcessThrottle> throttle() {
         return isWanted && process.isAlive() ? Optional.of(throttle) : Optional.empty();
     }

@@ -73,7 +73,7 @@ public final class FakedWallClock {
                 "LC_NUMERIC", "C");
     }
 
-    /** Moves the clock ahead within a second; the shift outlives restarts of the process. */
+    /** Moves the clock ahead, with effect within a second. The shift survives restarts. */
     void step(final long byNs) {
         aheadNs += byNs;
         tell();
@@ -84,8 +84,8 @@ public final class FakedWallClock {
     }
 
     /**
-     * Removes the shared memory that the library leaves behind after a kill: the next process with
-     * this id would fail on it.
+     * Deletes the shared memory that libfaketime leaves behind after a kill. It would break the
+     * next process that gets the same pid.
      */
     static void forget(final long pid) {
         DirectoryTree.remove(SHARED_MEMORY.resolve("faketime_shm_" + pid));

@@ -97,7 +97,7 @@ public final class MemberProcess extends ChildProcess {
         DirectoryTree.copy(copy(), directory);
     }
 
-    /** Kills the member, and deletes its directory and the copy that belongs to it. */
+    /** Kills the member, and deletes its directory and any saved copy of it. */
     void loseDisk() {
         kill();
         awaitEnd();

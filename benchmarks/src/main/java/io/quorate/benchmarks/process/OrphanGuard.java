@@ -49,13 +49,13 @@ public final class OrphanGuard implements AutoCloseable {
                 () -> ChildProcess.awaitExit(child.destroyForcibly()), "kill -9 \"$1\"");
     }
 
-    /** Starts a guard that removes {@code directory}, after the children that wrote to it. */
+    /** Starts a guard that removes {@code directory} shortly after this JVM has ended. */
     static OrphanGuard removing(final Path directory) {
         return new OrphanGuard(directory.toAbsolutePath().toString(),
                 () -> DirectoryTree.remove(directory), "sleep 2; rm -rf -- \"$1\"");
     }
 
-    /** Runs what starts a process and its guard; the shutdown hook waits for that, or bars it. */
+    /** Runs {@code start}, which starts a process, or throws if this JVM is shutting down. */
     static synchronized void unlessJvmEnds(final String name, final Runnable start) {
         if (isJvmEnding) {
             throw new IllegalStateException(name + " is not started, as this JVM ends");

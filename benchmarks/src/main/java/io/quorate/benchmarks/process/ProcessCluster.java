@@ -259,7 +259,8 @@ public final class ProcessCluster implements ClusterUnderTest {
     }
 
     /**
-     * Stops a client from using the relay's host names in the log, which only members can resolve.
+     * Restricts a client to its configured addresses if there is a relay. The log then holds host
+     * names that only members can resolve.
      */
     private ClientBuilder direct(final ClientBuilder builder) {
         return relay == null ? builder : builder.onlyListedMembers();
@@ -272,7 +273,7 @@ public final class ProcessCluster implements ClusterUnderTest {
                         builder -> direct(settings.apply(builder))), plan.shards());
     }
 
-    /** Only checks that nothing has failed: the members' states are not accessible. */
+    /** Throws if a member's process or the relay has failed; compares no states. */
     @Override
     public void verify() {
         members.forEach(MemberProcess::checkFailure);

@@ -203,8 +203,8 @@ public final class ProcessClusterPlan {
     }
 
     /**
-     * Whether members use huge pages, as {@code ./quorate node} does; the kernel then frees a
-     * killed process sooner.
+     * Returns whether this host offers transparent huge pages. With them the kernel frees a killed
+     * process sooner.
      */
     private static boolean hasHugePages() {
         try {

@@ -25,7 +25,7 @@ final class ProcessThrottle implements AutoCloseable {
         this.guard = guard;
     }
 
-    /** How long a slowed process runs between two pauses of that length. */
+    /** Returns how long a throttled process runs between pauses of {@code stillNs}. */
     static long goingNs(final long stillNs) {
         return Math.max(GOING_NS_MIN, stillNs / STILL_PER_GOING);
     }
@@ -92,7 +92,7 @@ final class ProcessThrottle implements AutoCloseable {
     /**
      * Throws if the process could not be slowed down.
      *
-     * @throws IllegalStateException if it could not be stopped or told to go on
+     * @throws IllegalStateException if a signal to stop or resume it has failed
      */
     void requireWorks() {
         if (failure != null) {

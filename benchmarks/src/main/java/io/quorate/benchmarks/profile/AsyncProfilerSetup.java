@@ -44,10 +44,7 @@ public final class AsyncProfilerSetup {
                 .map(event -> new AsyncProfilerSetup(library, event));
     }
 
-    /**
-     * Returns the first event that works; {@code starts} tests whether the profiler starts with
-     * one.
-     */
+    /** Returns the first profiling event that the predicate {@code starts} accepts. */
     static Optional<String> event(final Predicate<String> starts) {
         return EVENTS.stream().filter(event -> starts.test(event.equals("cpu") ? PERF_ONLY : event))
                 .findFirst();

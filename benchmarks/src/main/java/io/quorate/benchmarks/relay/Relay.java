@@ -116,8 +116,8 @@ public final class Relay implements AutoCloseable {
     }
 
     /**
-     * Drops a share, from 0 to 1, of what a member sends and of what it receives. While either
-     * share is 1, its TCP links pass nothing but stay open, as in a partition.
+     * Sets the shares, from 0 to 1, of a member's sent and received datagrams to drop. If either is
+     * 1, the member's TCP links stay open but carry nothing, as in a partition.
      */
     public void lose(final int member, final double sentShare, final double receivedShare) {
         links.loseOf(member, sentShare, receivedShare);
@@ -132,7 +132,7 @@ public final class Relay implements AutoCloseable {
     /**
      * Throws if the relay has failed.
      *
-     * @throws IllegalStateException if nothing is carried any more, with the reason
+     * @throws IllegalStateException with the relay's failure as its cause
      */
     public void requireRuns() {
         if (failure != null) {

@@ -60,7 +60,7 @@ final class RelayedConnection {
         }
     }
 
-    /** Whether the watched member has closed the connection, and its watcher is not told yet. */
+    /** Whether the watched member has closed its end while the watcher's end is still open. */
     boolean isWatchedGone() {
         return isWatchedGone;
     }

@@ -62,7 +62,7 @@ final class RelayedTcpLink implements Relay.Ready {
         connections.add(new RelayedConnection(watcher, watched, selector));
     }
 
-    /** Checks whether the watched member listens, and propagates closed connections. */
+    /** Listens while the watched member does, and closes the connections that it has closed. */
     void check(final long nowNs) throws IOException {
         if (isHeld != isCut()) {
             hold(!isHeld);
@@ -92,7 +92,7 @@ final class RelayedTcpLink implements Relay.Ready {
         }
     }
 
-    /** Connects to the watched member, and listens if that succeeds; null if it refuses. */
+    /** Connects to the watched member; null on failure. Listens only while that member does. */
     private SocketChannel connect() throws IOException {
         final SocketChannel watched = SocketChannel.open();
         try {

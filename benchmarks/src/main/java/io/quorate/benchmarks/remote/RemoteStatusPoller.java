@@ -34,7 +34,7 @@ public final class RemoteStatusPoller implements AutoCloseable {
     /**
      * Requests the status every {@code everyNs} and reads the answer; returns the work done.
      *
-     * @param everyNs from an answer to the next question: a node works for each
+     * @param everyNs the pause between an answer and the next request
      */
     public int turn(final long everyNs) {
         final int work = client.doWork();
@@ -62,7 +62,7 @@ public final class RemoteStatusPoller implements AutoCloseable {
         asked = null;
     }
 
-    /** Whether there was a status within the last second. */
+    /** Whether the member has sent its status within the last second. */
     public boolean isHeard() {
         if (status != null && System.nanoTime() - heardNs > SILENCE_NS) {
             status = null;

@@ -76,8 +76,8 @@ public final class ClusterRig extends RigMembersView implements ClusterUnderTest
     }
 
     /**
-     * Connects the rig's one in-process client, which calls the members directly, whatever their
-     * transport.
+     * Connects a client that calls the members directly, bypassing their transport. A rig has at
+     * most one such client.
      */
     @Override
     public QuorateClient connect(final ClientBuilder builder) {
@@ -188,8 +188,8 @@ public final class ClusterRig extends RigMembersView implements ClusterUnderTest
     }
 
     /**
-     * Makes each member snapshot the entries that it has purged, so that it can restart. Call it
-     * before each crash, outside the timed part; it runs {@code load} meanwhile.
+     * Has each member take a snapshot if it needs one to restart, and runs {@code load} meanwhile.
+     * Call it before each crash, outside the timed part.
      */
     public void prepareRestarts(final Runnable load) {
         for (final Member member : members) {
@@ -233,8 +233,8 @@ public final class ClusterRig extends RigMembersView implements ClusterUnderTest
     }
 
     /**
-     * Ends a fault. While a client is connected, a member restarts on another thread so as not to
-     * block it.
+     * Ends a fault. If a client is connected, a crashed member is restarted on another thread, so
+     * that the client is not blocked.
      */
     @Override
     public void mend(final int id, final Fault fault) {

@@ -10,7 +10,7 @@ final class LeadersByTerm {
     /**
      * Notes that a member leads in a term.
      *
-     * @throws SafetyViolation if another did
+     * @throws SafetyViolation if another member has led in that term
      */
     void note(final long term, final int member) {
         final Integer other = byTerm.putIfAbsent(term, member);

@@ -124,8 +124,8 @@ public final class Member implements Agent {
     }
 
     /**
-     * Purges the log up to {@code allowed} at most, as snapshots would, so that no run measures the
-     * write-back of old pages.
+     * Purges applied, durable entries up to index {@code allowed}. A short log keeps the kernel's
+     * write-back out of the measurements.
      */
     private void purge(final long allowed) {
         purgedTo = allowed;
@@ -133,10 +133,10 @@ public final class Member implements Agent {
     }
 
     /**
-     * Requests a snapshot if many entries were applied since the last one. From now on only
-     * snapshots purge the member's log, as a restart requires.
+     * Requests a snapshot if many entries were applied since the last one. Also stops purging the
+     * log without snapshots, which would prevent a restart.
      *
-     * @return the entry that the snapshot will cover at least; 0 if none is due
+     * @return the index that the snapshot will reach at least; 0 if none was requested
      */
     long prepareRestart() {
         isPurgedBySnapshots = true;
@@ -148,7 +148,7 @@ public final class Member implements Agent {
         return applied;
     }
 
-    /** Returns whether this member has a link that would report the end of {@code other}. */
+    /** Returns whether this member has an open TCP liveness link to {@code other}. */
     boolean isWatching(final Member other) {
         return links != null && links.isWatching(other.id());
     }

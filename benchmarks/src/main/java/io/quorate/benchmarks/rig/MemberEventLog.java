@@ -74,8 +74,8 @@ final class MemberEventLog {
     }
 
     /**
-     * Records when the member last heard from the leader that it lost. Call it before the fields
-     * change, as that leader's last message may have come in this cycle.
+     * Records when this member last heard from the leader that it has just lost. Call it before
+     * updating the fields.
      */
     private void onLost(final Raft raft) {
         final boolean isAnotherHeard = raft.leaderId() != 0 && raft.leaderId() != member;
@@ -111,8 +111,8 @@ final class MemberEventLog {
     }
 
     /**
-     * The events since {@code fromNs} that the ring still holds, in the order in which they were
-     * recorded. The loss of a leader counts as recorded with the change that revealed it.
+     * Returns the buffered events from {@code fromNs} on, oldest first. A last contact with a
+     * leader is included if the change that followed it is.
      */
     List<ElectionEvent> since(final long fromNs) {
         final List<ElectionEvent> found = new ArrayList<>();

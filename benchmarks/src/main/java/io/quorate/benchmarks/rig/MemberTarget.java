@@ -52,17 +52,17 @@ public final class MemberTarget implements LoadTarget {
         again = new UnsafeBuffer(ByteBuffer.allocateDirect(rig.config().payload()));
     }
 
-    /** A target for so many commands at a time, at the leader. */
+    /** Creates a target that submits commands to the leader. */
     public static MemberTarget commands(final ClusterRig rig, final int window) {
         return new MemberTarget(rig, At.LEADER, null, window, null);
     }
 
-    /** A target for commands of another thread. Call this on the thread that runs the rig. */
+    /** Creates a target for use on another thread. Call this on the thread that runs the rig. */
     static MemberTarget commandsOfAnotherThread(final ClusterRig rig, final int window) {
         return new MemberTarget(rig, At.LEADER, null, window, new YieldingIdleStrategy());
     }
 
-    /** A target for so many reads at a time, at a member of that kind. */
+    /** Creates a target that sends reads to a member of the given role. */
     public static MemberTarget reads(final ClusterRig rig, final ReadLevel level, final At at,
             final int window) {
         return new MemberTarget(rig, at, level, window, null);

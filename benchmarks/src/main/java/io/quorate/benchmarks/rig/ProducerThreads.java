@@ -58,9 +58,7 @@ public final class ProducerThreads implements AutoCloseable {
         completed();                                     // or throws what one of them met
     }
 
-    /**
-     * Returns how many commands were offered again though the first attempt may have been executed.
-     */
+    /** Returns how many commands were resent after an attempt with an unknown outcome. */
     public long repeated() {
         return producers.stream().mapToLong(producer -> producer.target.repeated()).sum();
     }

@@ -125,7 +125,7 @@ public final class RecordingStateMachine implements StateMachine {
      * Checks that the member applied command {@code number} at {@code index}, as the client was
      * told.
      *
-     * @throws SafetyViolation if it is another, or none
+     * @throws SafetyViolation if it applied another command there, or none
      */
     public void requireHolds(final long index, final long number) {
         if (index > lastIndex) {

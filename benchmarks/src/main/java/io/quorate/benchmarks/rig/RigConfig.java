@@ -136,7 +136,7 @@ public record RigConfig(int nodes, int observers, int spares, int heartbeatMs,
         }
     }
 
-    /** Reads a parameter with two values, of which {@code off} is the default. */
+    /** Whether a two-valued parameter is set to {@code on}; its default is {@code off}. */
     private static boolean isOn(final Map<String, String> params, final String key,
             final String off, final String on) {
         return Labels.require(key, params.getOrDefault(key, off), off, on).equals(on);

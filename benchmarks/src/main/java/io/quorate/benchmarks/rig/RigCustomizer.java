@@ -58,7 +58,7 @@ public interface RigCustomizer {
         return usual;
     }
 
-    /** The limits beyond which a member is unhealthy, given a node's; off unless overridden. */
+    /** Returns a member's health limits, given the default ones; off unless overridden. */
     default HealthLimits health(final HealthLimits usual) {
         return HealthLimits.off();
     }
@@ -68,7 +68,7 @@ public interface RigCustomizer {
         return health.diskNs() == 0 ? 0 : TimeUnit.SECONDS.toNanos(1);
     }
 
-    /** Whether the log must not be purged, as a restarted member needs all of it. */
+    /** Whether to keep the whole log, because members restart without snapshots. */
     default boolean keepsLog() {
         return false;
     }

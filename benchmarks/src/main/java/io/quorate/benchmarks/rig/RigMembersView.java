@@ -60,8 +60,8 @@ public abstract class RigMembersView implements ObservedGroup {
     }
 
     /**
-     * Returns whether the newest leader appended entry {@code index} itself, in a term after
-     * {@code term}.
+     * Returns whether the current leader's term is later than {@code term}, and that leader
+     * appended entry {@code index} itself.
      */
     public boolean isOfLaterTerm(final long index, final long term) {
         final Member leader = leader();
@@ -70,9 +70,8 @@ public abstract class RigMembersView implements ObservedGroup {
     }
 
     /**
-     * Returns whether all live members follow one leader, have applied its whole log, and have
-     * their TCP links if configured. Allocates nothing without such links, as it runs in every
-     * cycle and some runs measure allocation.
+     * Whether the cluster is at rest: all live members follow one leader and have applied its whole
+     * log. Configured TCP links must be open too. Allocates nothing if there are no such links.
      */
     final boolean isSettled() {
         final Member leader = leader();
@@ -144,8 +143,8 @@ public abstract class RigMembersView implements ObservedGroup {
     }
 
     /**
-     * Requires that the most advanced member has applied that many commands, each once. Only those
-     * that were {@code repeated} after an election may have been applied twice.
+     * Checks that the most advanced member has applied exactly {@code commands} commands, allowing
+     * for {@code repeated} duplicates.
      *
      * @throws SafetyViolation if it has applied fewer or more
      */

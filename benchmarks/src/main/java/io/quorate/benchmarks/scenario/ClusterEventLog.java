@@ -67,7 +67,7 @@ class ClusterEventLog {
         return lowest;
     }
 
-    /** Records new leaders, where the observers write no lines. */
+    /** Records new leaders; does nothing unless overridden. */
     void noteLeaders() {
     }
 

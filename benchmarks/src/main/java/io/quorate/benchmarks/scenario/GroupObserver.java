@@ -206,12 +206,12 @@ final class GroupObserver {
                 .map(ElectionEvent::term).distinct().count();
     }
 
-    /** The election events since that time, with the last contacts with leaders lost since. */
+    /** Returns the election events since a time, and when members last heard from lost leaders. */
     List<ElectionEvent> eventsSince(final long fromNs) {
         return events.stream().filter(each -> each.atNs - fromNs >= 0).map(Noticed::event).toList();
     }
 
-    /** When a member first saw another process's stream end after that time. */
+    /** Returns when a member first saw a TCP link close after the given time. */
     Optional<Long> streamEndNs(final long afterNs) {
         return streamEndsNs.stream().filter(ns -> ns - afterNs >= 0).min(Long::compare);
     }

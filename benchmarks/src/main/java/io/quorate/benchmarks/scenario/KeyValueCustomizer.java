@@ -20,7 +20,7 @@ final class KeyValueCustomizer implements RigCustomizer {
         load = scenario.load();
     }
 
-    /** Applies commands to a new store and to the recorder that outlives restarts. */
+    /** Wraps {@code machine} so that each command also goes to a new key-value store. */
     @Override
     public StateMachine machine(final int member, final StateMachine machine) {
         final KeyValueMachine store = load.store();

@@ -72,7 +72,7 @@ final class OpenLoopWriter implements AutoCloseable {
      * Writes unmeasured values, so that the client has found the leader and the code is warm before
      * the faults begin. Call it until it returns true.
      *
-     * @return whether that is over
+     * @return whether the warm-up is over
      */
     boolean warmUp() {
         while (firstPuts < FIRST_PUTS && open < FIRST_PUTS_OPEN) {
@@ -106,10 +106,7 @@ final class OpenLoopWriter implements AutoCloseable {
         return true;
     }
 
-    /**
-     * Pads the number with zeros; {@code String.format} would take longer than the rest of a
-     * request.
-     */
+    /** Formats the number with leading zeros, avoiding the slow {@code String.format}. */
     private String value(final long number) {
         final String digits = Long.toString(number);
         return "0".repeat(Math.max(0, valueBytes - digits.length())) + digits;
@@ -129,7 +126,7 @@ final class OpenLoopWriter implements AutoCloseable {
         }
     }
 
-    /** Begins to read back every acknowledged key; call the result until it returns true. */
+    /** Starts to read back every acknowledged key. Poll the returned supplier until it is true. */
     BooleanSupplier readBack() {
         IntStream.range(0, KEYS).filter(key -> acknowledged[key] > 0).forEach(key -> {
             read(shardOf[key], key, value -> checkNewest(key, value));

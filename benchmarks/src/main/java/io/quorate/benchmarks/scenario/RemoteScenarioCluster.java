@@ -59,7 +59,7 @@ final class RemoteScenarioCluster implements ClusterUnderTest {
      * Refuses a scenario that does not fit the cluster, or that has faults which the injector does
      * not know.
      *
-     * @throws BadInputException with one sentence
+     * @throws BadInputException if the input is invalid
      */
     static void requirePossible(final Scenario scenario, final RemoteCluster cluster,
             final ExternalFaultInjector injector) {
@@ -158,10 +158,7 @@ final class RemoteScenarioCluster implements ClusterUnderTest {
         return RemoteCluster.connect(builder, cluster.members());
     }
 
-    /**
-     * Only runs the cluster once: the members' states are not accessible, and the written values
-     * were read back.
-     */
+    /** Runs one cycle and checks nothing more, as the states of remote members cannot be read. */
     @Override
     public void verify() {
         turn(false);

@@ -50,11 +50,11 @@ public final class ScenarioClusterFactory {
     }
 
     /**
-     * A cluster that runs elsewhere.
+     * Creates a handle to a cluster that is already running elsewhere.
      *
-     * @param injector injects the faults; null if the scenario has none but transfers. The cluster
-     *                 takes it over
-     * @throws BadInputException if the scenario does not suit them, or does what the injector can't
+     * @param injector injects the faults, and is closed with the cluster; null if there are only
+     *                 transfers
+     * @throws BadInputException if the scenario does not fit the cluster or the injector
      */
     public static ClusterUnderTest remote(final Scenario scenario, final RemoteCluster cluster,
             final ExternalFaultInjector injector) {
@@ -68,9 +68,9 @@ public final class ScenarioClusterFactory {
     }
 
     /**
-     * A cluster of processes on this host.
+     * Starts a cluster of processes on this host.
      *
-     * @throws BadInputException if the scenario does what cannot be done to a process from outside
+     * @throws BadInputException if the scenario has a fault that cannot be injected into a process
      */
     public static ClusterUnderTest processes(final Scenario scenario) {
         requireInjectable(scenario, FakedWallClock.library() != null);

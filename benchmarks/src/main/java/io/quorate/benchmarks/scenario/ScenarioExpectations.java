@@ -116,7 +116,7 @@ public final class ScenarioExpectations {
         return end.orElse(health) == health;
     }
 
-    /** Runs all checks, that for lost writes first. */
+    /** Checks all expectations, beginning with lost writes. */
     List<Finding> check(final Observations seen) {
         final Stream<Finding> writes = seen.lost().isEmpty()
                 ? Stream.of(new Finding(true, "no acknowledged write is lost"))

@@ -49,9 +49,9 @@ public final class ScenarioFileParser {
     /**
      * Parses the text of a scenario.
      *
-     * @param name  for folders and tables
-     * @param where named in front of what is wrong
-     * @throws BadInputException with one sentence that names line and key
+     * @param name  the scenario's name, for folders and tables
+     * @param where the prefix of error messages
+     * @throws BadInputException if it is invalid, naming the line and the key
      */
     public static Scenario parse(final String name, final String where, final String text) {
         return new ScenarioFileParser(where, text).scenario(name);
@@ -92,9 +92,7 @@ public final class ScenarioFileParser {
         return scenario;
     }
 
-    /**
-     * Checks each setting by itself, so that an error can name its line; then all of them together.
-     */
+    /** Validates each setting on its own, so that errors name a line, then their combination. */
     private void requireSound(final Scenario scenario, final Map<String, String> settings) {
         settings.forEach((key, value) -> {
             if (NOT_ITS_OWN.contains(key) || key.startsWith("member.")) {
@@ -142,8 +140,8 @@ public final class ScenarioFileParser {
     }
 
     /**
-     * The JVM flags. By default only C1 compiles: a scenario ends before C2 pays off, and C2 takes
-     * the cores from the members.
+     * Reads the members' JVM flags. The default turns off the C2 compiler, which takes cores from
+     * the members and does not pay off in a short scenario.
      */
     private static List<String> jvmFlags(final TomlTable table) {
         final String words = table.text("jvm").orElse("-XX:TieredStopAtLevel=1");

@@ -24,7 +24,7 @@ public final class ScenarioFinder {
     /**
      * Loads a built-in scenario by name, or a scenario file whose name ends in {@code .toml}.
      *
-     * @throws BadInputException with one sentence
+     * @throws BadInputException if the input is invalid
      */
     public static Scenario of(final String word) {
         if (NAMES.contains(word)) {

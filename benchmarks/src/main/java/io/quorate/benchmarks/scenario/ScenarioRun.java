@@ -32,8 +32,8 @@ public final class ScenarioRun {
      * Runs the scenario once. All faults end with the load, so that the written values can be read
      * back. The load goes on longer if a restarted member is not back yet.
      *
-     * @throws IllegalStateException if the cluster does not come to work at first, if a member
-     *                               stops by itself, or if a promise of Raft was broken
+     * @throws IllegalStateException if the cluster does not become ready, a member fails, or a
+     *                               safety property of Raft is violated
      */
     public ScenarioOutcome run() {
         try (traffic) {

@@ -103,7 +103,7 @@ final class ScenarioScript {
         }
     }
 
-    /** The time until a later step ends a fault, or beyond the end of the scenario. */
+    /** Returns a fault's duration; one that no step ends outlasts the scenario. */
     private long untilMendedNs(final Strike strike, final String target) {
         return scenario.steps().stream()
                 .filter(step -> step.atNs() >= strike.atNs() && step instanceof Mend mend
@@ -112,7 +112,9 @@ final class ScenarioScript {
                 .orElse(2 * scenario.lengthNs());
     }
 
-    /** The member that a target named at the log's last look; 0 for none. */
+    /**
+     * Resolves a target such as {@code leader} to a member id; 0 if there is no such member now.
+     */
     private int member(final String target) {
         return switch (target) {
             case "leader" -> log.leader();
@@ -123,7 +125,7 @@ final class ScenarioScript {
         };
     }
 
-    /** Returns the id of the running non-leader voter at position {@code place}, from 0. */
+    /** The id of the running follower at position {@code place}, from 0; 0 if there is none. */
     private int standby(final int place) {
         return IntStream.rangeClosed(1, scenario.nodes())
                 .filter(id -> id != log.leader() && log.groups.get(0).runs(id))

@@ -30,7 +30,7 @@ final class ShardEventLog extends ClusterEventLog {
                 .toList();
     }
 
-    /** Also waits until each shard that prefers one member is led by it. */
+    /** Whether the cluster is ready, and each shard is led by its preferred member, if any. */
     @Override
     boolean isReady() {
         return super.isReady() && where(shard -> preferred.get(shard).size() == 1

@@ -33,7 +33,7 @@ record ShardImpact(OpenLoopWriter traffic, List<Integer> shards, long faultNs, l
         return failoversNs().anyMatch(ns -> ns < 0) ? -1 : failoversNs().max().orElse(-1);
     }
 
-    /** The same for each shard. */
+    /** Returns each shard's time from the first fault until it acknowledged a later write. */
     LongStream failoversNs() {
         return shards.stream().mapToLong(shard ->
                 traffic.loop().firstCommitAfterNs(faultNs, i -> traffic.shard(i) == shard));

@@ -176,7 +176,7 @@ final class SimulatedCluster implements ClusterUnderTest {
         return 0;
     }
 
-    /** Only runs the cluster once: the simulator's checkers have run after every event. */
+    /** Runs one cycle and checks nothing more, as the simulator has already checked every event. */
     @Override
     public void verify() {
         turn(false);

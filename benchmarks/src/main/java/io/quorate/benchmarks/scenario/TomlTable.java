@@ -60,7 +60,7 @@ final class TomlTable {
                 TomlLineNumbers.join(path, key) + '[' + i + ']', list.get(i))).toList();
     }
 
-    /** The value of a key, if it is there; {@code rule} says what {@code isValid} requires. */
+    /** Returns a key's value, if any; throws with the message {@code rule} if it is invalid. */
     private Optional<JsonNode> valid(final String key, final Predicate<JsonNode> isValid,
             final String rule) {
         final Optional<JsonNode> value = value(key).asOptional();

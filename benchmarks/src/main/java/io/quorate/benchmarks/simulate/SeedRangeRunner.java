@@ -47,7 +47,7 @@ public final class SeedRangeRunner {
     /**
      * Simulates all seeds, and reports to {@code progress} from time to time.
      *
-     * @throws SimulationFailure the first one; no more seeds are begun then
+     * @throws SimulationFailure of the first seed that fails; no more seeds are started then
      */
     public void run(final Consumer<String> progress) throws InterruptedException {
         final ExecutorService cores =

@@ -57,9 +57,8 @@ public record ElectionPhases(long faultNs, long lastHeardNs, long suspectedNs, l
     }
 
     /**
-     * Returns when the winner last heard from the member that led at the time of the fault. That
-     * leader has the oldest term of all leaders lost since; the winner may have followed others in
-     * between.
+     * Returns when the election's winner last heard from the original leader, which led at the time
+     * of the fault.
      */
     private static long lastHeard(final List<ElectionEvent> events, final int winner) {
         final long term =
@@ -112,7 +111,7 @@ public record ElectionPhases(long faultNs, long lastHeardNs, long suspectedNs, l
         return times;
     }
 
-    /** The same for a client, whose first commit after the fault came at {@code committedNs}. */
+    /** Returns the phases' durations, and those until a client's commit at {@code committedNs}. */
     public Map<Measure, Long> timesOfFailover(final long committedNs) {
         final Map<Measure, Long> times = times();
         times.put(Measure.FAILOVER_NS, committedNs - faultNs);

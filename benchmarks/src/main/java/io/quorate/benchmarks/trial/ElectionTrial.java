@@ -25,7 +25,7 @@ public final class ElectionTrial implements RepeatableTrial {
         /**
          * The cause of that label.
          *
-         * @throws IllegalArgumentException naming the labels that there are
+         * @throws IllegalArgumentException if there is none; the message lists the valid labels
          */
         public static Cause ofLabel(final String label) {
             return Labels.find("cause", label, values(), Labels::of);
@@ -91,7 +91,7 @@ public final class ElectionTrial implements RepeatableTrial {
      * Waits for the new leader's first commit, restarts the crashed member, and waits until it has
      * caught up. Then checks that all members applied the same commands.
      *
-     * @throws io.quorate.benchmarks.rig.SafetyViolation if they did not
+     * @throws io.quorate.benchmarks.rig.SafetyViolation if their states differ
      */
     @Override
     public Result recover() {

@@ -41,7 +41,7 @@ public final class FailoverTrial implements RepeatableTrial {
     }
 
     /**
-     * Refuses a cluster that has no majority without its leader.
+     * Refuses a cluster that is too small to survive the loss of its leader.
      *
      * @throws IllegalArgumentException if there are fewer than three members
      */
@@ -55,7 +55,7 @@ public final class FailoverTrial implements RepeatableTrial {
     /**
      * The fault of that name, if it can be injected into a member of this JVM.
      *
-     * @throws IllegalArgumentException with a sentence that says why it can't
+     * @throws IllegalArgumentException if it cannot be injected
      */
     public static Fault faultOf(final String label) {
         final Fault fault = Fault.ofLabel(label);
@@ -89,11 +89,10 @@ public final class FailoverTrial implements RepeatableTrial {
     }
 
     /**
-     * Keeps the load running until latency is normal, repairs the fault, and waits until the member
-     * has caught up. Then checks that no acknowledged write is lost and that all members applied
-     * the same commands.
+     * Waits under load until latency is normal, ends the fault, and lets the member catch up. Then
+     * checks that no acknowledged write is lost and that all members agree.
      *
-     * @throws io.quorate.benchmarks.rig.SafetyViolation if a promise of Raft was broken
+     * @throws io.quorate.benchmarks.rig.SafetyViolation if either check fails
      */
     @Override
     public Result recover() {

@@ -134,7 +134,7 @@ public final class OpenLoopClient {
         }
     }
 
-    /** Whether a request that was due before a time is not committed yet. */
+    /** Whether any request that was due before {@code timeNs} is still not committed. */
     private boolean isAnyDueBefore(final long timeNs) {
         while (loop.isCommitted(oldest)) {
             oldest++;
@@ -158,8 +158,8 @@ public final class OpenLoopClient {
     }
 
     /**
-     * Passes {@code to} the due time and answer time of each request that was committed since the
-     * fault, or never. The answer time is 0 for a request that was never committed.
+     * Reports the due time and the answer time of each request to the consumer. Skips requests that
+     * were committed before the fault. The answer time is 0 if the request was never committed.
      */
     void tellRequests(final LongLongConsumer to) {
         loop.requests().forEach(i -> {

@@ -32,7 +32,7 @@ final class RecoveryTimeMeter {
         this.isAnyDueBefore = isAnyDueBefore;
     }
 
-    /** Begins a trial. Requests that are due before its first commit are not sampled. */
+    /** Begins a trial. Latency sampling starts after the trial's first commit. */
     void start() {
         isCalm = false;
         isOutage = false;
@@ -40,12 +40,12 @@ final class RecoveryTimeMeter {
         usualNs = 0;
     }
 
-    /** Records a change of leader. Requests that are due before the next commit are not sampled. */
+    /** Records a change of leader. Latency sampling pauses until after the next commit. */
     void upset() {
         isCalm = false;
     }
 
-    /** Computes the normal latency. Call it before the fault, so that the fault need not wait. */
+    /** Computes the threshold for normal latency. Call it before the fault is injected. */
     void learn() {
         usualNs = calm.getTotalCount() < SAMPLES_MIN ? 0
                 : USUAL * calm.getValueAtPercentile(99);
@@ -75,7 +75,7 @@ final class RecoveryTimeMeter {
         }
     }
 
-    /** Whether there are enough samples to tell when latency is normal again. */
+    /** Whether the normal latency is known, which takes enough samples before the fault. */
     boolean canEnd() {
         return usualNs > 0;
     }

@@ -20,7 +20,7 @@ public interface RepeatableTrial {
     /**
      * Repairs the cluster, checks Raft's safety properties, and returns what was measured.
      *
-     * @throws io.quorate.benchmarks.rig.SafetyViolation if one was broken
+     * @throws io.quorate.benchmarks.rig.SafetyViolation if a property is violated
      */
     Result recover();
 

@@ -13,7 +13,7 @@ import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.runner.IterationType;
 
 /**
- * Runs the steps of an {@link RepeatableTrial} and records each trial in the run's folder. A trial
+ * Runs the steps of a {@link RepeatableTrial} and records each trial in the run's folder. A trial
  * that throws is recorded as failed, without a time, and its error is passed on to JMH.
  */
 public final class TrialRunner implements AutoCloseable {

@@ -52,7 +52,7 @@ public final class VoterReplacementTrial implements RepeatableTrial {
         });
     }
 
-    /** Replaces all voters; returns when a new leader has committed a request after that. */
+    /** Replaces all voters, and waits until the new leader has committed a request. */
     @Override
     public void perform() {
         final long fromNs = System.nanoTime();
@@ -84,7 +84,7 @@ public final class VoterReplacementTrial implements RepeatableTrial {
     /**
      * Checks that the new members hold all acknowledged commands and applied the same ones.
      *
-     * @throws io.quorate.benchmarks.rig.SafetyViolation if a promise of Raft was broken
+     * @throws io.quorate.benchmarks.rig.SafetyViolation if either check fails
      */
     @Override
     public Result recover() {

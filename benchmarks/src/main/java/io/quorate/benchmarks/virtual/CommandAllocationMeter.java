@@ -75,8 +75,8 @@ final class CommandAllocationMeter implements AutoCloseable {
     }
 
     /**
-     * Measures the bytes that a thousand commands allocate on three nodes. Uses the round of 10,000
-     * commands that allocated least, which omits the rare allocations for new segments.
+     * Measures the bytes that three nodes allocate per thousand commands. Returns the lowest of
+     * several rounds, which leaves out the rare allocation of a new segment.
      *
      * @param storage {@code memory} or {@code mapped}
      */

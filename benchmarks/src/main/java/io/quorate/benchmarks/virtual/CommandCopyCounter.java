@@ -24,8 +24,8 @@ public final class CommandCopyCounter implements IntFunction<Map<String, Long>> 
     private SingleThreadPutWorkload.Part running = SingleThreadPutWorkload.Part.CLIENT;
 
     /**
-     * Counts the marked values in a memory copy. Called before each copy, with the source as
-     * Agrona's {@code UnsafeApi} takes it.
+     * Counts the marker values in a range of memory that is about to be copied. {@code base} and
+     * {@code offset} address it as in Agrona's {@code UnsafeApi}.
      */
     public static void onCopy(final Object base, final long offset, final long bytes) {
         for (long at = 0; at + Long.BYTES <= bytes; at++) {
@@ -34,8 +34,7 @@ public final class CommandCopyCounter implements IntFunction<Map<String, Long>> 
     }
 
     /**
-     * Counts how often the values of a thousand puts are copied, by the name of the part that
-     * copies.
+     * Runs a thousand puts, and returns how often each part of the system has copied their values.
      */
     @Override
     public Map<String, Long> apply(final int valueLength) {

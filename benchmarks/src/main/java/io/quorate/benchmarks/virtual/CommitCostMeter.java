@@ -79,8 +79,8 @@ public final class CommitCostMeter {
     }
 
     /**
-     * Counts the syncs on disks that take a millisecond for each, while commands arrive at a fixed
-     * interval.
+     * Adds to {@code counts} the disk syncs of a simulated cluster under a steady load. Each sync
+     * takes a millisecond.
      */
     private static void addSyncs(final SortedMap<String, Long> counts, final int nodes,
             final int inOneSync) {

@@ -32,7 +32,7 @@ public record ElectionStatistics(int n, double median, double mean, double p90, 
                         / (double) trials.size());
     }
 
-    /** Summarizes times in milliseconds that are not of elections, and so have no rounds. */
+    /** Summarizes plain durations in milliseconds, without counting election rounds. */
     public static ElectionStatistics ofTimes(final double... ms) {
         return of(ms, Double.NaN);
     }

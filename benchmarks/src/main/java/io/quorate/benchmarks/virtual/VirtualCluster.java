@@ -158,7 +158,7 @@ public final class VirtualCluster implements ExactTiming {
         cluster.propose(leader, command);
     }
 
-    /** Raises the term of each stopped member by up to {@code apart}; returns the highest term. */
+    /** Raises each member's term by up to {@code apart}, at random; returns the highest term. */
     long raiseTerms(final long apart) {
         final long[] newest = new long[1];
         for (final SimulatedNode node : sim.nodes) {
@@ -174,7 +174,7 @@ public final class VirtualCluster implements ExactTiming {
         return newest[0];
     }
 
-    /** Drops all messages with entries to that member, or passes them again. */
+    /** Sets whether messages that carry log entries to member {@code to} are dropped. */
     void cutBulk(final SimulatedNode to, final boolean isCut) {
         isBulkCut[to.id()] = isCut;
     }

@@ -69,10 +69,10 @@ public final class VirtualElectionRunner {
     }
 
     /**
-     * Restarts all members with terms that differ by up to {@code apart}; the whole time counts as
-     * detection.
+     * Restarts all members with different terms, and measures the time until one leads. The result
+     * reports all of that time as detection.
      *
-     * @param apart by how many terms at most what the members remember differs
+     * @param apart the largest difference between two members' terms
      */
     public VirtualElectionResult restartAll(final long apart) {
         cluster.until(cluster::isSettled);
@@ -89,8 +89,8 @@ public final class VirtualElectionRunner {
     /**
      * Counts the needless elections while the leader is alive and members pause now and then.
      *
-     * @param pausesNs    how long, drawn from these
-     * @param perSecond   how often each member does
+     * @param pausesNs    the pause lengths to draw from
+     * @param perSecond   how often each member pauses
      * @param virtualSeconds how long to watch
      */
     public int falseElections(final long[] pausesNs, final double perSecond,
@@ -121,10 +121,7 @@ public final class VirtualElectionRunner {
                 cluster.nowNs() - announcedNs, rounds, messages);
     }
 
-    /**
-     * Runs until the leader is stable and all members are up to date, then to a random point
-     * between heartbeats.
-     */
+    /** Waits for a stable cluster, then for a random moment between two heartbeats. */
     private SimulatedNode prepare() {
         dead.clear();
         cluster.until(cluster::isSettled);
@@ -145,7 +142,7 @@ public final class VirtualElectionRunner {
         return leader;
     }
 
-    /** Gives each follower one entry less than the previous one, while a majority keeps all. */
+    /** Makes the logs unequal: each follower gets one entry less than the one before. */
     private void makeUnequal(final SimulatedNode leader) {
         final List<SimulatedNode> followers = cluster.nodes().stream()
                 .filter(node -> node != leader && node.isUp()).toList();

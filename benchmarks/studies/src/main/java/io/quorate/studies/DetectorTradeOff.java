@@ -30,9 +30,9 @@ public final class DetectorTradeOff {
     /**
      * Measures a detector's false suspicions and detection times, in virtual time.
      *
-     * @param hours  for which a living leader is watched
+     * @param hours  for how many hours a live leader is watched
      * @param deaths how many leaders die, each at a random moment of its second minute
-     * @param seed   decides all chance; heartbeats are the same for all contenders
+     * @param seed   the random seed; all detectors see the same heartbeats
      */
     public static DetectorTradeOff measure(final ComparedDetector contender,
             final DisturbanceKind weather, final int hours, final int deaths, final long seed) {

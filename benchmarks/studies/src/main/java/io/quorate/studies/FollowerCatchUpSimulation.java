@@ -25,10 +25,10 @@ final class FollowerCatchUpSimulation {
     }
 
     /**
-     * Stops a follower, commits that many commands and restarts it; measures until it has applied
-     * all.
+     * Measures how long a restarted follower takes to catch up after missing {@code commands}
+     * commands.
      *
-     * @param isCompacted whether its leader has a snapshot in place of those commands by then
+     * @param isCompacted whether the leader must send a snapshot instead of the entries
      * @return nanoseconds
      */
     long next(final int commands, final boolean isCompacted) {

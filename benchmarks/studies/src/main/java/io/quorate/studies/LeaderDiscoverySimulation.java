@@ -61,7 +61,7 @@ final class LeaderDiscoverySimulation {
         }
     }
 
-    /** Crashes a client's leader; measures from the next election until the client's answer. */
+    /** Crashes the leader; returns the time from the next election to the client's answer. */
     long afterCrash() {
         cluster.until(cluster::isSettled);
         ask();

@@ -60,9 +60,9 @@ public final class MeasurementSelfTest {
     }
 
     /**
-     * Compares two identical configurations {@code comparisons} times. On average, 95 % intervals
-     * report a difference in one case of twenty. The test fails if they do so often that chance
-     * would explain it in at most one of a thousand such tests.
+     * Runs an A/A test: compares two identical configurations {@code comparisons} times. One
+     * comparison in twenty may show a difference by chance. The test fails if significantly more do
+     * (p below 0.001).
      */
     public Outcome equalThings(final int comparisons) {
         long different = 0;
@@ -101,7 +101,7 @@ public final class MeasurementSelfTest {
                         && Math.abs(foundMs - PLANTED_MS) < 0.1 * PLANTED_MS);
     }
 
-    /** Plants a stall, which the open loop's p99 must show and the closed loop's must miss. */
+    /** Checks that a planted stall shows in the open loop's p99, and not in the closed loop's. */
     public Outcome plantedStall() {
         final long stallNs = STALL_MS * 1_000_000L;
         final LatencyLoop open = new LatencyLoop(

@@ -45,9 +45,7 @@ final class MembershipChangeSimulation {
                 () -> (index, bytes, offset, length, reply) -> 0, VirtualCluster.INGRESS);
     }
 
-    /**
-     * Runs the next change of members, until a leader among the new members has committed an entry.
-     */
+    /** Runs the next membership change, until the new members have committed an entry. */
     void next(final Replaced replaced) {
         cluster.until(this::isReady);
         cluster.pass(cluster.random().nextLong(cluster.settings().heartbeatNs()));
@@ -121,8 +119,8 @@ final class MembershipChangeSimulation {
     }
 
     /**
-     * Advances time by one step and proposes a command to the leader; throws after too many
-     * {@code turns}.
+     * Advances virtual time by one step, and proposes a command to the leader. Throws if
+     * {@code turns} has reached its limit.
      */
     private void load(final int turns) {
         if (turns == TURNS_MAX) {

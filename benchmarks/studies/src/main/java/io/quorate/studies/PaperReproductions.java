@@ -61,9 +61,9 @@ public final class PaperReproductions {
     }
 
     /**
-     * Reproduces the top of Figure 16: little randomness causes split votes. The paper's logs had
-     * unequal lengths, so some candidates could not win. Here a pre-vote rejects those, so more
-     * elections may end in one round.
+     * Reproduces the top of the Raft paper's Figure 16, where a narrow range of timeouts causes
+     * split votes. Results may be better than the paper's, as pre-votes stop candidates with short
+     * logs.
      */
     public List<PublishedClaim> raft16a() {
         final ElectionStatistics least = raft(150, 151);

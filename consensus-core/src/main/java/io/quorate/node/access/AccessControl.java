@@ -49,10 +49,10 @@ public final class AccessControl {
     }
 
     /**
-     * Checks a client's request. A key that was just withdrawn has no right, although its
-     * connection may last a moment longer.
+     * Checks that a client has the right to make this request. A key that was just removed from the
+     * list has no rights, even while its connection is open.
      *
-     * @param key the one that authenticates its connection; null for clear text
+     * @param key the client's authenticated key; null for clear text
      * @return null if the request is allowed; else the refusal, whose index is the missing right
      */
     public OutgoingReply checkClient(final long client, final TrustedKey key,
@@ -70,7 +70,7 @@ public final class AccessControl {
         return null;
     }
 
-    /** Returns the key's right by the newest list, which its connection may not have seen yet. */
+    /** The key's right according to the newest list; null if the key is no longer listed. */
     private Right listedRight(final TrustedKey key) {
         final TrustedKey listed = keyring.list().find(key.key());
         return listed != null && listed.name().equals(key.name()) ? listed.right() : null;

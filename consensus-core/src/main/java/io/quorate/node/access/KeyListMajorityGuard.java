@@ -71,8 +71,8 @@ final class KeyListMajorityGuard implements KeyListChangeGuard {
     }
 
     /**
-     * Whether the voters that {@code list} accepts are a majority: during a change, of both the old
-     * and the new voters.
+     * Returns whether {@code list} has the keys of a majority of the voters. During a membership
+     * change it needs majorities of both the old and the new voters.
      */
     private boolean hasMajority(final View known, final KeyList list) {
         return hasMajority(known, list, Member::before) && hasMajority(known, list, Member::after);

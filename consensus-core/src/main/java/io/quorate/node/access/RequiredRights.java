@@ -18,9 +18,9 @@ final class RequiredRights {
     }
 
     /**
-     * Returns the right that a request needs. A command without a session needs a member's right:
-     * it has no owner in the log, so state machines treat it as a member's own. A report needs the
-     * admin right, as it contains the member's settings and log.
+     * Returns the access right that a request needs. A command without a session needs the member
+     * right, as state machines take it for a member's own. A report needs the admin right, as it
+     * reveals settings and log.
      */
     static Right of(final int kind, final int level, final long session) {
         return switch (kind) {
@@ -61,7 +61,7 @@ final class RequiredRights {
         };
     }
 
-    /** The argument of an operator's request, in words; empty if it has none or a wrong one. */
+    /** Describes the argument of an admin request for the log; empty if it has no valid one. */
     static String argument(final int kind, final DirectBuffer body, final int at,
             final int length) {
         if (kind == ClientRequest.TRANSFER && length == Integer.BYTES) {

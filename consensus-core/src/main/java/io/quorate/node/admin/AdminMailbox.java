@@ -43,7 +43,7 @@ public final class AdminMailbox {
         return underWay(kind) != null;
     }
 
-    /** Continues the tasks that are under way, then takes new ones; returns how many moved on. */
+    /** Continues the running tasks and accepts new ones; returns the work done. */
     public int poll() {
         int work = 0;
         int at = 0;
@@ -81,7 +81,7 @@ public final class AdminMailbox {
         return null;
     }
 
-    /** Polls a task if it is the first of its class; removes it and returns true if it ends. */
+    /** Polls a task unless another of its class is ahead of it; returns whether it has ended. */
     private boolean run(final AdminTask<?> task) {
         if (task.equals(underWay(task.getClass()))) {
             task.poll();

@@ -166,7 +166,7 @@ public final class AdminRequestHandler {
         };
     }
 
-    /** Answers a status request, whose level selects the content. */
+    /** Answers a status request; its level field selects the content, such as the counters. */
     private OutgoingReply describe(final IncomingRequest request) {
         return switch (request.level) {
             case ExplanationCodec.LEVEL ->
@@ -201,8 +201,8 @@ public final class AdminRequestHandler {
     }
 
     /**
-     * Creates a reply with the complete body, or refuses if a local submitter has too little room
-     * for it. Such a submitter can ask the node directly.
+     * Creates a reply with {@code body}. If the body is too long for a local submitter, answers
+     * {@code UNSUPPORTED} rather than cut it.
      */
     private OutgoingReply whole(final IncomingRequest request, final long index,
             final byte[] body) {
@@ -240,7 +240,7 @@ public final class AdminRequestHandler {
         return change(change).thenApply(AdminRequestHandler::changed);
     }
 
-    /** Refuses wrong addresses, which would stop all members that try to connect to them. */
+    /** Throws if a change contains an invalid address, which would stop the other members. */
     private void requireAddresses(final MembershipChange change) {
         final Configuration.Member member = raft.configuration().member(self);
         final boolean needsAddress = member != null && !member.address().isEmpty();

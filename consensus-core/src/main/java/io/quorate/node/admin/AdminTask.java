@@ -20,7 +20,7 @@ public abstract class AdminTask<T> {
     /**
      * Called when the task arrives while another of its class is under way.
      *
-     * @return whether to wait for its turn; if not, the task ends by other means
+     * @return whether to queue this task; if not, it must complete itself
      */
     protected boolean waitsFor(final AdminTask<?> underWay) {
         return true;

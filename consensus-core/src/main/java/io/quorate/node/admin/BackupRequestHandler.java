@@ -42,7 +42,7 @@ final class BackupRequestHandler {
         this.router = router;
     }
 
-    /** Drops the snapshots that nobody fetches any more. Allocates nothing while none is held. */
+    /** Releases a back-up snapshot that no client has fetched from for a while. */
     void onTime(final long timeNs) {
         nowNs = timeNs;
         if (!exports.isEmpty() && nowNs - oldest().getValue().usedNs > UNUSED_NS_MAX) {

@@ -42,7 +42,7 @@ final class MembershipChangeTask extends AdminTask<ChangeAnswer> {
         }
     }
 
-    /** Begins the change, unless an address change in it has to wait or is refused. */
+    /** Starts the change, unless it moves a member that may still run at its old address. */
     private void begin() {
         sinceTicks = sinceTicks < 0 ? addresses.ticks() : sinceTicks;
         final String objection = guard.objection(change, addresses.ticks() - sinceTicks);

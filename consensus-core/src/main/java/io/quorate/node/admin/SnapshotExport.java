@@ -64,7 +64,7 @@ final class SnapshotExport {
         return readIndex != UNKNOWN;
     }
 
-    /** Records progress. Restarting a snapshot, as happens on a full disk, does not count. */
+    /** Raises the progress counter if the snapshot is a new one, or longer than ever before. */
     private void noteProgress(final long index, final long bytes) {
         if (index != seenIndex || bytes > seenBytes) {
             seenIndex = index;

@@ -79,8 +79,8 @@ public final class AdmissionControl {
     }
 
     /**
-     * Bytes of commands that this leader can append without tripping any breaker. They count twice
-     * for the total: as in flight, and as uncommitted.
+     * Returns how many bytes of commands this leader can append without tripping a circuit breaker.
+     * The total breaker counts each byte twice: as in flight, and as uncommitted.
      */
     public long roomForCommands() {
         final long inFlightBytes = inFlight.getAsLong();

@@ -54,7 +54,7 @@ public final class StateSizeLimiter {
         }
     }
 
-    /** The state machine; null if it does not tell its size. */
+    /** Returns the state machine if it reports its size; otherwise null. */
     public GrowingStateMachine machine() {
         return machine;
     }
@@ -72,7 +72,7 @@ public final class StateSizeLimiter {
         }
     }
 
-    /** How many bytes this leader's next commands may add; 0 while that is unknown. */
+    /** How many bytes new commands may still add to the state; 0 while its size is unknown. */
     public long freeBytes() {
         if (machine == null || isRestoring) {
             return 0;
@@ -85,7 +85,7 @@ public final class StateSizeLimiter {
     }
 
     /**
-     * Checks whether this leader may append a command that adds so many bytes at most.
+     * Checks whether the state has room for a command that adds up to {@code added} bytes.
      *
      * @return {@link Outcome#ACCEPTED}; {@link Outcome#TOO_LARGE}, see {@link #refusal}; or
      *         {@link Outcome#BACK_PRESSURED} while the size of the state is unknown
@@ -121,7 +121,7 @@ public final class StateSizeLimiter {
         return Outcome.TOO_LARGE;
     }
 
-    /** Restarts the sums for a new leader, from the unapplied entries in its log. */
+    /** Sums the bytes that unapplied entries will add to the state, when a term begins. */
     private void countUnapplied() {
         term = raft.term();
         olderIndex = raft.lastIndex();

@@ -128,8 +128,8 @@ public final class Applier {
     }
 
     /**
-     * Whether the last frame was applied to its end. A snapshot needs that, as a log begins with a
-     * whole frame. If not, the next cycle stops applying at the end of the frame.
+     * Returns whether applying has stopped at a frame boundary, which a snapshot needs. If not,
+     * makes the next cycle stop at the end of the current frame.
      */
     public boolean hasWholeFrames() {
         isAwaited = nth > 0;
@@ -137,9 +137,8 @@ public final class Applier {
     }
 
     /**
-     * Reads the clock and returns whether time is left. A reading costs as much as two fast
-     * entries, so the number of entries between readings doubles while they use little of the
-     * budget. Otherwise the clock is read after each entry.
+     * Returns whether this cycle has time left for more entries. Reading the clock is costly, so it
+     * is done less often while entries are fast.
      */
     private boolean look(final long deadlineNs) {
         final long nowNs = clock.nanoTime();
@@ -226,7 +225,7 @@ public final class Applier {
         return appliedIndex;
     }
 
-    /** The term of the last leader whose first entry is applied; 0 if none is. */
+    /** The term of the newest applied entry that began a leader's term; 0 if there is none. */
     public long leaderTerm() {
         return leaderTerm;
     }

@@ -41,8 +41,8 @@ final class EntriesAwaitingSkip {
     }
 
     /**
-     * Returns the last index that may be applied before a held entry blocks; the highest long if
-     * none does.
+     * Returns the last index that may be applied before an entry that still waits for the decision
+     * to skip it. Returns {@link Long#MAX_VALUE} if no entry waits.
      */
     long limit(final long appliedIndex, final long commitIndex) {
         for (final long index : held) {
@@ -78,8 +78,8 @@ final class EntriesAwaitingSkip {
     }
 
     /**
-     * Skips an entry if it is held, and the timers that expire with it if that was decided too. The
-     * decision holds for any kind of entry, also for one that never reaches the state machine.
+     * Skips an entry if the cluster has agreed to, even one that would not reach the state machine.
+     * Drops the timers due at it too if the decision includes them.
      */
     boolean skipIfHeld(final long index, final TimeAndTimerDispatcher time) {
         if (held.length == 0 || Arrays.binarySearch(held, index) < 0 || !decided.remove(index)) {
@@ -92,7 +92,7 @@ final class EntriesAwaitingSkip {
         return true;
     }
 
-    /** Checks, when a decision to skip is applied, that this member has skipped the named entry. */
+    /** Handles the decision to skip an entry: throws if this member has executed that entry. */
     void onDecision(final long index, final DirectBuffer payload, final int at) {
         final long skipped = skipped(payload, at);
         if (!table.hasSkipped(skipped)) {

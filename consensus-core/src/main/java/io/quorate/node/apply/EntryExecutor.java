@@ -144,7 +144,10 @@ public final class EntryExecutor {
         answer(index, replied > maxReplyLength ? SessionTable.TOO_LONG : replied);
     }
 
-    /** Fills in the reply; {@code length} may be what a session keeps in place of a reply. */
+    /**
+     * Fills in the reply; a negative {@code length} is a marker such as
+     * {@link SessionTable#SKIPPED}.
+     */
     private void answer(final long index, final int length) {
         if (length >= 0) {
             reply.set(Outcome.COMMITTED, index, buffer, length);

@@ -48,8 +48,8 @@ final class MachineTimers implements Timers {
     }
 
     /**
-     * Returns the time stamp at which the next timer expires, assuming that the date keeps the
-     * offset it has at {@code stampMs}.
+     * Returns the log time at which the next timer expires. Wall clock deadlines are converted with
+     * the clock's offset at {@code stampMs}.
      */
     long nextDeadlineMs(final long stampMs) {
         return Math.min(nextByDateMs(stampMs), byDuration.nextDeadlineMs());

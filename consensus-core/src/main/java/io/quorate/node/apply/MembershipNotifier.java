@@ -26,15 +26,15 @@ final class MembershipNotifier {
     }
 
     /**
-     * Sets the configuration of a restored state. {@link #tell} reports it even if the members are
-     * the same as before, as the state machine was cleared.
+     * Sets the configuration of a restored state. The next {@link #tell} reports it even if
+     * unchanged, as the state machine was cleared.
      */
     void onRestored(final DirectBuffer encoded) {
         members = List.of();
         configuration = encoded;
     }
 
-    /** A configuration was applied. One that an operator has forced begins a new history. */
+    /** Reports an applied configuration to the state machine; a forced one as a new history. */
     void onConfiguration(final DirectBuffer buffer, final int offset, final int length) {
         final UnsafeBuffer copy = new UnsafeBuffer(new byte[length]);
         copy.putBytes(0, buffer, offset, length);

@@ -33,12 +33,12 @@ public final class ReplicatedWallClock {
     private long fromOffsetMs;                           // the offset at that stamp
     private long toOffsetMs;
 
-    /** Whether an entry has set the date, so that it is kept apart from the log's time stamps. */
+    /** Whether an entry has set the wall clock. Until then the date equals the log's time stamp. */
     public boolean isSet() {
         return isSet;
     }
 
-    /** Returns the date minus the log's time stamp, as of {@code stampMs}. */
+    /** Returns what to add to the log's time stamp {@code stampMs} to get the wall clock time. */
     public long offsetAt(final long stampMs) {
         if (fromOffsetMs == toOffsetMs) {
             return toOffsetMs;
@@ -47,19 +47,19 @@ public final class ReplicatedWallClock {
         return fromOffsetMs + Math.max(-mostMs, Math.min(mostMs, toOffsetMs - fromOffsetMs));
     }
 
-    /** Returns the offset from the time stamps that the date has, or is drifting towards. */
+    /** The offset between wall clock and log time once the current correction is complete. */
     public long targetOffsetMs() {
         return toOffsetMs;
     }
 
-    /** Initializes the date of a log that has had no time stamp yet. */
+    /** Initializes the clock from the first time stamp in the log. */
     void begin(final long stampMs, final long offsetMs) {
         set(stampMs, offsetMs, offsetMs);
     }
 
     /**
-     * Makes the date drift to a new offset from {@code stampMs} on, or jump forward to it if
-     * {@code isJump}.
+     * Starts to move the clock's offset gradually to {@code offsetMs}. If {@code isJump}, a forward
+     * correction takes effect at once.
      */
     void correct(final long stampMs, final long offsetMs, final boolean isJump) {
         final long presentMs = offsetAt(stampMs);

@@ -69,8 +69,8 @@ public final class TimeAndTimerDispatcher {
     }
 
     /**
-     * Returns the time stamp at which pending timers next need an entry, computed at
-     * {@code stampMs}.
+     * Returns the log time at which the leader must append an entry so that pending timers advance.
+     * {@code stampMs} is the current log time.
      */
     public long nextStampMs(final long stampMs) {
         final long deadlineMs = timers.nextDeadlineMs(stampMs);

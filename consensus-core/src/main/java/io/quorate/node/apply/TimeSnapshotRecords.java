@@ -34,7 +34,7 @@ public final class TimeSnapshotRecords {
                 || kind == MachineTimers.KIND_BY_DURATION;
     }
 
-    /** Puts all records into a snapshot. */
+    /** Writes the date and all timers to a snapshot. */
     public void putAll(final SnapshotSink sink) {
         if (date.isSet()) {
             final UnsafeBuffer record =
@@ -51,7 +51,7 @@ public final class TimeSnapshotRecords {
         timers.clear();
     }
 
-    /** Restores one record. A state machine without timers drops those that it is given. */
+    /** Restores the date or timers from a record; drops timers if the machine supports none. */
     public void restore(final DirectBuffer record, final int offset, final int length) {
         final int kind = record.getInt(offset, LITTLE_ENDIAN);
         if (kind == ReplicatedWallClock.KIND) {

@@ -17,11 +17,11 @@ public final class ConfigFileReader {
     }
 
     /**
-     * Reads a configuration file; for a client, skips the setting of the directory.
+     * Reads a configuration file.
      *
      * @param isForClient whether a client reads it, which ignores the directory
-     * @param builder     gets the settings
-     * @param result      makes the configuration from them
+     * @param builder     receives the settings
+     * @param result      builds the configuration afterwards
      * @throws ConfigException naming the file, the line of a wrong setting, and the remedy
      */
     public static NodeConfig load(final Path file, final boolean isForClient,

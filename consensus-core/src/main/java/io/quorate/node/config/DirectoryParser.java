@@ -58,7 +58,8 @@ public final class DirectoryParser {
     }
 
     /**
-     * Reads the directory of a member, which may exist.
+     * Parses the value of {@code directory}, but takes it literally if a member already uses a
+     * directory of that name.
      *
      * @param where the line, for a warning
      */

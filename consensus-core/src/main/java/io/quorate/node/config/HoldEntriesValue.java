@@ -22,7 +22,7 @@ public final class HoldEntriesValue {
     }
 
     /**
-     * The indexes that are held in one shard.
+     * Returns the {@code hold-entries} indexes that belong to one shard.
      *
      * @throws ConfigException if an entry names no shard
      */

@@ -36,7 +36,7 @@ public final class SecuritySettings {
         return key.equals(KEY.key()) || key.equals(KEYS.key());
     }
 
-    /** Throws if a line has a private key, before another error could quote the line. */
+    /** Throws if a line contains a private key. Call it first, as other errors quote the line. */
     static void requireNoSecret(final SettingLine line) {
         if ((line.key() + line.text()).contains("x25519-private")) {
             throw new ConfigException("a private key does not belong in a file of settings; name"
@@ -69,7 +69,7 @@ public final class SecuritySettings {
                 + " aeron-udp, or set security = off");
     }
 
-    /** Throws unless the member's transport uses its keys, and its list has its own key. */
+    /** With security on, throws unless the transport encrypts and this member's key is listed. */
     public static void requireUsable(final NodeConfig config, final Transport transport) {
         final Keyring keyring = config.keyring();
         if (!keyring.isOn()) {

@@ -56,7 +56,7 @@ public record Setting<T>(String key, String range, String defaultText, String me
                 Units.parseSize(min), Units.parseSize(max), Units.parseSize(text)));
     }
 
-    /** The same setting with one more value, {@code auto}: the default, parsed as empty. */
+    /** A copy that also accepts {@code auto}, its new default, and parses it as empty. */
     Setting<Optional<T>> orAuto() {
         return new Setting<>(key, range + ", or auto", "auto", meaning, text ->
                 text.equalsIgnoreCase("auto") ? Optional.empty() : Optional.of(parser.apply(text)));

@@ -84,10 +84,7 @@ public record SettingLine(int number, String key, String text) {
         return at;
     }
 
-    /**
-     * Whether the character is invisible: a blank of any kind, such as those that web pages
-     * contain.
-     */
+    /** Whether the character is white space of any kind, including non-breaking and zero-width. */
     static boolean isBlank(final char letter) {
         return Character.isWhitespace(letter) || Character.isSpaceChar(letter)
                 || letter == '\uFEFF' || letter == '\u200B';

@@ -47,7 +47,7 @@ public final class ShardCountFile {
         }
     }
 
-    /** Durably stores the number, and checks nothing. */
+    /** Durably stores the shard count, without checking an existing one. */
     public static void store(final Path directory, final int shards) {
         try {
             DurableFiles.createDirectories(directory);

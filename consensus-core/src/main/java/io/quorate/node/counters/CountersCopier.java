@@ -36,8 +36,8 @@ final class CountersCopier implements AutoCloseable {
     }
 
     /**
-     * Writes changed counters to the file, once the magic number in memory marks them as complete.
-     * Allocates nothing.
+     * Writes the changed counters to the file. Does nothing until the counters in memory are
+     * initialized. Allocates nothing.
      */
     synchronized void copy() {
         if (memory.getIntVolatile(0) == 0) {

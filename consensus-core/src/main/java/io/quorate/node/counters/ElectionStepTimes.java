@@ -25,8 +25,8 @@ public final class ElectionStepTimes {
     }
 
     /**
-     * Publishes {@code nowNs}, the start of this cycle, as the time of any election step just
-     * reached.
+     * Publishes the time {@code nowNs} if this member has just become pre-candidate, candidate or
+     * leader, or has made its first commit as leader.
      */
     public void publish(final Raft raft, final long nowNs) {
         if (raft.role() != role) {

@@ -93,7 +93,8 @@ public final class ApplyPipeline {
     /**
      * Tells the state machine that this member no longer leads, as the node stops.
      *
-     * @param reason gets what the state machine throws; null to throw it
+     * @param reason collects the state machine's exception as suppressed; if null, the exception is
+     *     thrown
      */
     public void stop(final Throwable reason) {
         try {

@@ -74,7 +74,7 @@ public final class DutyCycle {
                 () -> nextDeadlineNs() - clocks.monotonic().nanoTime());
     }
 
-    /** Runs a cycle. It ends early if no message came and the cycle before had nothing to do. */
+    /** Runs one duty cycle, or only polls for messages while idle; returns the work done. */
     public int run() {
         final int received = poll();
         // Read after polling, so that a lease promise which has just arrived counts from now on.
@@ -106,7 +106,7 @@ public final class DutyCycle {
         return apply.snapshots.isAsked() || admin.mailbox().hasNews();
     }
 
-    /** Handles what is due at this time, and sends everything, once. */
+    /** Runs the timers, applies committed entries, and sends the messages that are due. */
     private int act() {
         pipeline.reads.watch().checkForSuspend(nowNs);                 // was the machine suspended?
         int work = raft.onTime(nowNs);                           // elections, heartbeats

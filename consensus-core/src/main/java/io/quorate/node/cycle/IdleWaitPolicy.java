@@ -52,7 +52,7 @@ public final class IdleWaitPolicy {
         isWokenBySyncs = storage.log().wakeBy(waker);
     }
 
-    /** Notes which entries this cycle hands to the disk. Later entries need another cycle. */
+    /** Records the last index that this cycle hands to the disk. */
     public void onPublishing() {
         publishedIndex = raft.lastIndex();
     }
@@ -66,7 +66,7 @@ public final class IdleWaitPolicy {
         return isBusy ? 0 : untilDeadlineNs.getAsLong();
     }
 
-    /** Whether the entries that are not durable wait for a sync that will wake the thread. */
+    /** Whether the thread can sleep until the running disk sync wakes it. */
     private boolean isSyncAwaited() {
         return isWokenBySyncs && publishedIndex == raft.lastIndex()
                 && storage.log().durableIndex() == raft.durableIndex();

@@ -33,7 +33,7 @@ final class LeadershipChangeLogger {
     /** Tells why a leader is no longer followed. */
     @FunctionalInterface
     interface Reasons {
-        /** Returns the end of a sentence that begins with "the leader led until". */
+        /** Returns why the leader was lost, as text that completes "the leader led until ...". */
         String explain(Role role, int leaderId, Role newRole, boolean isNewerTerm);
     }
 

@@ -37,7 +37,7 @@ final class MemberProblemLogger {
         this.log = log;
     }
 
-    /** Logs what has become due since the last call. */
+    /** Logs the members' problems that have lasted long enough to report. */
     void report(final long nowNs) {
         wasTroubled = !watched.isEmpty();
         final boolean isDisplaced = raft.troubles().of(self) == MemberProblem.DISPLACED;

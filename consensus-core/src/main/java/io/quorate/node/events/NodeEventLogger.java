@@ -68,7 +68,7 @@ public final class NodeEventLogger {
      * Looks for events after a duty cycle.
      *
      * @param work what the cycle has returned
-     * @return the same
+     * @return {@code work}
      */
     public int onCycle(final int work) {
         leadership.onCycle(raft.role(), raft.term(), raft.leaderId());
@@ -89,7 +89,7 @@ public final class NodeEventLogger {
         log.log(level, text);
     }
 
-    /** Logs a failure at once, as the application's handler for failures has failed, too. */
+    /** Logs the node's failure directly, after the application's failure handler has thrown. */
     public void onUnhandledFailure(final Throwable failure) {
         System.getLogger(NAME).log(Level.ERROR, log.name + "has stopped", failure);
     }

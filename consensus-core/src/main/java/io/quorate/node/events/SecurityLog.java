@@ -32,7 +32,9 @@ public final class SecurityLog {
         return new BackgroundLogger(NAME, member, group)::log;
     }
 
-    /** Warns if the member listens beyond loopback without keys. It asks no name server. */
+    /**
+     * Warns if the member has no keys and listens at a non-loopback address. Does no DNS lookup.
+     */
     public static void warnIfOpen(final NodeConfig config, final BiConsumer<Level, String> log) {
         if (config.keyring().isOn() || ON_ONE_HOST.contains(config.wire().transport())) {
             return;

@@ -24,13 +24,16 @@ public final class BootstrapBlockedReport {
         logHolder = raft.founding().logHolder();
     }
 
-    /** Whether another member, or its log, keeps this one from founding a cluster. */
+    /**
+     * Returns whether this member cannot found a cluster yet, because another member has a log or
+     * has not confirmed that it has none.
+     */
     boolean isWaiting() {
         return listed.member(self) != null && (logHolder != 0
                 || answers.values().stream().anyMatch(answer -> answer != Answer.EMPTY));
     }
 
-    /** Returns why this member founds no cluster, as a phrase that follows the member's name. */
+    /** Returns why this member cannot bootstrap a cluster, as text to follow its name. */
     String reason() {
         final List<Integer> holders = those(Answer.HAS_LOG);
         if (!holders.isEmpty()) {
@@ -68,10 +71,7 @@ public final class BootstrapBlockedReport {
         };
     }
 
-    /**
-     * Returns advice on how to found the cluster anyway; empty if an operator's request to do so
-     * would be refused.
-     */
+    /** Returns advice on how to force the bootstrap; empty if forcing it would be refused. */
     List<String> remedy() {
         if (answers.containsValue(Answer.HAS_LOG) || answers.containsValue(Answer.LISTS_OTHERS)
                 || answers.containsValue(Answer.JOINS)
@@ -90,7 +90,7 @@ public final class BootstrapBlockedReport {
                         + " else there are two clusters, and both take writes");
     }
 
-    /** Returns why an operator's request to found the cluster has failed. */
+    /** Returns why an operator's request to force the cluster's bootstrap has failed. */
     public String refusal() {
         final String objections = answers.entrySet().stream()
                 .filter(entry -> entry.getValue().isObjection())

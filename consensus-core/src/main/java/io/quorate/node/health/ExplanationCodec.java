@@ -56,7 +56,7 @@ public final class ExplanationCodec {
         return new Explanation(node, cluster, findings);
     }
 
-    /** Parses a subject. An unknown one, from a newer build, counts as health. */
+    /** Parses a finding's subject; an unknown one, from a newer build, becomes {@code HEALTH}. */
     private static Subject subject(final String name) {
         return Stream.of(Subject.values()).filter(subject -> subject.name().equals(name))
                 .findFirst().orElse(Subject.HEALTH);

@@ -30,11 +30,10 @@ public final class HealthMonitor {
     }
 
     /**
-     * Records the start of a cycle and how late it is. Lateness counts from {@code dueNs}, or from
-     * the previous cycle if that is later. An idle node that sleeps until its next deadline is not
-     * late.
+     * Records the start of a duty cycle, and how late it is. Lateness counts from {@code dueNs} or
+     * from the previous cycle, whichever is later.
      *
-     * @param dueNs when something was due after the cycle before
+     * @param dueNs the deadline that the previous cycle has left
      */
     public void onCycle(final long cycleNs, final long dueNs) {
         final long fromNs = dueNs - nowNs > 0 ? dueNs : nowNs;
@@ -74,8 +73,8 @@ public final class HealthMonitor {
     }
 
     /**
-     * How long the oldest entry or the disk probe has waited for the disk. The age of an entry is
-     * exact up to a few times its limit.
+     * Returns how long the oldest unsynced entry or the disk probe has waited for the disk. Ages
+     * far above the health limit are approximate.
      */
     public long diskNs() {
         return Math.max(syncing.ageNs(nowNs), probedNs);

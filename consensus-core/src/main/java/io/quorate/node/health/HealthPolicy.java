@@ -73,7 +73,7 @@ public final class HealthPolicy {
         return isToTransfer(nowNs) ? transfer(nowNs) : 0;
     }
 
-    /** When Raft has something to do, or the disk probe is to be checked. */
+    /** Returns the earlier of Raft's next deadline and the next check of the disk probe. */
     public long nextDeadlineNs(final long nowNs) {
         final long raftNs = raft.nextDeadlineNs();
         final long lookNs = nowNs + probe.intervalNs();
@@ -81,8 +81,8 @@ public final class HealthPolicy {
     }
 
     /**
-     * Whether to transfer leadership. The leader waits a few heartbeats first: what makes it
-     * unhealthy may affect all members, and they need time to report it.
+     * Whether this unhealthy leader should transfer leadership now. It first waits a few
+     * heartbeats, in case the other members turn out to be unhealthy too.
      */
     private boolean isToTransfer(final long nowNs) {
         return raft.role() == Role.LEADER && nowNs - healthyNs > noticeNs

@@ -40,7 +40,8 @@ public final class StatusBodyCodec {
     }
 
     /**
-     * Reads the fields of a body, or asks {@code ifPlain} if it is a plain status.
+     * Decodes a reply's body with {@code fields}. Returns the result of {@code ifPlain} if the body
+     * is an ordinary status.
      *
      * @throws IllegalArgumentException with the message {@code ifCutShort}
      */

@@ -14,7 +14,8 @@ public final class TroubledMembersReport {
     }
 
     /**
-     * One finding if the cluster is yellow or a member is displaced; else none.
+     * Returns a finding that lists the members with problems; none if there is nothing to report.
+     * Unless the cluster's health is yellow, only members with the wrong storage are listed.
      *
      * @param troubles by member; a follower's may be a few heartbeats old
      */

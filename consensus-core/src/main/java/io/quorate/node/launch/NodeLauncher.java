@@ -75,7 +75,8 @@ public final class NodeLauncher {
     }
 
     /**
-     * Whether to record the transport's name: the member has peers, and its directory is in use.
+     * Returns whether to record the transport's name in the member's directory. That is done if
+     * there are other members and the directory holds storage.
      */
     private boolean keepsTransport() {
         return config.members().size() > 1 && config.disk().holdsMember();

@@ -122,10 +122,7 @@ public final class NodeRunner {
         }
     }
 
-    /**
-     * Calls the embedder's handler. An exception of the handler must not keep the node from closing
-     * its files.
-     */
+    /** Passes a failure to the application's handler, and logs whatever that throws. */
     private void report(final Throwable reason) {
         try {
             onFailure.onError(reason);

@@ -75,7 +75,8 @@ public final class LocalSubmitters {
     /**
      * Adds a submitter with up to {@code window} unanswered requests. Any thread may call it.
      *
-     * @param isAbandoned whether it is closed and waits for no reply, so that its number is free
+     * @param isAbandoned tells when the submitter is closed and fully answered, so that its number
+     *     can be reused
      */
     public synchronized ReplyRing add(final int window, final BooleanSupplier isAbandoned) {
         if (requests == null) {

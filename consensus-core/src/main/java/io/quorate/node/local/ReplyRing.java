@@ -57,8 +57,8 @@ public final class ReplyRing {
     }
 
     /**
-     * Allocates room for a window of replies, for another window while the first is handed over,
-     * and for the unused end of the ring.
+     * Allocates a ring for three windows of replies: one being written, one being read, and one for
+     * padding at the ring's end.
      */
     private static UnsafeBuffer allocate(final int window, final int maxReplyLength) {
         final int record = RecordDescriptor.HEADER_LENGTH + lengthOf(maxReplyLength);
@@ -96,7 +96,10 @@ public final class ReplyRing {
         }
     }
 
-    /** Submitter's thread: wraps the bytes of a reply; returns where the next reply begins. */
+    /**
+     * Points {@code view} at a reply's bytes; returns the next reply's offset. Submitter's thread
+     * only.
+     */
     public int wrapBytes(final DirectBuffer record, final int at, final UnsafeBuffer view) {
         final int length = record.getInt(at + REPLY_LENGTH);
         if (length < 0) {

@@ -18,7 +18,7 @@ public final class AddressChangeDetector {
         this.addresses = addresses;
     }
 
-    /** Returns a change that records all new addresses; null if none is due. Checks once a tick. */
+    /** Returns a membership change that records moved members; null if none is needed now. */
     public MembershipChange poll() {
         if (seenTicks == addresses.ticks()) {
             return null;
@@ -43,8 +43,8 @@ public final class AddressChangeDetector {
     }
 
     /**
-     * Returns the peer's address from this member's configuration file if the peer answers and
-     * listens there, and no second process may run at {@code old}; else empty.
+     * Returns a peer's address from the configuration file, if the peer is confirmed to listen
+     * there. Returns an empty string otherwise, or if another process may still run at {@code old}.
      */
     private static String addressOf(final PeerAddressChooser route, final String old) {
         if (route == null || !route.isAnswered() || route.processes.mayHaveOtherAt(old)) {

@@ -22,9 +22,9 @@ public final class AddressChangeGuard {
     }
 
     /**
-     * Returns why the change must be refused; empty if there is no objection.
+     * Returns why a change of a member's address must be refused; empty if it may go ahead.
      *
-     * @param askedTicks the ticks that have passed since it was asked for
+     * @param askedTicks the ticks since the change was requested
      */
     public String objection(final MembershipChange change, final long askedTicks) {
         if (raft.role() != Role.LEADER) {
@@ -60,7 +60,7 @@ public final class AddressChangeGuard {
         return stayed.silentTicks() < askedTicks - 1 ? refusal(member, to) : UNDECIDED;
     }
 
-    /** A live process with the member's storage that listens at the old address; or null. */
+    /** Finds a process that may still be the member at its old address; null if there is none. */
     private static PeerProcess processAt(final PeerAddressChooser route, final String from,
             final String to) {
         final PeerProcess other = route.processes.other();

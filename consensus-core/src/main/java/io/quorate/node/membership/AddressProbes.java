@@ -58,7 +58,8 @@ final class AddressProbes {
     /**
      * Records a peer's message, and consumes it if it is a probe or an answer to one.
      *
-     * @return whether it is for Raft or the requests, and from the process that is the member
+     * @return whether to pass the message on; false for probes, their answers, and messages of a
+     *     clone
      */
     boolean onMessage(final PeerAddressChooser route, final Message message) {
         if (ownAddress.isEmpty()) {
@@ -136,8 +137,8 @@ final class AddressProbes {
     }
 
     /**
-     * Whether a peer may be sending to a wrong address, as expected messages from it do not arrive.
-     * Followers of a leader expect none from each other, except probes.
+     * Returns whether to send this member's address to a peer, because the peer is silent when it
+     * should not be. Silence between two followers is normal.
      */
     private boolean isToBeTold(final PeerAddressChooser route) {
         final boolean isFollowing = raft.role() == Role.FOLLOWER && raft.leaderId() != 0;

@@ -28,8 +28,8 @@ public final class LeadershipNotifier {
      * Reports what has changed. Call it in each cycle, after entries were applied.
      *
      * @param appliedTerm the term of the last leader whose first entry is applied
-     * @param restored    the last entry of the snapshot that was restored last: a state machine
-     *                    that was cleared for it is told again whom it follows
+     * @param restored    the index of the newest restored snapshot; after a restore the leader is
+     *                    reported again
      */
     public void notifyChanges(final long appliedTerm, final long restored) {
         if (listener == null) {

@@ -57,7 +57,8 @@ final class PeerAddressChooser {
      * Sets the peer's addresses from the configuration file and from the log; empty means none.
      *
      * @param now      the peer in the newest configuration; null if that does not name it
-     * @param isLeader a leader's log changes by an operator's word, so it goes there at once
+     * @param isLeader whether this member leads; if so, it switches at once to a new address in its
+     *     log
      */
     void update(final String file, final String log, final Configuration.Member now,
             final ConfigurationRecency age, final boolean isLeader) {
@@ -103,7 +104,8 @@ final class PeerAddressChooser {
     }
 
     /**
-     * Records the first message of a process, and gives it time to answer at the likeliest address.
+     * Registers a new process of the peer. If the peer was silent, its most likely address gets a
+     * new timeout.
      */
     PeerProcess onNewProcess(final int incarnation) {
         if (processes.areSilent() && address.equals(likeliest)) {
@@ -113,8 +115,8 @@ final class PeerAddressChooser {
     }
 
     /**
-     * Records a process's report. If the peer answers nowhere, switches to the reported address
-     * where that is allowed.
+     * Records a process's address report. May switch to that address if the peer answers at no
+     * other.
      */
     void onReport(final PeerProcess process, final AddressReport report, final Raft raft) {
         boolean isTime = process.onReport(report) || triedTicks >= TICKS_PER_TRY;
@@ -171,8 +173,8 @@ final class PeerAddressChooser {
     }
 
     /**
-     * How many ticks an address is tried. A process that sends without reporting its address
-     * probably listens elsewhere.
+     * Returns for how many ticks to try the current address. The most likely address gets three
+     * times as long, unless the peer seems to listen elsewhere.
      */
     private int ticksToTry() {
         final PeerProcess heard = processes.other();
@@ -197,8 +199,8 @@ final class PeerAddressChooser {
     }
 
     /**
-     * Queues the answer to a probe. The probe of an ignored process does not replace that of
-     * another.
+     * Queues the answer to a probe. An ignored process cannot displace an answer that is already
+     * queued.
      */
     void oweAnswer(final PeerProcess process, final long probe) {
         if (!process.isIgnored() || owedAnswer == AddressReport.UNASKED) {
@@ -206,7 +208,7 @@ final class PeerAddressChooser {
         }
     }
 
-    /** The number of the peer's probe that is to be answered now; {@code UNASKED} for none. */
+    /** Takes the number of the probe that awaits an answer; {@code UNASKED} if there is none. */
     long takeOwedAnswer() {
         final long owed = owedAnswer;
         owedAnswer = AddressReport.UNASKED;
@@ -223,7 +225,7 @@ final class PeerAddressChooser {
         return processes.answering() != null && processes.answering().isAlive();
     }
 
-    /** Whether the peer has sent nothing for the time that one address is tried. */
+    /** Whether the peer has sent nothing for {@link #TICKS_PER_TRY} ticks. */
     boolean isSilent() {
         return ageTicks >= TICKS_PER_TRY && processes.areSilent();
     }

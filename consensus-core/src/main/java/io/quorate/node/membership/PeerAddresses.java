@@ -108,7 +108,7 @@ public final class PeerAddresses {
         probes.emit(routes, isTick);
     }
 
-    /** When {@link #refresh} has something to do, at the latest at {@code otherwiseNs}. */
+    /** Returns when to call {@link #refresh} next, or {@code otherwiseNs} if that is earlier. */
     public long nextDeadlineNs(final long otherwiseNs) {
         return hasAddresses && tickAtNs - otherwiseNs < 0 ? tickAtNs : otherwiseNs;
     }
@@ -193,10 +193,7 @@ public final class PeerAddresses {
         return config.self();
     }
 
-    /**
-     * Whether this member has led long enough to have heard from every member that looks for a
-     * leader.
-     */
+    /** Whether this member has led long enough for every running member to have contacted it. */
     boolean hasLedForAWhile() {
         return raft.role() == Role.LEADER && leaderTicks > SETTLED_TICKS;
     }

@@ -71,15 +71,12 @@ final class PeerProcess {
         return isIgnored;
     }
 
-    /**
-     * Whether this process keeps sending while it is ignored, which shows that it still runs. It
-     * may send as little as one pre-vote in each election timeout.
-     */
+    /** Whether this process is ignored but still running, as a clone of the member would be. */
     boolean isRival() {
         return ignoredTicks >= 2 && silentTicks() < 2 * PeerAddressChooser.TICKS_PER_TRY;
     }
 
-    /** Whether this process has sent a message within the time that one address is tried. */
+    /** Whether this process has sent a message recently. */
     boolean isAlive() {
         return silentTicks() < PeerAddressChooser.TICKS_PER_TRY;
     }
@@ -93,9 +90,9 @@ final class PeerProcess {
     }
 
     /**
-     * Whether this process has the storage identity that the log records for the member. Also true
-     * if the process has a newer configuration than {@code index}, as the member's disk may have
-     * been replaced.
+     * Returns whether this process may be the member, judging by its storage identity. A mismatch
+     * is tolerated if the process knows a configuration newer than {@code index}, as its disk may
+     * have been replaced.
      *
      * @param member null if the configuration does not name it
      */

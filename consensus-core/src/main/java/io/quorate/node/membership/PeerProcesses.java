@@ -44,8 +44,8 @@ final class PeerProcesses {
     }
 
     /**
-     * Records that a process with the member's storage has answered a probe. Processes first heard
-     * before that probe are ignored from now on.
+     * Records that {@code process} has answered a probe, and so is the real member. Other processes
+     * that were known before that probe are ignored from now on.
      */
     void onAnswer(final PeerProcess process, final long probe) {
         answering = process;
@@ -75,10 +75,7 @@ final class PeerProcesses {
         return answering;
     }
 
-    /**
-     * Returns the most recently heard live process besides the one that answers; null if there is
-     * none.
-     */
+    /** The most recently heard live process other than the confirmed member; null if none. */
     PeerProcess other() {
         PeerProcess other = null;
         for (int i = 0; i < all.size(); i++) {
@@ -91,7 +88,7 @@ final class PeerProcesses {
         return other;
     }
 
-    /** A process that runs beside the one that answers; null if there is none. */
+    /** Returns a second running process that claims to be this peer; null if there is none. */
     PeerProcess rival() {
         for (int i = 0; i < all.size(); i++) {
             if (all.get(i).isRival()) {
@@ -101,7 +98,7 @@ final class PeerProcesses {
         return null;
     }
 
-    /** Whether a process other than the one that answers runs, or may run, at {@code address}. */
+    /** Whether a process other than the confirmed member may be running at {@code address}. */
     boolean mayHaveOtherAt(final String address) {
         for (int i = 0; i < all.size(); i++) {
             final PeerProcess process = all.get(i);
@@ -113,7 +110,7 @@ final class PeerProcesses {
         return false;
     }
 
-    /** Whether nothing has arrived from any process within the time that an address is tried. */
+    /** Whether none of the peer's processes has sent a message recently. */
     boolean areSilent() {
         return (answering == null || !answering.isAlive()) && other() == null;
     }

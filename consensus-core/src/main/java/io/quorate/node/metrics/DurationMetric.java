@@ -19,8 +19,8 @@ public final class DurationMetric {
     }
 
     /**
-     * Measures how long an entry takes from arriving to being done. Samples one entry at a time,
-     * then the next that arrives.
+     * Samples the time from an entry's arrival until it is done. Only one entry is tracked at a
+     * time.
      */
     public void follow(final long nowNs, final long arrivedIndex, final long doneIndex) {
         if (awaitedIndex == NONE && arrivedIndex > seenIndex) {

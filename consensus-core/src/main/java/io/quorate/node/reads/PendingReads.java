@@ -121,7 +121,7 @@ public final class PendingReads {
         correlation = number;
     }
 
-    /** The monotonic clock, which notices when the machine was suspended. */
+    /** Returns the detector that notices when the machine was suspended. */
     public SuspendDetector watch() {
         return watch;
     }
@@ -188,7 +188,7 @@ public final class PendingReads {
         return limit;
     }
 
-    /** When the wait of a held query runs out; {@code otherwiseNs} if that is earlier. */
+    /** Returns when the next held query times out, or {@code otherwiseNs} if that is earlier. */
     public long nextDeadlineNs(final long otherwiseNs) {
         return held.nextDeadlineNs(otherwiseNs);
     }
@@ -204,8 +204,8 @@ public final class PendingReads {
     }
 
     /**
-     * Takes the read in that record out of the waiting counts, and directs the next answer to its
-     * requester.
+     * Stops counting a queued read as waiting, and makes its requester the receiver of the next
+     * answer.
      */
     private void remove(final DirectBuffer buffer, final int offset, final int length) {
         waitingReads--;
@@ -265,7 +265,7 @@ public final class PendingReads {
         }
     }
 
-    /** Asks the transport only now, so that a query which waits needs no room for a name. */
+    /** Returns the name of the current query's sender, from the key of its connection. */
     private String senderName() {
         if (RequesterIds.isSubmitter(requester)) {
             return SenderListener.MEMBER;

@@ -20,7 +20,7 @@ public final class ReadGate {
     private boolean hasSlept;            // the machine was suspended, at trustedFromNs
     private long trustedFromNs;
 
-    /** Forgets the confirmations of an earlier leadership. The age of the state stays valid. */
+    /** Discards the read confirmations after a change of leader; the state's age stays known. */
     void nextEpoch() {
         released = 0;
         first = 0;
@@ -58,9 +58,7 @@ public final class ReadGate {
         return released;
     }
 
-    /**
-     * Whether the state machine has applied everything that was committed {@code stalenessNs} ago.
-     */
+    /** Whether the state is at most {@code stalenessNs} behind what the cluster has committed. */
     public boolean isFresh(final long nowNs, final long stalenessNs) {
         return isCurrent && nowNs - currentAsOfNs <= stalenessNs;
     }

@@ -47,7 +47,7 @@ public final class PendingCommands {
         answeredIndex = raft.commitIndex();
     }
 
-    /** Returns how many more entries may be appended before earlier ones are answered. */
+    /** Returns how many more entries can wait for their answers. */
     public int room() {
         return (int) (capacity - (raft.lastIndex() - answeredIndex));
     }
@@ -55,7 +55,7 @@ public final class PendingCommands {
     /**
      * Adds a range of entries that this leader has just appended.
      *
-     * @param correlation that of its first entry
+     * @param correlation the correlation id of the first entry
      * @param bytes       what it counts for the circuit breakers until its last entry is answered
      */
     public void add(final long firstIndex, final int count, final long requester,
@@ -73,7 +73,7 @@ public final class PendingCommands {
         addedBytes += bytes;
     }
 
-    /** Doubles the ring by copying it twice, which keeps each range at its position. */
+    /** Doubles the ring. Both halves get the old content, so no range needs to move. */
     private void grow() {
         final int length = ranges.length;
         ranges = Arrays.copyOf(ranges, 2 * length);
@@ -173,8 +173,8 @@ public final class PendingCommands {
     }
 
     /**
-     * Answers with an unknown outcome the entries of the range at {@code at} whose index is above
-     * {@code after} and at most {@code upTo}.
+     * Answers as {@code INDETERMINATE} the entries of one range with indexes above {@code after}
+     * and up to {@code upTo}; returns how many.
      */
     private int abandon(final int at, final long after, final long upTo) {
         final long first = Math.max(ranges[at + FIRST], after + 1);

@@ -14,7 +14,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Sends each reply to its {@link RequesterIds}. Every request gets one reply, and gets it here, so
+ * Sends each reply to its requester. Every request gets one reply, and gets it here, so
  * this is where replies are counted, and where one that is too long is cut.
  *
  * <p>A reply that a connection does not take at once is kept, and sent later. If there is no room

@@ -42,7 +42,7 @@ final class ClockCorrectionLogger {
         }
     }
 
-    /** Logs that no majority of the clocks agrees, at most once a minute. */
+    /** Warns, at most once a minute, that no majority of the voters' clocks agree. */
     void onAlone(final long ownMs, final long nowNs) {
         if (isAlone || hasWarned && nowNs - warnedNs < REPEAT_NS) {
             return;
@@ -66,8 +66,7 @@ final class ClockCorrectionLogger {
     }
 
     /**
-     * Logs a correction of the log's date, which was {@code behindMs} behind the date the voters
-     * agree on.
+     * Logs a large correction of the log's date, which lagged {@code behindMs} behind the voters.
      */
     void onCorrection(final long behindMs) {
         if (behindMs > TOLERANCE_MS) {
@@ -80,8 +79,8 @@ final class ClockCorrectionLogger {
     }
 
     /**
-     * Advises an upgrade, once a term, if the log's date is far behind this member's clock: by
-     * {@code behindMs}.
+     * Logs the advice to upgrade the cluster if the log's date lags far behind this member's clock.
+     * Logs it at most once a term.
      */
     void onNotUpgraded(final long behindMs) {
         if (behindMs > NOTABLE_MS && !hasAdvisedUpgrade) {

@@ -152,9 +152,7 @@ public final class ForwardedRequests {
         return bytes;
     }
 
-    /**
-     * When the oldest request times out; {@code otherwise} if there is none, or that is earlier.
-     */
+    /** Returns the earlier of the oldest request's timeout and {@code otherwise}. */
     public long nextDeadlineNs(final long otherwise) {
         if (first == next) {
             return otherwise;

@@ -98,7 +98,7 @@ public final class IncomingRequest {
         return offset < runEnd;
     }
 
-    /** Where this command begins in the run, with its length. */
+    /** Returns the buffer offset of the current command's length prefix. */
     int place() {
         return offset - CommandRun.HEAD_LENGTH;
     }

@@ -56,9 +56,8 @@ public final class LogClock {
     }
 
     /**
-     * Sets this clock to the newest applied time stamp. Stamps of other leaders may also set it
-     * back, as the date is relative to them. A leader's own stamps lag by the duration of a commit,
-     * and must not set it back.
+     * Sets this clock to the newest applied time stamp. A leader's own stamps never set it back, as
+     * they are older by the time of a commit. Other leaders' stamps may.
      */
     private void follow(final long nowNs) {
         if (sessions.nowMs() == newestMs) {
@@ -78,10 +77,7 @@ public final class LogClock {
         return sessions.nowMs() != Long.MIN_VALUE;
     }
 
-    /**
-     * Whether this clock has a time to continue from, so that it need not start from the wall
-     * clock.
-     */
+    /** Returns whether this clock has a value. If not, it must start from the wall clock. */
     boolean isSet() {
         return isSet || hasStamps();
     }
@@ -109,7 +105,7 @@ public final class LogClock {
         return timeMs(nowNs);
     }
 
-    /** A stamp that is later than all applied ones, so that every member's time advances to it. */
+    /** Returns a time stamp that is later than all applied ones. */
     long newStampMs() {
         return Math.max(stampMs(), newestMs + 1);
     }

@@ -79,10 +79,9 @@ public final class Proposer {
     }
 
     /**
-     * Appends the next commands of {@code run} as one frame, as many as the frame and all limits
-     * allow.
+     * Appends as many of the batch's next commands as fit into one frame and within all limits.
      *
-     * @return false if those are fewer than two: then {@link #propose} decides on the next one
+     * @return false if fewer than two fit; pass the next command to {@link #propose} then
      */
     boolean proposeFrame(final IncomingRequest run) {
         final int type = run.entryType();

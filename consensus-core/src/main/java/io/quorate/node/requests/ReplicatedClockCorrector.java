@@ -61,11 +61,10 @@ public final class ReplicatedClockCorrector {
     }
 
     /**
-     * Whether this leader may put time stamps on entries. After a restart it must first apply a
-     * stamped entry to continue from, or the outage would expire sessions. If the state machine
-     * needs the date, the leader must first apply all entries of earlier leaders, as one of them
-     * may change the date's offset. A date that differs from the leader's own clock must first be
-     * checked with the other voters.
+     * Returns whether this leader knows the log's time well enough to stamp entries. After a
+     * restart it must first apply a stamped entry, or the outage would expire sessions. If the
+     * state machine needs the date, it must first apply all entries of earlier leaders. If that
+     * date differs from its own clock, it must also ask the voters.
      */
     boolean isTimeKnown() {
         if (checkedTerm == raft.term()) {

@@ -81,7 +81,7 @@ public final class RequestAuthorizer implements AutoCloseable {
                 access.checkForwarded(memberId, name, request.kind, request.session));
     }
 
-    /** Whether a request may go on; if not, refuses it. {@code denial} is null for a right held. */
+    /** Whether a request is permitted; if not, sends {@code denial} or another refusal. */
     private boolean admits(final IncomingRequest request, final OutgoingReply denial) {
         if (denial != null) {
             refuse(request, denial);
@@ -115,14 +115,14 @@ public final class RequestAuthorizer implements AutoCloseable {
         return RequesterIds.isSubmitter(request.requester) ? SenderListener.MEMBER : sender;
     }
 
-    /** The owner of the session that a request opens; empty before the upgrade or without keys. */
+    /** The owner for a new session: its sender, or none without security or the upgrade. */
     String ownerFor(final IncomingRequest open) {
         return isOn() && raft.upgrade().isInLog() ? senderOf(open) : SenderListener.UNKNOWN;
     }
 
     /**
-     * Returns the sender's name to forward a request with; empty if there is none, or if the leader
-     * may be an old build: one that has proved a key is not.
+     * Returns the sender's name to attach to a forwarded request. Empty if there is none, or if the
+     * leader may be an old build.
      */
     String nameFor(final IncomingRequest request, final int leaderId) {
         return isOn() && (raft.upgrade().isInLog() || transport.memberKey(leaderId) != null)

@@ -126,8 +126,8 @@ public final class RequestDispatcher implements ClientHandler {
     }
 
     /**
-     * Whether this request was not seen before. A member numbers its requests upwards, and starts
-     * again with a new incarnation when it reopens its storage.
+     * Returns whether a forwarded request is not a duplicate. Each process of a member numbers its
+     * requests in rising order.
      */
     private boolean isNew(final ClientRequest request) {
         if (newestTerm != request.term()) {
@@ -153,8 +153,8 @@ public final class RequestDispatcher implements ClientHandler {
     }
 
     /**
-     * Handles one request. Circuit breakers refuse only commands and reads: sessions must be able
-     * to open, stay alive and close, and an operator must get answers.
+     * Handles one request. Circuit breakers apply only to commands and reads, so that session
+     * upkeep and admin requests always get through.
      */
     void take(final IncomingRequest request) {
         final boolean isRead = request.kind == ClientRequest.READ;

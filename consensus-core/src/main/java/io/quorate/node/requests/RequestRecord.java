@@ -44,7 +44,7 @@ public final class RequestRecord {
         ring.putLong(at + FIRST_OUTSTANDING, firstOutstanding);
     }
 
-    /** Wraps a request around the ring's record of that type. */
+    /** Points {@code request} at a ring record, whose {@code type} names the submitter. */
     public static void read(final int type, final DirectBuffer ring, final int at,
             final int length, final IncomingRequest request) {
         request.requester = RequesterIds.ofSubmitter(type - 1);

@@ -96,13 +96,13 @@ public final class TimeEntryProposer {
         return dueIndex > 0 ? 1 : 0;
     }
 
-    /** Whether the next timer needs an entry that is not yet appended. */
+    /** Whether this leader may have to append a time entry so that a timer can expire. */
     private boolean isWaiting(final long appliedIndex) {
         return time.hasTimers() && raft.role() == Role.LEADER && date.isTimeKnown()
                 && (term != raft.term() || appliedIndex >= dueIndex);
     }
 
-    /** When {@link #proposeIfDue} has something to do; {@code otherwise} if that is earlier. */
+    /** Returns when to call {@link #proposeIfDue} next, or {@code otherwise} if that is earlier. */
     public long nextDeadlineNs(final long appliedIndex, final long otherwise) {
         if (!isWaiting(appliedIndex)) {
             return otherwise;

@@ -77,7 +77,7 @@ final class RecordSplitter implements SnapshotSink {
         return waiting.isEmpty();
     }
 
-    /** Writes up to about one piece of the queued records. */
+    /** Passes about {@link #PIECE_BYTES} of the queued records to the builder. */
     void writeSlice() {
         int bytes = 0;
         while (bytes < PIECE_BYTES && !waiting.isEmpty()) {

@@ -108,12 +108,12 @@ public final class SnapshotManager {
         return applier.appliedIndex();
     }
 
-    /** The bytes that are written of the snapshot that is being taken; 0 if none is. */
+    /** Returns how many bytes of the snapshot in progress are written; 0 if none is in progress. */
     public long writtenBytes() {
         return taker.writtenBytes();
     }
 
-    /** Whether the state machine has turned out to take no snapshots. */
+    /** Whether the state machine is known not to support snapshots. */
     public boolean takesNone() {
         return takesNone;
     }
@@ -167,9 +167,8 @@ public final class SnapshotManager {
     }
 
     /**
-     * Whether to start restoring {@code newest}: it is not being restored yet, and its last entry
-     * is committed. A leader's snapshot is on disk before the log is ready to be reset; until then
-     * an older one is used.
+     * Returns whether to start restoring {@code newest}: its last entry is committed, and it is not
+     * being restored already.
      */
     private boolean isToRestore(final Snapshot newest) {
         return newest != restorer.snapshot() && newest.lastIndex() <= raft.commitIndex();
@@ -200,7 +199,7 @@ public final class SnapshotManager {
                 : raft.compaction().configurationAsOf(index);
     }
 
-    /** Whether a snapshot could be taken that is newer than the newest. */
+    /** Whether the state has changed since the newest snapshot, and can be snapshotted. */
     private boolean hasNewState() {
         return !takesNone && applier.appliedIndex() > newestIndex();
     }
@@ -242,9 +241,9 @@ public final class SnapshotManager {
     }
 
     /**
-     * Purges the log entries that the newest snapshot covers. Keeps those that the policy reserves
-     * for short outages, and those after an older snapshot that is being sent to a peer. A transfer
-     * that outlasts {@value #RETAINED} newer snapshots no longer holds entries back.
+     * Purges the log entries that the newest snapshot covers. Keeps a reserve for followers that
+     * lag, and the entries that a peer needs after the snapshot it is being sent. That peer's
+     * entries are kept only until {@link #RETAINED} newer snapshots exist.
      */
     private int purge() {
         noteNewest();

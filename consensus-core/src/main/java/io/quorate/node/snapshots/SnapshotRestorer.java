@@ -69,7 +69,7 @@ final class SnapshotRestorer {
         return block.position() - (limit - at);
     }
 
-    /** Moves on to a block with records if this one has none left; false after the last. */
+    /** Advances to the next record, across blocks; returns false at the snapshot's end. */
     private boolean findRecord() {
         while (at == limit) {
             if (!block.next()) {
@@ -111,7 +111,7 @@ final class SnapshotRestorer {
         return PIECE_HEAD_LENGTH + length;
     }
 
-    /** Lets go of the snapshot, whether it was restored completely or not. */
+    /** Releases the snapshot, whether or not it was restored completely. */
     void end() {
         if (snapshot != null) {
             snapshot.release();

@@ -31,7 +31,7 @@ final class SnapshotSchedule {
         return newestIndex;
     }
 
-    /** The last entry that the log need not keep. */
+    /** Returns the highest index that the policy allows to purge from the log. */
     long purgeableIndex() {
         return newestIndex - keep;
     }
@@ -58,8 +58,8 @@ final class SnapshotSchedule {
     }
 
     /**
-     * Counts as applied the entries after the snapshot that the state machine's own store already
-     * contains.
+     * Initializes the counts when a persistent state machine resumes from its own store. Entries
+     * between the snapshot and the store's index count as applied.
      */
     void onContinued(final LogStorage log) {
         final UnsafeBuffer run = new UnsafeBuffer(0, 0);

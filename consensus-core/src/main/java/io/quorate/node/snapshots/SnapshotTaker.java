@@ -92,7 +92,7 @@ public final class SnapshotTaker {
         return true;
     }
 
-    /** Writes a slice, as much as the store takes. */
+    /** Writes as much of the next slice as the store accepts; returns the work done. */
     int write(final long nowNs) {
         final State state = writer.state();
         if (state != State.WRITING) {
@@ -186,7 +186,7 @@ public final class SnapshotTaker {
         pauseS = 0;
     }
 
-    /** Ends the snapshot: it is durable, or given up, or a snapshot of the leader replaces it. */
+    /** Frees the resources of the current snapshot, once it is durable, abandoned or superseded. */
     void end() {
         records.clear();
         try {

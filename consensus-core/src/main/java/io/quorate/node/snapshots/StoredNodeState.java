@@ -63,9 +63,8 @@ public final class StoredNodeState implements NodeState {
     }
 
     /**
-     * Returns the last index that may be applied. A state machine with its own store gets only
-     * entries that are durable in this member's log, or the store would be ahead of the log after a
-     * power failure.
+     * Returns the highest index that may be applied. For a persistent state machine that is
+     * {@code durableIndex}, so that a power failure cannot leave its store ahead of the log.
      */
     public long limit(final long durableIndex) {
         return machine == null ? Long.MAX_VALUE : durableIndex;
@@ -117,7 +116,7 @@ public final class StoredNodeState implements NodeState {
     }
 
     /**
-     * Continues after the last entry that the state machine's store contains.
+     * Resumes from the state that a persistent state machine has in its own store.
      *
      * @return false if the store is empty, or so old that the log no longer has all entries after
      * it

@@ -31,17 +31,17 @@ public final class CommandDateChecker {
         this.sim = sim;
     }
 
-    /** Whether the state machines of this run are told the date. */
+    /** Whether this run gives its state machines the wall clock time. */
     public boolean isOn() {
         return sim.has(Fault.LONG_OUTAGE) || sim.has(Fault.QUIET_HOURS);
     }
 
-    /** Whether this checker now sets the wall clocks, so that exactly one of them is wrong. */
+    /** Whether this checker currently controls the wall clocks, keeping all but one correct. */
     public boolean keepsClocks() {
         return isSynchronized;
     }
 
-    /** Checks the date that a state machine had been given when it applied a command. */
+    /** Checks that all members apply a command at the same date. */
     public void onApply(final SimulatedNode node, final long index, final long dateMs) {
         final Long firstMs = datesMs.putIfAbsent(index, dateMs);
         if (firstMs == null) {
@@ -68,7 +68,7 @@ public final class CommandDateChecker {
         return originMs + sim.outages.elapsedMs();
     }
 
-    /** Lets hours pass in a cluster that is healed, and checks the commands after them. */
+    /** Simulates idle hours and an outage, then checks the dates of new commands. */
     void run(final LivenessChecker liveness) {
         if (!isOn() || !sim.nodes.stream().allMatch(node -> node.raft().upgrade().isInLog())) {
             return;
@@ -100,9 +100,8 @@ public final class CommandDateChecker {
     }
 
     /**
-     * Checks the dates of commands, from the first command on. If configuration files have outdated
-     * addresses, it first waits until all members have found each other: until then a leader may
-     * rightly know only its own clock.
+     * Runs commands and checks their dates. If addresses may have changed, it first waits until the
+     * members have found each other.
      */
     private void check(final LivenessChecker liveness, final String what) {
         if (sim.network.addresses.isOn()) {
@@ -114,7 +113,10 @@ public final class CommandDateChecker {
         after = null;
     }
 
-    /** Chooses as the correct date one that neither the log nor any clock has passed yet. */
+    /**
+     * Sets the wall clocks to one date that is later than the log's and every clock's. With three
+     * or more members, one clock is left a day off.
+     */
     private void beginSynchronizing() {
         final long latestMs = sim.nodes.stream().mapToLong(node -> node.clock().wallMs()).max()
                 .orElseThrow();

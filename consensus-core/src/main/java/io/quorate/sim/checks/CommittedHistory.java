@@ -84,9 +84,8 @@ public final class CommittedHistory {
     }
 
     /**
-     * Whether {@code holders}, a bit for each member, are a quorum of the configuration at
-     * {@code index} or of the current one. A leader may have moved to the current one in the same
-     * cycle.
+     * Returns whether the members in the bit set {@code holders} are a quorum, in the configuration
+     * at {@code index} or in the current one.
      */
     private boolean isQuorum(final SimulatedNode node, final long index, final int holders) {
         return NaiveQuorum.areReached(node.raft().configuration(), holders)
@@ -94,7 +93,7 @@ public final class CommittedHistory {
                 || sim.churn.isOn() && !node.isLeader();
     }
 
-    /** Requires that a leader commits by counting only entries of its own term (§5.4.2). */
+    /** Checks that a leader's commit index ends at an entry of its own term (§5.4.2). */
     private void requireOwnTerm(final SimulatedNode node) {
         final SimulatedEntry newest = get(lastIndex());
         if (node.isLeader() && newest.term() != node.raft().term()) {

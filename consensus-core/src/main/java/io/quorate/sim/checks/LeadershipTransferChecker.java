@@ -59,8 +59,8 @@ final class LeadershipTransferChecker {
     }
 
     /**
-     * Whether a node is transferring leadership. A leader that is no longer a voter does not count,
-     * as it may retry at once after a failure.
+     * Returns whether a node is a leader that is transferring leadership. A leader that is no
+     * longer a voter does not count.
      */
     private static boolean isUnderWay(final SimulatedNode node) {
         return node.isLeader()

@@ -90,8 +90,8 @@ public final class LivenessChecker {
     }
 
     /**
-     * Picks a majority. In runs with partly healed partitions it lacks the leader and its first
-     * successor.
+     * Picks a random majority of the nodes. Runs with partly healed partitions leave out the leader
+     * and its likeliest successor.
      */
     private List<SimulatedNode> someMajority() {
         final List<SimulatedNode> core = new ArrayList<>(sim.nodes);
@@ -114,9 +114,8 @@ public final class LivenessChecker {
     }
 
     /**
-     * Cuts a node off from the majority {@code core}. In runs with partly healed partitions a
-     * leader crashes first, which the others notice at once by their liveness links, and the cut
-     * may be in one direction only: a node that can only send must not disturb the others.
+     * Cuts a node off from the majority {@code core}. In runs with partly healed partitions, the
+     * cut may be one-way, and a leader is crashed first.
      */
     private void leaveOut(final SimulatedNode other, final List<SimulatedNode> core) {
         if (sim.has(Fault.HALF_MENDED) && other.isLeader() && sim.cluster.canRestart()) {

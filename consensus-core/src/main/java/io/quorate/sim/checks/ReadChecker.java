@@ -33,7 +33,8 @@ public final class ReadChecker {
     }
 
     /**
-     * Checks all reads against {@code states}, each key's value after each index that changed it.
+     * Checks that each read returned the value that its key had at the read's index. {@code states}
+     * holds each key's values by index.
      */
     public void check(final Map<String, NavigableMap<Long, Long>> states) {
         for (final Seen seen : all) {

@@ -49,7 +49,7 @@ public final class ReplyChecker {
         return submitted;
     }
 
-    /** Records the place of a command in its session. */
+    /** Records a command's session and sequence number. */
     public void inSession(final long number, final long session, final long seq) {
         command(number).session = session;
         command(number).seq = seq;

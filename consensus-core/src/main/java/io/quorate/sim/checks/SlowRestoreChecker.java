@@ -30,7 +30,7 @@ final class SlowRestoreChecker {
         timeoutNs = sim.cluster.electionNsMax();
     }
 
-    /** Checks a slow restore, except in runs whose members change all the time. */
+    /** Runs the slow restore scenario, unless this run lacks that fault or has membership churn. */
     void run() {
         if (!sim.has(Fault.SLOW_RESTORE) || sim.nodes.size() == 1 || sim.churn.isOn()) {
             return;

@@ -36,8 +36,8 @@ public final class OversizedReplies extends SwitchedFault {
     }
 
     /**
-     * Returns a query with an oversized answer for some values of {@code number}, else
-     * {@code usual}.
+     * Returns a query whose answer is oversized if read {@code number} is chosen for that;
+     * otherwise returns {@code usual}.
      */
     DirectBuffer queryOr(final DirectBuffer usual, final long number) {
         return isOf(number) ? QUERY : usual;

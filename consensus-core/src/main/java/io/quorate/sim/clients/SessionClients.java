@@ -36,8 +36,8 @@ public final class SessionClients implements Clients {
     private static final long SILENCE_NS = 12 * RunParameters.SECONDS;
 
     /**
-     * The session limits of a run, with enough sessions for all if the production client takes
-     * part.
+     * Returns the session limits of a run. If the production client takes part, they allow a
+     * session for every client.
      */
     public static SessionLimits limits(final FaultSwitches faults) {
         return !faults.has(Fault.CLIENT) ? LIMITS : new SessionLimits(CLIENTS + 1,
@@ -117,7 +117,7 @@ public final class SessionClients implements Clients {
         }
     }
 
-    /** Whether the new client has got a session, which requires that idle sessions have expired. */
+    /** Whether the client that {@link #comeAnew} started has got a session. */
     public boolean isNewServed() {
         return clients.get(CLIENTS).session != 0;
     }
@@ -131,7 +131,7 @@ public final class SessionClients implements Clients {
         }
     }
 
-    /** Resends any earlier command, even one that was answered or given up. */
+    /** Resends a random recent command of the client, even if it was answered or given up. */
     private void sendAnother(final Client client, final SimulatedNode node) {
         final int number = commands.size() - random.below(Math.min(20, commands.size() + 1));
         if (number > 0 && commands.get(number - 1).client == client) {
@@ -234,8 +234,8 @@ public final class SessionClients implements Clients {
     }
 
     /**
-     * Whether two tables are equal. Limits do not count before the first session, as each member
-     * has its own until then.
+     * Returns whether two session tables are equal. Before the first session their limits are
+     * ignored, as each member still has its own.
      */
     private static boolean areAlike(final SessionTable one, final SessionTable other) {
         final boolean areUnused = one.maxReply() < 0 && other.maxReply() < 0

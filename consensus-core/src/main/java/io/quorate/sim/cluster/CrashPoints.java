@@ -36,7 +36,7 @@ public final class CrashPoints {
         fuse = calls;
     }
 
-    /** Marks a moment at which a crash does most harm, and sometimes plans a crash for it. */
+    /** Sometimes schedules a crash right now; called where a crash would do most harm. */
     public void onPerilousMoment() {
         if (!sim.isHealed && fuse < 0 && random.chance(0.05)
                 && sim.conditions.troubles().contains(Fault.CRASH_WITHIN_CYCLE)) {

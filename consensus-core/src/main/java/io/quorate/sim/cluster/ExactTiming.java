@@ -13,7 +13,7 @@ public interface ExactTiming {
     /**
      * Decides how long a message travels.
      *
-     * @param length of the whole message, in bytes
+     * @param length the length of the whole message, in bytes
      * @param isBulk whether it carries entries or a piece of a snapshot
      * @return nanoseconds, or {@link #LOST}
      */

@@ -27,7 +27,7 @@ final class HashChainSnapshot implements SnapshotView {
         return 1 + (int) (hash >>> 32 & RECORDS_MAX - 1);
     }
 
-    /** Returns the value that fills every long of the snapshot's record {@code number}. */
+    /** Returns the value with which snapshot record {@code number} is filled. */
     public static long content(final long hash, final int number) {
         return hash * (number + 1);
     }

@@ -61,9 +61,8 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
     }
 
     /**
-     * Returns the optional interface {@code type} of the state machine. In runs that check dates
-     * and senders, it asks for those itself and passes them on if the machine needs them too. In a
-     * run with a state limit, it reports the simulated size instead of the machine's own.
+     * Returns the state machine's optional interface {@code type}. Depending on the run, dates and
+     * senders are intercepted for the checkers, and the state's size is simulated.
      */
     @Override
     public <T> T ability(final Class<T> type) {
@@ -91,9 +90,7 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
         return super.ability(type);
     }
 
-    /**
-     * Answers a query. An empty query asks only for the index, and works with any state machine.
-     */
+    /** Answers a query. An empty query gets an empty reply without reaching the state machine. */
     @Override
     public int query(final DirectBuffer query, final int offset, final int length,
             final MutableDirectBuffer reply) {
@@ -109,7 +106,7 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
         return view == null ? null : new WatchedView(view);
     }
 
-    /** Runs a snapshot call. If it throws, which a node would only log, fails the simulation. */
+    /** Runs a snapshot method of the state machine, and fails the simulation if it throws. */
     private <T> T orFail(final Supplier<T> snapshotCall) {
         try {
             return snapshotCall.get();

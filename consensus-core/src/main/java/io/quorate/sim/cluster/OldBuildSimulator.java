@@ -19,7 +19,7 @@ public final class OldBuildSimulator {
     private final BitSet installedOld = new BitSet();    // by id: for the next start
     private final BitSet runningOld = new BitSet();
 
-    /** Sets the build with which a member is started from now on. */
+    /** Sets whether the member runs an old build from its next start on. */
     public void install(final SimulatedNode node, final boolean isOld) {
         installedOld.set(node.id(), isOld);
     }
@@ -29,7 +29,7 @@ public final class OldBuildSimulator {
         return runningOld.get(node.id());
     }
 
-    /** Decides the build of a process that starts on an open disk, and returns its transport. */
+    /** Decides whether a starting process is an old build, and returns the transport for it. */
     Transport start(final SimulatedNode node, final Transport wire) {
         runningOld.set(node.id(),
                 installedOld.get(node.id()) && !node.stored().hardState.isUpgraded());
@@ -37,8 +37,8 @@ public final class OldBuildSimulator {
     }
 
     /**
-     * Makes a newly started old build found clusters without the upgrade. Call it once the process
-     * has its agent.
+     * Makes an old build behave like one: any cluster that it founds is not upgraded. Call it once
+     * the node's agent exists.
      */
     void onStarted(final SimulatedNode node, final NodeAgent agent) {
         if (isOld(node)) {

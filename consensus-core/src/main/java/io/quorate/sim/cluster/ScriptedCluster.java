@@ -49,8 +49,8 @@ public final class ScriptedCluster {
      * @param members  how many there are, those that join later included
      * @param syncNs   how long a disk takes to make something durable
      * @param delayNs  how long a message travels
-     * @param jitterNs by how much longer on average
-     * @param snapshots when members take them
+     * @param jitterNs the mean random delay that is added to that
+     * @param snapshots when members take snapshots
      */
     public static RunParameters parameters(final RaftConfig raft, final int members,
             final Durability durability, final long syncNs, final long delayNs,

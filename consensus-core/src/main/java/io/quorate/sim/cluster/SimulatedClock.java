@@ -40,7 +40,8 @@ public final class SimulatedClock implements NanoClock {
     /**
      * Suspends the machine for {@code durationNs}. The clock must not be read meanwhile.
      *
-     * @return false if it can't be: its wall clock was just set back, which would hide it
+     * @return false, without suspending, if the wall clock was just set back; the node could not
+     *     notice the suspension then
      */
     boolean suspend(final long durationNs) {
         suspendedNs += isSetBack ? 0 : durationNs;
@@ -52,7 +53,7 @@ public final class SimulatedClock implements NanoClock {
         suspendedNs -= leftNs;
     }
 
-    /** Makes both clocks of the machine jump ahead, as after a migration. */
+    /** Makes the machine's monotonic and wall clock jump ahead, as a VM's migration may. */
     public void step(final long byNs) {
         suspendedNs -= byNs;
         steppedMs += byNs / RunParameters.MILLIS;
@@ -76,8 +77,8 @@ public final class SimulatedClock implements NanoClock {
     }
 
     /**
-     * Returns the time spent on work since the last call. The clock must not be read until that
-     * time has passed.
+     * Returns the simulated work time since the last call, and resets it. Do not read the clock
+     * until that much virtual time has passed.
      */
     long spent() {
         final long spent = spentNs;
@@ -106,7 +107,7 @@ public final class SimulatedClock implements NanoClock {
         driftPpm = ppm;
     }
 
-    /** Returns the virtual time that passes while this clock advances by {@code ratedNs}. */
+    /** Converts a duration on this drifting clock to true virtual time. */
     long trueNs(final long ratedNs) {
         return driftPpm == 0 ? ratedNs : (long) (ratedNs / (1 + driftPpm / 1e6));
     }

@@ -123,7 +123,7 @@ public final class SimulatedNode {
         ended(false);
     }
 
-    /** Kills a process that runs, also a paused one or one whose disk has failed, and starts it. */
+    /** Kills the node's process and starts it again; does nothing if the node is down. */
     public void restart() {
         if (agent != null) {
             crash(false);

@@ -150,12 +150,12 @@ public final class SimulationContext {
         return newest;
     }
 
-    /** Whether the run has that fault, of those with a switch. */
+    /** Whether this run has the given optional fault. */
     public boolean has(final Fault fault) {
         return faults.has(fault);
     }
 
-    /** Runs an action at random times, {@code meanNs} apart on average, until all is healed. */
+    /** Repeats an action at random intervals with mean {@code meanNs}, until the faults end. */
     public void repeat(final SeededRandom random, final long meanNs, final Runnable action) {
         time.after(random.exponential(meanNs), () -> {
             if (!isHealed) {
@@ -165,7 +165,7 @@ public final class SimulationContext {
         });
     }
 
-    /** Counts a fault that strikes no single node, if {@code isThere} says that it took effect. */
+    /** Counts a fault of the whole cluster in the coverage, if {@code isThere}. */
     public void countIf(final Fault fault, final boolean isThere) {
         if (isThere) {
             coverage.count(fault);

@@ -54,7 +54,9 @@ public final class SimulatedDisk {
         return new Storage(log, votes, snapshots);
     }
 
-    /** Gives the disk another content at the next start. Until then checkers see the old one. */
+    /**
+     * Replaces the disk's content when the node next starts; checkers see the old one until then.
+     */
     public void replace(final DiskContent other) {
         replacement = other;
     }
@@ -99,7 +101,7 @@ public final class SimulatedDisk {
         return random.chance(0.5) ? 0 : random.below(written + 1);
     }
 
-    /** Counts a call to the disk, at which the process may crash or the disk may fail. */
+    /** Simulates one disk call: the process may crash here, and a failed disk throws. */
     void touch() {
         node.crashPoints().onPortCall();
         if (isPoisoned) {
@@ -107,7 +109,7 @@ public final class SimulatedDisk {
         }
     }
 
-    /** The violation of a node that has broken the contract of a storage port. */
+    /** Creates the error for a node that has broken the contract of its storage. */
     RuleViolation misused(final String how) {
         return new RuleViolation("node {} misused its storage: {}", node.id(), how);
     }
@@ -117,8 +119,8 @@ public final class SimulatedDisk {
     }
 
     /**
-     * Runs {@code synced} after a sync. The sync's duration is drawn from the caller's generator
-     * {@code itsOwn} instead of the disk's.
+     * Runs {@code synced} after the duration of a disk sync, which is drawn from the generator
+     * {@code itsOwn}.
      */
     void afterSync(final SeededRandom itsOwn, final Runnable synced) {
         final long syncNs = sim.conditions.disk().syncNs();
@@ -175,9 +177,7 @@ public final class SimulatedDisk {
         node.wakeSoon();
     }
 
-    /**
-     * Draws whether files that are no longer needed are deleted at once, before a possible crash.
-     */
+    /** Decides at random whether obsolete files are deleted at once, or may survive a crash. */
     boolean isPurgedAtOnce() {
         return random.chance(0.7);
     }

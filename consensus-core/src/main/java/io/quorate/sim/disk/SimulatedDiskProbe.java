@@ -27,8 +27,8 @@ public final class SimulatedDiskProbe implements DiskProbe {
     }
 
     /**
-     * Returns a factory of probes that ask so long after each answer; 0 for never. They draw from
-     * {@code random} alone, so that the disks take the same times in a run without them.
+     * Returns a factory of disk probes with this interval; 0 turns them off. They have their own
+     * generator, so they do not change the disks' random timing.
      */
     public static Function<SimulatedNode, DiskProbe> every(final long intervalNs,
             final SeededRandom random) {

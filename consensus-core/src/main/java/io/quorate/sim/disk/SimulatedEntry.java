@@ -50,10 +50,7 @@ public record SimulatedEntry(long index, long term, int crc, int nth, DirectBuff
         return index == other.index && term == other.term && crc == other.crc;
     }
 
-    /**
-     * Whether {@code other} lies at the same place in memory, rather than being an equal entry that
-     * was appended again.
-     */
+    /** Returns whether {@code other} is this very entry in memory, not merely an equal one. */
     boolean isVery(final SimulatedEntry other) {
         return chunk == other.chunk && offset == other.offset;
     }

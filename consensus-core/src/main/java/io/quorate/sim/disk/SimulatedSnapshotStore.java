@@ -43,7 +43,9 @@ public final class SimulatedSnapshotStore implements SnapshotStore {
         return writer;
     }
 
-    /** Ends the process; returns whether a finished snapshot is lost, as it was not renamed yet. */
+    /**
+     * Simulates a crash; returns whether it has lost a finished snapshot that was not yet renamed.
+     */
     boolean crash(final boolean isNamed) {
         isClosed = true;
         final boolean isUnsynced = writer != null && writer.isSyncing;

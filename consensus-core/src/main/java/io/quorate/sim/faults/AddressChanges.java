@@ -48,7 +48,8 @@ public final class AddressChanges extends SwitchedFault {
     }
 
     /**
-     * Completes a move that found no leader, by correcting all files and restarting all members.
+     * Finishes a pending move of one member, by correcting all configuration files and restarting
+     * all members.
      */
     public void end() {
         if (pending == Move.ONE) {
@@ -110,9 +111,9 @@ public final class AddressChanges extends SwitchedFault {
     }
 
     /**
-     * Requests {@code members move} for wrong addresses in the log, unless all members have moved
-     * at once. This is also needed after a change of members that was requested before a move and
-     * carried out after it.
+     * Checks periodically whether the log has an outdated address, and requests
+     * {@code members move} for it. After all members have moved at once, the cluster must correct
+     * the log by itself.
      */
     private void watchLog() {
         final SimulatedNode leader = leader();

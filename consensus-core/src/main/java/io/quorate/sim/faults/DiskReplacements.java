@@ -56,7 +56,7 @@ public final class DiskReplacements extends SwitchedFault {
         }
     }
 
-    /** Draws the founders that start late: fewer than half, so that the others can begin. */
+    /** Delays the start of a random minority of the initial members. */
     private void drawLate(final SeededRandom ofLate) {
         final int founders = sim.founders.members().size();
         for (int late = 1 + ofLate.below((founders + 1) / 2), id = founders;
@@ -190,7 +190,8 @@ public final class DiskReplacements extends SwitchedFault {
     }
 
     /**
-     * Delivers a delayed message of the lost disk just when the new disk is about to be recorded.
+     * Sometimes delivers to the leader a delayed message that the member sent before it lost its
+     * disk.
      */
     private void speakLate(final Absence absence, final SimulatedNode leader) {
         if (absence.heldUp != null && random.chance(0.5)) {
@@ -201,7 +202,7 @@ public final class DiskReplacements extends SwitchedFault {
         }
     }
 
-    /** Requires that late messages of a lost disk never make it the member's disk again. */
+    /** Fails the run if a member's lost disk reappears in the configuration. */
     private void requireNotBoundAgain(final Absence absence, final Raft raft) {
         final Configuration.Member member = raft.configuration().member(absence.node.id());
         if (member != null && absence.lostIdentity != 0
@@ -213,7 +214,7 @@ public final class DiskReplacements extends SwitchedFault {
         }
     }
 
-    /** Gives one voter of the change a priority above 0, if none would be left with one. */
+    /** Returns {@code change} with at least one voter of a priority above 0. */
     private static MembershipChange withPriority(final MembershipChange change) {
         final List<MembershipChange.Wanted> voters = change.members().stream()
                 .filter(member -> member.role() == MemberRole.VOTER).toList();

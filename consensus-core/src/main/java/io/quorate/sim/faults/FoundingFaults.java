@@ -43,10 +43,7 @@ public final class FoundingFaults extends SwitchedFault {
         sim.time.after(operator.between(timeoutNs, 2 * timeoutNs), this::order);
     }
 
-    /**
-     * Orders the founding of the cluster as an operator would. That is safe as long as nothing is
-     * committed.
-     */
+    /** Forces the cluster's bootstrap as an operator would, if it has not happened by itself. */
     private void order() {
         if (isFounded()) {
             return;

@@ -41,8 +41,7 @@ public final class MembershipChurn {
     }
 
     /**
-     * Whether member 1 starts as a standalone cluster, while the files of the others list all
-     * members.
+     * Whether this run starts member 1 as a cluster of one, to which the other members are added.
      */
     public boolean growsStandalone() {
         return isOn && sim.has(Fault.EMPTY_BESIDE_OLD);
@@ -84,7 +83,7 @@ public final class MembershipChurn {
         }
     }
 
-    /** Transfers leadership to a voter that the change removes, while new members catch up. */
+    /** Transfers leadership, in the middle of a change, to a voter that is being removed. */
     private void handOver(final SimulatedNode leader, final MembershipChange change) {
         if (!leader.isLeader() || leader.raft().changeState() != ChangeState.CATCHING_UP) {
             return;
@@ -98,7 +97,7 @@ public final class MembershipChurn {
         }
     }
 
-    /** Counts a change that has been answered; returns whether it was. */
+    /** Counts a membership change in the coverage once it has ended; returns whether it has. */
     private boolean countIfDone(final CompletableFuture<ChangeAnswer> answer) {
         if (answer.isDone()) {
             sim.countIf(Fault.MEMBERSHIP_CHANGE, answer.join().state() == ChangeState.DONE);
@@ -120,7 +119,7 @@ public final class MembershipChurn {
         return wanted;
     }
 
-    /** Draws a priority. Sometimes all members get 0, a change that must be refused. */
+    /** Draws a member's election priority, which may be 0. */
     private int priority() {
         return priorities == null || isEnding ? Configuration.DEFAULT_PRIORITY
                 : priorities.below(3);

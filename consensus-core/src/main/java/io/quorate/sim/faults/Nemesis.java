@@ -129,8 +129,8 @@ public final class Nemesis {
     }
 
     /**
-     * Cuts a leader off so briefly that it does not notice, suspends it, and heals the cut during
-     * the suspension.
+     * Isolates a leader for one election timeout, and pauses its process during that time. The
+     * leader wakes up after the partition has healed.
      */
     private void sendToSleep(final SimulatedNode leader, final long durationNs) {
         final long electionNs = sim.cluster.electionNsMin();

@@ -71,7 +71,7 @@ final class Partitions {
         return apart > 1 && apart < sim.nodes.size() - 1;
     }
 
-    /** All directions between two members that belong to a shape. */
+    /** Returns the one-way links between members that the predicate {@code shape} selects. */
     private List<Cut> cuts(final Predicate<Cut> shape) {
         return sim.nodes.stream()
                 .flatMap(from -> sim.nodes.stream().map(to -> new Cut(from.id(), to.id())))
@@ -109,7 +109,10 @@ final class Partitions {
         }
     }
 
-    /** Returns the direction of a two-way cut that is healed later; empty for a one-way cut. */
+    /**
+     * Returns the cuts of one direction of a two-way partition, which are healed later than the
+     * others. Empty for a one-way partition.
+     */
     private List<Cut> oneDirection(final List<Cut> cuts) {
         final int pivot = cuts.get(ofHalves.below(cuts.size())).from;
         final List<Cut> out = cuts.stream().filter(cut -> !cuts.contains(new Cut(pivot, cut.from)))
@@ -117,9 +120,7 @@ final class Partitions {
         return out.size() == cuts.size() ? List.of() : out;
     }
 
-    /**
-     * Makes and heals the cuts {@code times} times, at the pace of the shortest election timeout.
-     */
+    /** Repeats a partition {@code times} times; each lasts the shortest election timeout. */
     private void flap(final SimulatedNode victim, final List<Cut> cuts, final int times) {
         final long periodNs = sim.cluster.electionNsMin();
         if (times > 0) {

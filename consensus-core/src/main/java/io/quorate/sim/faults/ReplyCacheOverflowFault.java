@@ -23,13 +23,13 @@ public final class ReplyCacheOverflowFault extends SwitchedFault {
         super(sim, Fault.UNKEPT_REPLY);
     }
 
-    /** Returns the limits {@code usual} with this run's {@code session.replies}. */
+    /** Returns the session limits {@code usual}, with a small reply cache if this fault is on. */
     public SessionLimits limit(final SessionLimits usual) {
         return !isOn() ? usual : new SessionLimits(usual.maxSessions(), usual.window(),
                 usual.timeoutMs(), KEPT_BYTES);
     }
 
-    /** Pads the reply to a command of a session, whose number is below 0; returns its length. */
+    /** Pads the reply if command {@code number} belongs to a session; returns the new length. */
     public int pad(final long number, final MutableDirectBuffer reply, final int length) {
         final int padded = LENGTH_MIN + Math.floorMod(number, LENGTHS);
         if (!isOn() || number >= 0 || padded <= length || padded > sim.ingress.maxReplyLength()) {
@@ -40,8 +40,8 @@ public final class ReplyCacheOverflowFault extends SwitchedFault {
     }
 
     /**
-     * Whether an answer says that its reply was not kept. That must not happen to a command that
-     * was sent once.
+     * Returns whether an answer reports that its reply was dropped from the cache. Fails the run if
+     * that command was sent only once.
      */
     public boolean isUnkept(final SimulatedNode node, final Answer answer,
             final boolean isRepeated) {

@@ -55,7 +55,7 @@ public final class RestoredDisks extends SwitchedFault {
                 && !NaiveQuorum.isAlone(raft.configuration(), node.id());
     }
 
-    /** Whether the member is a quorum by itself in any configuration since the copy was made. */
+    /** Whether the member has been a quorum by itself at any time since the copy was made. */
     private boolean wasAloneSince(final Copy copy) {
         final CommittedHistory commitment = sim.checks.commitment;
         for (long i = copy.content.log.lastIndex() + 1; i <= commitment.lastIndex(); i++) {

@@ -21,9 +21,7 @@ public final class RollingUpgrade extends SwitchedFault {
         repeat(2 * RunParameters.SECONDS, this::act);
     }
 
-    /**
-     * Replaces all old builds by new ones, as an upgraded cluster never lets an old build catch up.
-     */
+    /** Ends the rolling upgrade by restarting all members with the new build. */
     public void end() {
         sim.nodes.forEach(node -> restart(node, false));
     }

@@ -34,7 +34,7 @@ public final class SlowRestores extends SwitchedFault {
         }
     }
 
-    /** Spends part of a slow restore's time when a node's state machine restores a record. */
+    /** Blocks the node for a while as it restores a record, if its restore is to be slow. */
     public void onRecord(final SimulatedNode node) {
         if (leftNs[node.id()] == 0 || sim.isHealed && node != chosen) {
             return;

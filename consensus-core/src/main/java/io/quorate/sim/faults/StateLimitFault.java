@@ -39,7 +39,7 @@ public final class StateLimitFault extends SwitchedFault {
     }
 
     /**
-     * Returns a view of a member's simulated state size: the size that all members have at its
+     * Returns an object that reports the node's simulated state size, which depends only on its
      * applied index.
      */
     public GrowingStateMachine sizeOf(final SimulatedNode node) {
@@ -62,8 +62,8 @@ public final class StateLimitFault extends SwitchedFault {
     }
 
     /**
-     * Returns how many bytes command {@code number} adds to the state. A command that is first seen
-     * after the faults adds nothing, so that the last commands commit.
+     * Returns how many bytes command {@code number} adds to the state. New commands add nothing
+     * once the faults have ended, so that they can commit.
      */
     private long addedBy(final long number) {
         return added.computeIfAbsent(number, absent -> sim.isHealed || number % HALVES_ONE_IN == 0
@@ -86,8 +86,8 @@ public final class StateLimitFault extends SwitchedFault {
     }
 
     /**
-     * Counts the fault if a command was refused because the state is full. Among commands that are
-     * too large, only those have a reason in their reply.
+     * Counts the fault if a command was refused because the state is full. Such a refusal is
+     * {@code TOO_LARGE} with a reason in its reply.
      */
     public void onAnswer(final SimulatedNode node, final Outcome outcome,
             final DirectBuffer reply) {

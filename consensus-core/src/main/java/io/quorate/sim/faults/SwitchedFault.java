@@ -22,7 +22,7 @@ public abstract class SwitchedFault {
         return sim.has(fault);
     }
 
-    /** Strikes at random times until all is healed, if the run has this fault. */
+    /** Repeats {@code strike} at random intervals until the faults end, if this fault is on. */
     protected final void repeat(final long meanNs, final Runnable strike) {
         if (isOn()) {
             sim.repeat(random, meanNs, strike);

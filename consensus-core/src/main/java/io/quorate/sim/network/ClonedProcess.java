@@ -88,7 +88,7 @@ public final class ClonedProcess {
             super(sim, original);
         }
 
-        /** No checker looks at what a clone sends, and the network refuses it nothing. */
+        /** Sends a clone's message, unseen by the checkers; always returns true. */
         @Override
         public boolean send(final int to, final Message message, final DirectBuffer body,
                 final int offset, final int length) {

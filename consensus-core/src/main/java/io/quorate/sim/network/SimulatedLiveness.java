@@ -49,10 +49,7 @@ public final class SimulatedLiveness {
         return links.get(node.id());
     }
 
-    /**
-     * Whether a client with liveness links to all members knows that the process of member
-     * {@code id} has ended.
-     */
+    /** Whether clients have learned, by their liveness links, that member {@code id} has ended. */
     public boolean isGone(final int id) {
         return gone.contains(id);
     }

@@ -60,7 +60,7 @@ public final class SimulatedNetwork {
         now = isCalm ? sim.conditions.network().calm() : sim.conditions.network();
     }
 
-    /** Cuts one direction. Cuts are counted, and each needs its own {@link #mend}. */
+    /** Cuts the link in one direction. Each call needs its own {@link #mend}. */
     public void cut(final int from, final int to) {
         cuts[from][to]++;
     }
@@ -83,8 +83,8 @@ public final class SimulatedNetwork {
     }
 
     /**
-     * Ends all faults of the network. Messages that were sent still arrive. Later messages no
-     * longer wait behind a delayed one, which would block an ordered link for many timeouts.
+     * Ends all network faults. Messages in flight still arrive, but new ones no longer queue behind
+     * those with a long delay.
      */
     public void heal() {
         final long blockedAfterNs = sim.time.nowNs() + sim.cluster.electionNsMax();
@@ -163,8 +163,8 @@ public final class SimulatedNetwork {
     }
 
     /**
-     * Delivers again a frame that was sent to the same node earlier, and may keep {@code frame} in
-     * its place for a later replay.
+     * Delivers an old frame to node {@code to} a second time. Sometimes also saves {@code frame}
+     * for a later replay.
      */
     private void replay(final int to, final byte[] frame, final boolean isBulk) {
         final boolean isAppend = isBulk || typeOf(frame) == MessageType.APPEND_ENTRIES

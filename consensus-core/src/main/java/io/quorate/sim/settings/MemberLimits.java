@@ -50,8 +50,8 @@ public final class MemberLimits extends SwitchedFault {
     }
 
     /**
-     * Draws the Raft settings of a starting process: {@code usual} with its own in-flight windows,
-     * if limits are mixed.
+     * Returns the Raft settings for a starting process: {@code usual}, with random in-flight limits
+     * if this run mixes limits.
      */
     public RaftConfig draw(final RaftConfig usual) {
         return !isOn() ? usual : usual.withLimits(1 << random.below(7),

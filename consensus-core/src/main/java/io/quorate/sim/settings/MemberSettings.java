@@ -71,7 +71,7 @@ public final class MemberSettings {
                 .withLeading(90, holdNs(id));
     }
 
-    /** Gives all members the lease and the preferred leader's hold time of {@code config}. */
+    /** Makes all members use the lease settings and the hold time of {@code config}. */
     public void leadAs(final RaftConfig config) {
         leading = config;
     }
@@ -82,8 +82,9 @@ public final class MemberSettings {
     }
 
     /**
-     * Returns the members that a node's configuration file lists: normally the founders; all other
-     * members if the node joins; all members if it starts beside a standalone member.
+     * Returns the members that a node's configuration file lists, which are normally the founders.
+     * A joining node lists all other nodes. A node that starts beside a cluster of one lists all
+     * nodes.
      */
     private Configuration listed(final int id) {
         final boolean listsAll = sim.churn.growsStandalone() && sim.founders.member(id) == null;

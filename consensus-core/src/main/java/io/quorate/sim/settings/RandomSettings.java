@@ -53,8 +53,8 @@ public final class RandomSettings {
     }
 
     /**
-     * Draws a detector and a schedule of elections. Each suspects a dead leader within a few
-     * election timeouts, so that what is asked of liveness is asked of all alike.
+     * Draws a failure detector and an election schedule. Each detector suspects a dead leader
+     * within a few election timeouts, so the same liveness checks apply to all.
      */
     public static Detection detection(final SeededRandom random,
             final RunParameters.Cluster cluster) {

@@ -26,9 +26,8 @@ record MappedFile(FileChannel channel, MappedByteBuffer mapping) {
     }
 
     /**
-     * Sets the length of the file's first batch to 0, and leaves the other bytes as they are. Also
-     * loads pages that have left the cache, as the log's thread would otherwise wait for them when
-     * it writes there.
+     * Marks the file as empty by setting its first batch's length to 0. Also loads the file into
+     * the page cache, so that the log's thread need not wait for that.
      */
     void clearFirstLength(final boolean isForced) throws IOException {
         Disk.write(channel.position(Batch.LENGTH), ByteBuffer.allocate(Integer.BYTES));

@@ -56,10 +56,7 @@ final class MappedRecoveredSegment extends MappedSegment implements SealedSegmen
         Disk.rewrite(file(), from, to);
     }
 
-    /**
-     * Syncs the file and the directory, as the run that created this segment may have left both to
-     * the page cache.
-     */
+    /** Syncs the file and its directory, as the run that created them may not have. */
     @Override
     public void force() throws IOException {
         super.force();

@@ -42,7 +42,7 @@ abstract class MappedSegment implements Segment {
         return content.channel();
     }
 
-    /** Syncs the file. That includes pages that were stored to through the mapping. */
+    /** Syncs the file, including changes made through the mapping. */
     @Override
     public void force() throws IOException {
         channel().force(false);

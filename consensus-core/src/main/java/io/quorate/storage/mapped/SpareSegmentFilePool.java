@@ -38,8 +38,8 @@ final class SpareSegmentFilePool {
     }
 
     /**
-     * Keeps more than one spare file from now on. That pays only if files are reused without being
-     * filled with zeros.
+     * Lets the pool keep several spare files instead of one. That is worthwhile only if files are
+     * reused without zeroing them.
      */
     void keepSeveral() {
         most = MOST;

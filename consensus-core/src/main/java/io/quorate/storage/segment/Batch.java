@@ -76,8 +76,8 @@ public final class Batch {
     }
 
     /**
-     * Converts a filled-in header to format 2, for the {@code length} that is about to be
-     * published.
+     * Converts a completed header to format 2, whose checksum also covers the batch's
+     * {@code length} and {@code digest}.
      */
     static void vouch(final MutableDirectBuffer batch, final int length, final int digest) {
         batch.putInt(ENTRIES, (int) (lastIndex(batch, 0) - firstIndex(batch, 0) + 1),
@@ -87,17 +87,14 @@ public final class Batch {
         batch.putInt(CRC, checksum(batch, 0) ^ length, LITTLE_ENDIAN);
     }
 
-    /**
-     * Returns a batch's {@code digest} updated with the checksum of its next frame. A digest
-     * starts as 0.
-     */
+    /** Adds the next frame's checksum to a batch's running {@code digest}, which starts as 0. */
     static int digest(final int digest, final int frameCrc) {
         return Integer.rotateLeft((digest ^ frameCrc) * 0x9E37_79B1, 15);
     }
 
     /**
-     * Whether an intact batch header lies at {@code at} and names that position as its own. In
-     * format 1 the length may not have been stored yet. Never throws, whatever the bytes are.
+     * Returns whether there is an intact batch header at {@code at} whose position field equals
+     * {@code at}. In format 1 the batch's length is not checked. Never throws.
      */
     public static boolean claims(final DirectBuffer memory, final int at) {
         return at >= 0
@@ -135,7 +132,7 @@ public final class Batch {
                 && (!isFormat2(memory, at) || digest == memory.getInt(at + DIGEST, LITTLE_ENDIAN));
     }
 
-    /** Whether a header that is {@linkplain #claims whole} belongs to that segment and storage. */
+    /** Whether the intact header at {@code at} belongs to this segment and storage. */
     static boolean isOf(final DirectBuffer memory, final int at, final int segment,
             final long identity) {
         return memory.getInt(at + SEGMENT, LITTLE_ENDIAN) == segment
@@ -168,7 +165,7 @@ public final class Batch {
         return term < 0 ? ~term : term;
     }
 
-    /** The value to store for {@link #termBefore} in a batch that begins the log anew. */
+    /** Encodes {@code termBefore} so that it marks its batch as the start of a new log. */
     static long anew(final long termBefore) {
         return ~termBefore;
     }

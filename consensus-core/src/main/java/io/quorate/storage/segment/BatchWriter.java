@@ -148,8 +148,8 @@ final class BatchWriter {
     }
 
     /**
-     * Sets the last entry of a log that begins anew. {@link #switchTo} with an empty segment must
-     * follow.
+     * Resets the log to continue after this entry. Call {@link #switchTo} with an empty segment
+     * next.
      */
     void resetTo(final long index, final long term) {
         lastIndex = index;

@@ -30,7 +30,7 @@ final class DurabilityWatermark {
         return durable.get();
     }
 
-    /** The number of truncations so far. Read it before {@link #published}. */
+    /** The number of truncations so far. Callers must read it before {@link #published}. */
     long generation() {
         return generation;
     }
@@ -48,10 +48,7 @@ final class DurabilityWatermark {
         requests = ++publications;
     }
 
-    /**
-     * Sets the last published index, which is durable at once as nothing is synced. Called by the
-     * log's thread.
-     */
+    /** Sets the published and the durable index together, for a log that is never synced. */
     void publishDurable(final long index) {
         published.setRelease(index);
         durable.setRelease(index);

@@ -34,10 +34,7 @@ final class FileNameDigitMigration {
             return new Name(file, ascii.toString(), !name.contentEquals(ascii));
         }
 
-        /**
-         * A file's name, read from its URI, which keeps bytes that the process's character set
-         * cannot decode.
-         */
+        /** Returns a file's name from its URI, which works whatever the process's character set. */
         private static String nameOf(final Path file) {
             final String[] names = file.toUri().getPath().split("/", -1);
             final String last = names[names.length - 1];
@@ -67,8 +64,7 @@ final class FileNameDigitMigration {
     }
 
     /**
-     * Returns the first segment with localized digits whose number a later run has reused or
-     * passed; null if there is none.
+     * Finds the first segment with localized digits that a later run has superseded; null if none.
      */
     private static Name firstAbandoned(final List<Name> names) {
         Name localized = null;

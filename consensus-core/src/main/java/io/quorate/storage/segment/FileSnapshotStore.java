@@ -114,10 +114,7 @@ final class FileSnapshotStore implements SnapshotStore {
         return newest;
     }
 
-    /**
-     * Makes a snapshot that has become durable the newest, and wakes the background thread when a
-     * pause is over.
-     */
+    /** Adopts a snapshot that has become durable as the newest, and resumes postponed writing. */
     void adoptFinished() {
         if (isPostponed && isReady()) {
             isPostponed = false;

@@ -164,8 +164,8 @@ final class HardState {
     }
 
     /**
-     * Computes the checksum of the record. It is inverted for upgraded versions, because the
-     * version itself lies outside the checksum's range.
+     * Computes the record's checksum. The checksum does not cover the version field, so an upgraded
+     * record inverts it instead.
      */
     private int checksum(final int version) {
         final int crc = Crc32c.of(record, FIELDS, lengthOf(version) - FIELDS);
@@ -178,7 +178,7 @@ final class HardState {
         return (magic & (1L << VERSION_SHIFT) - 1) == MAGIC ? (int) (magic >>> VERSION_SHIFT) : -1;
     }
 
-    /** Whether the slot has a version that was never released and that no build reads any more. */
+    /** Whether the slot's format version is too old for this build to read. */
     static boolean isOutdated(final DirectBuffer file, final int at) {
         final int version = version(file, at);
         return version >= 0 && version < OLDEST_VERSION;

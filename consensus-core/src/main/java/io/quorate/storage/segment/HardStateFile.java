@@ -62,8 +62,8 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     /**
      * Durably records which segments a repair keeps, before it deletes the others.
      *
-     * @param newestKept no newer segment is needed
-     * @param newestFound no later segment may have this number or a lower one
+     * @param newestKept the newest segment that the repair keeps
+     * @param newestFound the newest segment on disk; future segments get higher numbers
      */
     void beforeRepair(final int newestKept, final int newestFound) throws IOException {
         if (newestKept < state.newestSegment || newestFound > state.highestSegment()) {
@@ -85,7 +85,7 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     }
 
     /**
-     * Counts this opening of the storage and returns when that is durable.
+     * Records that the storage was opened once more, and waits until that is durable.
      *
      * @param syncedSegment see {@link #syncedSegment}
      */
@@ -244,9 +244,8 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     }
 
     /**
-     * Records that bytes which earlier runs left to the page cache are being synced. If the sync
-     * fails, the next start writes them again. This mark need not be synced itself: after a crash
-     * of the host, the mark of a clean stop is missing too.
+     * Records that a sync of earlier runs' data has begun. If that sync fails, the next start finds
+     * this mark and writes the data again. The mark itself needs no sync.
      */
     void markSyncing() {
         state.setStop(Stop.SYNCING, 0);

@@ -119,7 +119,7 @@ final class HardStateSlots implements AutoCloseable {
         state.encode().getBytes(0, bytes, 0, HardState.LENGTH);
     }
 
-    /** Writes both slots; if forced, it syncs the first before it touches the second. */
+    /** Writes the state to both slots, one after the other; syncs each if {@code isForced}. */
     void write(final boolean isForced) throws IOException {
         for (int at = 0; at < FILE_BYTES; at += SLOT_BYTES) {
             disk.write(bytes.clear(), at);

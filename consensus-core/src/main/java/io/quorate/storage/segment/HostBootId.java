@@ -37,7 +37,7 @@ final class HostBootId {
     }
 
     /**
-     * Whether the host has surely not rebooted since the last run that {@code state} records;
+     * Returns whether the host has certainly not rebooted since the run that wrote {@code state}.
      * {@code id} is the current boot id.
      */
     static boolean isBootOfLastRun(final UUID id, final Path hardState, final HardState state) {
@@ -46,7 +46,8 @@ final class HostBootId {
     }
 
     /**
-     * Stores what {@link #isBootOfLastRun} needs beside the hard state file, at the start of a run.
+     * Saves a clock reading beside the hard state file if the boot id is not reliable.
+     * {@link #isBootOfLastRun} uses it at the next start.
      */
     static void onRunStarted(final Path hardState, final HardState state) {
         if (state.usedPageCache && !isOfKernel(state.bootId)) {

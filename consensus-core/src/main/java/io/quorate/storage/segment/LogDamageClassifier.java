@@ -65,17 +65,17 @@ final class LogDamageClassifier {
     }
 
     /**
-     * Whether a segment starts with a published header that does not belong there. A power failure
-     * cannot cause that: a reused file begins with a length of 0, and its first header lies within
-     * one sector.
+     * Returns whether the segment's first batch is published but has an invalid header. A power
+     * failure cannot cause that, as the header lies within one sector.
      */
     private boolean hasForeignStart() {
         return isPublished && at == 0 && !recovery.belongsHere(segment, at);
     }
 
     /**
-     * Returns the lowest missing index according to the batch headers of segment {@code other}, or
-     * {@link #KNOWN_DURABLE}.
+     * Scans the batch headers of segment {@code other}, and returns the lowest index that they show
+     * to be missing. Returns {@link #KNOWN_DURABLE} if they show that a missing entry had been
+     * durable.
      */
     private long missingBy(final SealedSegment other, final int from, final long missingBefore) {
         final DirectBuffer there = other.memory();
@@ -131,10 +131,7 @@ final class LogDamageClassifier {
         return -1;
     }
 
-    /**
-     * The end of a frame by its own length field; the end of its header if that length is
-     * impossible.
-     */
+    /** Returns where a frame ends, or where its header ends if its length field is invalid. */
     private int endOfFrame(final int position) {
         final int room = Batch.end(memory, at) - position - EntryFrame.HEADER_LENGTH;
         if (room < 0) {
@@ -146,8 +143,8 @@ final class LogDamageClassifier {
     }
 
     /**
-     * Whether some sector of the range holds only zeros up to its end, counted from the sector's
-     * start or from {@code from}, whichever is later.
+     * Returns whether the range has a sector that looks unwritten, as it holds only zeros. Bytes
+     * before {@code from} are ignored.
      */
     private boolean hasUnwrittenSector(final int from, final int to, final int limit) {
         int start = from;
@@ -180,7 +177,7 @@ final class LogDamageClassifier {
                 + recovery.advice().restore());
     }
 
-    /** Whether the segment itself is good but begins with a later entry than it should. */
+    /** Whether this segment is intact, but entries are missing before its first one. */
     private boolean isAfterGap() {
         return isPublished && at == segment.published(0) && recovery.belongsHere(segment, at)
                 && Batch.end(memory, at) >= 0 && Batch.holdsWholeEntries(memory, at)

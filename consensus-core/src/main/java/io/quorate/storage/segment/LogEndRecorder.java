@@ -5,7 +5,7 @@ package io.quorate.storage.segment;
  * by the log's thread.
  */
 interface LogEndRecorder {
-    /** Returns the number up to which all segments were synced when the log was opened. */
+    /** Returns the segment number up to which all were synced when the log was opened. */
     int syncedSegment();
 
     /** The highest number of a segment that an earlier run wrote to, even if it is gone. */

@@ -78,7 +78,7 @@ final class LogRecovery implements AutoCloseable {
         return lastTerm;
     }
 
-    /** The highest number of a segment that was found, whatever it holds; 0 if there was none. */
+    /** Returns the highest segment number on disk; 0 if there is no segment. */
     int newestFound() {
         return sealed.isEmpty() ? 0 : sealed.get(sealed.size() - 1).number();
     }
@@ -89,9 +89,9 @@ final class LogRecovery implements AutoCloseable {
     }
 
     /**
-     * Returns the last index that was durable before the newest sync that is known to have
-     * succeeded. Later entries may be missing on the disk: some disks lose a write and report that
-     * only to the following sync. Linux's loop device does so if the file system below it is full.
+     * Returns the last index that is certainly on disk: the one that was durable before the last
+     * successful sync. That sync itself proves nothing, as some disks report a lost write only at
+     * the next sync.
      */
     long confirmedDurable() {
         return confirmedDurable;
@@ -121,8 +121,8 @@ final class LogRecovery implements AutoCloseable {
     }
 
     /**
-     * Returns the tail of a segment that lies after the end of the log. Damage may have destroyed
-     * all its headers.
+     * Returns the bytes to set aside in a segment that lies beyond the end of the log. If the
+     * operator accepts a loss, that may be the whole segment, as its headers may be destroyed.
      */
     private SegmentTail tailAfterEnd(final SealedSegment segment) {
         final SegmentTail tail = tailOf(segment, 0);
@@ -135,8 +135,8 @@ final class LogRecovery implements AutoCloseable {
     }
 
     /**
-     * Returns the position in the list of the newest segment that begins the log anew, or 0.
-     * Segments before it are obsolete.
+     * The list position of the newest segment that starts after a log reset, or 0. Earlier ones are
+     * obsolete.
      */
     private int newestBeginning() {
         int ordinal = sealed.size() - 1;
@@ -221,9 +221,8 @@ final class LogRecovery implements AutoCloseable {
     }
 
     /**
-     * Whether a batch that starts at index {@code first} can be the first of the log. A log begins
-     * in its oldest segment. An older segment that exists but is empty has lost its content, so
-     * later batches were not durable either.
+     * Returns whether a batch that starts at index {@code first} can be the log's first. Unless
+     * {@code first} is 1, the batch must lie in the oldest segment.
      */
     private boolean beginsLog(final int ordinal, final long first) {
         return first == 1 || ordinal == begin && first > 1;

@@ -50,9 +50,9 @@ final class LogSyncer {
     }
 
     /**
-     * Returns the durable index to record in a batch, for recovery to check against. After
-     * {@link #onReset} it is 0 until a sync has covered a later entry. Earlier entries count as
-     * durable, since a snapshot holds them, but only that sync lets the files prove it.
+     * Returns the durable index to write into a batch header, which recovery relies on. After
+     * {@link #onReset} it is 0 until a later entry is synced, as the log's files prove nothing
+     * before that.
      */
     long knownDurable() {
         final long durable = watermark.durable();

@@ -15,10 +15,7 @@ final class PagePrefault {
     private UnsafeBuffer memory = new UnsafeBuffer(0, 0);
     private int next;
 
-    /**
-     * Starts to touch the pages of a new segment. The remaining pages of the previous segment are
-     * left to the log.
-     */
+    /** Starts pre-faulting a new segment's pages, and abandons the previous segment. */
     void begin(final OpenSegment segment) {
         if (segment.isStoredTo()) {
             memory = segment.memory();

@@ -8,9 +8,8 @@ public interface SealedSegment extends Segment {
     int NONE = -1;
 
     /**
-     * Finds the next published batch. That batch may be damaged: the result only says that a batch
-     * was begun there and seems to be published. An unreadable place is never skipped, as the log
-     * would then seem to begin after it. Never throws and never reads outside the memory.
+     * Returns the position of the next published batch, without checking whether it is intact. It
+     * never skips an unreadable place, never throws, and never reads outside the memory.
      *
      * @param from 0, or the end of the batch before
      * @return the position of the batch, or {@link #NONE}
@@ -18,8 +17,8 @@ public interface SealedSegment extends Segment {
     int published(int from);
 
     /**
-     * Whether any byte from {@code from} on is not 0, as left by an unpublished or unrecognizable
-     * batch.
+     * Returns whether any byte at or after position {@code from} is not 0, as an unpublished or
+     * damaged batch would leave.
      *
      * @param from the end of the last batch that {@link #published} found, or 0
      */
@@ -53,16 +52,17 @@ public interface SealedSegment extends Segment {
     void setAside(int from) throws IOException;
 
     /**
-     * Like {@link #setAside(int)}, for a file that may be {@linkplain Segments#reuse reused}: the
-     * bytes from {@code to} on are an earlier segment's, and are dropped.
+     * Like {@link #setAside(int)}, but saves only the bytes before {@code to}. In a
+     * {@linkplain Segments#reuse reused} file the rest belongs to an earlier segment, and is
+     * dropped.
      */
     default void setAside(final int from, final int to) throws IOException {
         setAside(from);
     }
 
     /**
-     * Durably drops the bytes from a position on. Optional, unless files are {@linkplain
-     * Segments#reuse reused}: the bytes are zeros otherwise.
+     * Durably discards the bytes at and after position {@code from}. Needed only if files are
+     * {@linkplain Segments#reuse reused}, as those bytes are zeros otherwise.
      *
      * @param from the end of the last batch
      */

@@ -24,10 +24,10 @@ public interface Segment extends AutoCloseable {
     UnsafeBuffer memory();
 
     /**
-     * Makes the segment's existence durable, and every byte stored before the call. A background
+     * Syncs the segment: its directory entry, and every byte stored before the call. A background
      * thread calls it while the log's thread may store more.
      *
-     * @throws IOException of any kind; the segment is never synced again then
+     * @throws IOException if the sync fails; the segment is then never synced again
      */
     void force() throws IOException;
 

@@ -110,9 +110,9 @@ final class SegmentPool implements StorageThread.Task {
     }
 
     /**
-     * Whether the next segment is ready and has room for a batch of {@code batchLength} bytes. Call
-     * it only if the log needs a new segment: it makes the pool replace a segment that is too
-     * short, and try again after a full disk.
+     * Returns whether the next segment is ready for a batch of {@code batchLength} bytes. If not,
+     * it may ask for a longer segment or retry after a full disk, so call it only when a new
+     * segment is needed.
      */
     boolean isReady(final int batchLength) {
         if (batchLength > segments.maxBatchLength()) {

@@ -35,7 +35,8 @@ record SegmentRepair(List<SegmentTail> tails, List<SealedSegment> voided,
     }
 
     /**
-     * Writes all entries after {@code index} again; the whole log if it does not hold that entry.
+     * Rewrites the entries after {@code index} in place, so that the next sync covers them.
+     * Rewrites the whole log if {@code index} lies before it.
      *
      * @return the number of the first segment that was written to
      */
@@ -51,8 +52,8 @@ record SegmentRepair(List<SegmentTail> tails, List<SealedSegment> voided,
     }
 
     /**
-     * Writes the valid bytes again, from {@code fromPosition} in segment {@code fromNumber} on, and
-     * the zero length field that follows them.
+     * Rewrites the log's bytes in place, starting at {@code fromPosition} in segment
+     * {@code fromNumber}. Includes the zero length that ends each segment.
      */
     void rewrite(final int fromNumber, final int fromPosition) throws IOException {
         for (final SegmentTail tail : tails) {

@@ -34,8 +34,8 @@ record SegmentTail(SealedSegment segment, int start, boolean endsLog, int end) {
     }
 
     /**
-     * The tail from a position on, in a file that may have been another segment before. It ends
-     * with the last batch whose header is this segment's; the rest may be old bytes.
+     * Returns the tail that starts at {@code from} in a reused file. It ends with the last batch
+     * that belongs to this segment, as later bytes may be an older segment's.
      */
     static SegmentTail inUsedFile(final SealedSegment segment, final int from,
             final long identity) {
@@ -50,7 +50,7 @@ record SegmentTail(SealedSegment segment, int start, boolean endsLog, int end) {
                 end > from || segment.published(from) != SealedSegment.NONE, end);
     }
 
-    /** Returns this tail up to the segment's end, as after damage any byte may be needed. */
+    /** Returns this tail extended to the end of its segment. */
     SegmentTail whole() {
         return new SegmentTail(segment, start, endsLog, segment.memory().capacity());
     }

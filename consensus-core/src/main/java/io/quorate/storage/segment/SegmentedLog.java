@@ -101,7 +101,7 @@ public final class SegmentedLog implements GatheringLog {
     /**
      * {@inheritDoc}
      *
-     * <p>If they are longer than a segment, this call has a segment of their size made.
+     * <p>If the frames are longer than a segment, this call requests a segment of their size.
      */
     @Override
     public boolean hasRoom(final int frameBytes) {
@@ -175,9 +175,8 @@ public final class SegmentedLog implements GatheringLog {
     }
 
     /**
-     * Writes an empty batch into a segment that the log leaves without having written an entry.
-     * Recovery would otherwise assume that an oldest segment without any batch has lost its
-     * content.
+     * Writes an empty batch if the current segment has no entries, before the log moves on.
+     * Recovery would take a segment without any batch for damaged.
      */
     private void markIfEmpty() {
         if (writer.room() >= 0 && writer.segment().count() == 0) {
@@ -313,9 +312,8 @@ public final class SegmentedLog implements GatheringLog {
     }
 
     /**
-     * Waits until all entries are durable and ends the log with a batch without entries. That batch
-     * makes the last truncation effective and records that everything before it is durable, so
-     * damage to it is never mistaken for a torn tail.
+     * Ends the log with an empty batch, once all entries are durable. That batch records the last
+     * truncation. It also lets recovery tell later damage to the entries from an incomplete write.
      */
     private void writeFinalBatch() {
         endBatch();

@@ -211,7 +211,7 @@ public final class SegmentedStorage {
     /**
      * Removes what is not part of the log, and syncs what may not be on the disk.
      *
-     * @return the number of the last segment that is on the disk, with all before it
+     * @return the segment number up to which all segments are synced
      */
     private int repair(final LogRecovery recovery, final HardStateFile votes,
             final SnapshotDirectory snapshots) throws IOException {

@@ -57,10 +57,10 @@ public interface Segments extends AutoCloseable {
     }
 
     /**
-     * Creates a segment like {@link #create}, but may reuse the file of a segment that this run has
-     * deleted, without filling it with zeros. In such a file the first batch's length must durably
-     * be 0 before the file becomes a segment. The next batch's length must be 0 before
-     * {@link OpenSegment#publish} stores the length of a batch.
+     * Creates a segment like {@link #create}, but may reuse a deleted segment's file without
+     * zeroing it. Old bytes must then never look like a batch. So the first batch's length must
+     * durably be 0 before the file becomes a segment, and {@link OpenSegment#publish} must zero the
+     * next batch's length first.
      */
     default OpenSegment reuse(final int number) throws IOException {
         return create(number);

@@ -127,8 +127,8 @@ final class SnapshotDirectory {
     }
 
     /**
-     * Throws if a snapshot has a newer format rather than damage. Its first block names the format,
-     * if that block is intact.
+     * Throws if the snapshot's first block is intact and names a format that is too new for this
+     * build.
      */
     private static void requireKnownFormat(final Path file, final DirectBuffer start,
             final int length) {
@@ -160,10 +160,10 @@ final class SnapshotDirectory {
     }
 
     /**
-     * Syncs the newest snapshot if durability is {@code fsync} now and the last run left it to the
-     * page cache.
+     * Syncs the newest snapshot if the last run used {@code page-cache} and this run uses
+     * {@code fsync}.
      *
-     * @return whether that was necessary
+     * @return whether it has synced the snapshot
      */
     boolean sync(final HardState before, final Durability now) throws IOException {
         if (newest == null || !before.usedPageCache) {

@@ -140,8 +140,8 @@ final class StorageDirectory implements AutoCloseable {
     }
 
     /**
-     * Syncs the parent directory. That needs permission to list it; without that, syncs this
-     * directory instead, as a journaling file system then writes the parent's new entry too.
+     * Syncs the parent directory. If that is not permitted, syncs this directory instead, which has
+     * the same effect on a journaling file system.
      */
     private void forceParent(final Path parent) throws IOException {
         try {

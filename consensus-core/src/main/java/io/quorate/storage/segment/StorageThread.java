@@ -88,8 +88,8 @@ final class StorageThread implements Runnable {
     }
 
     /**
-     * Parks unless there is new work. It sets the flag before it looks for work, while {@link
-     * #wake} is called after work was stored; so no wake-up is lost.
+     * Parks the thread unless there is new work. The parked flag is set before the check for work,
+     * so no wake-up is lost.
      */
     private void parkUnlessWoken() throws IOException {
         isParked = true;

@@ -94,7 +94,7 @@ final class ChangeFeedTable {
      * Records a key's put or removal in the feeds that cover it. Allocates nothing if the key is
      * not watched.
      *
-     * @param valueLength of the value behind the key; -1 if the key was removed
+     * @param valueLength the length of the value that follows the key; -1 if the key was removed
      */
     void onChange(final DirectBuffer buffer, final int offset, final int keyLength,
             final int valueLength) {

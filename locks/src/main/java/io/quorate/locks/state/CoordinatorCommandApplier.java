@@ -110,8 +110,8 @@ public final class CoordinatorCommandApplier {
     }
 
     /**
-     * Queues a claim for a lock. Each claim number is accepted only once, so a claim that arrives
-     * after its own withdrawal does not block the lock.
+     * Adds a session's claim to a lock's queue. Each claim number is accepted only once, so a
+     * delayed claim that was already withdrawn is ignored.
      */
     private CoordinatorResponse lock(final SessionTable.Entry session,
             final CoordinatorRequest request) {
@@ -172,10 +172,7 @@ public final class CoordinatorCommandApplier {
                 .writeTail(reply, length, tables.version());
     }
 
-    /**
-     * Returns the most bytes that a command adds to tables, store and service; 0 for null, which
-     * stands for a malformed command.
-     */
+    /** Returns the most bytes that a command can add to the state; 0 if it is null (malformed). */
     public long addedBytes(final CoordinatorRequest request) {
         if (request == null) {
             return 0;
@@ -194,7 +191,7 @@ public final class CoordinatorCommandApplier {
         };
     }
 
-    /** Returns how many bytes of the current state a command replaces with those that it adds. */
+    /** Returns how many bytes of the current state a command frees by overwriting them. */
     public long replacedBytes(final CoordinatorRequest request) {
         if (request == null) {
             return 0;

@@ -58,10 +58,7 @@ public final class CoordinatorTables implements KeyValueStore.Listener {
         return isOwn;
     }
 
-    /**
-     * Ends all sessions and feeds when the cluster goes on from an earlier state, as their clients
-     * may have seen changes that this state lacks.
-     */
+    /** Ends all sessions and watches after the cluster has gone back to an earlier state. */
     public void onNewHistory() {
         feeds.removeAll();
         sessions.all().forEach(sessions::end);

@@ -19,8 +19,8 @@ final class CoordinatorTimers {
     }
 
     /**
-     * Sets the action that runs when deadline {@code id} passes. A deadline restored from a
-     * snapshot needs only this call.
+     * Sets the action for deadline {@code id} without scheduling the deadline. That is enough for
+     * one restored from a snapshot.
      */
     void register(final long id, final Runnable action) {
         actions.put(id, action);

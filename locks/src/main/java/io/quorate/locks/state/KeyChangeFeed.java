@@ -29,8 +29,8 @@ final class KeyChangeFeed {
     }
 
     /**
-     * Whether a watcher can resume from {@code version}. Only versions that this feed has issued
-     * count, as one from a lost history may lie between them.
+     * Returns whether a watcher can resume from {@code version}, which must be one that this feed
+     * has issued and still keeps.
      */
     boolean knows(final long version) {
         return version == base || changes.containsKey(version);
@@ -45,8 +45,7 @@ final class KeyChangeFeed {
     }
 
     /**
-     * Drops the change with {@code version}, if this feed has it. Call it for the oldest change
-     * only.
+     * Drops the feed's oldest change, which has {@code version}; does nothing if the feed lacks it.
      */
     void drop(final long version) {
         if (changes.remove(version) != null) {

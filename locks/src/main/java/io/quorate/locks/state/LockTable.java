@@ -87,10 +87,7 @@ final class LockTable {
         grant(claim.name);
     }
 
-    /**
-     * Removes all claims of a session, and only then grants the freed locks, so that none goes to
-     * that session.
-     */
+    /** Releases all locks and claims of a session, then grants the freed locks to others. */
     void releaseAll(final long session) {
         final List<Claim> claims = List.copyOf(bySession.getOrDefault(session, Map.of()).values());
         claims.forEach(this::remove);

@@ -14,7 +14,7 @@ record SessionOwnerAddress(int id, String address) {
             Pattern.compile("(\\d{1,3}(\\.\\d{1,3}){3}|\\[[0-9a-fA-F:.]{2,45}]):(\\d{1,5})");
     private static final int PORT_MAX = 65_535;
 
-    /** Whether the address is empty, or is a literal IP address and port with a positive id. */
+    /** Whether this is either empty, or a numeric IP address and port with a positive id. */
     boolean isValid() {
         final Matcher literal = LITERAL.matcher(address);
         return address.isEmpty() || id > 0 && literal.matches()

@@ -59,10 +59,8 @@ final class HealthProbes {
     }
 
     /**
-     * Waits until each group has applied what was committed before this call, or has stopped. It
-     * uses a linearizable read, which asks the leader and is answered once this member has applied
-     * that far. A follower's own commit index is not enough, as it never exceeds the follower's
-     * log.
+     * Waits until each group has caught up with its leader, or has stopped. It uses a linearizable
+     * read, because a follower's own commit index may be far behind the leader's.
      */
     void awaitCatchUp() {
         hasCaughtUp = groups.stream().allMatch(HealthProbes::isReadAnswered);

@@ -53,7 +53,11 @@ final class MemberMetrics {
                 use.sizeBytes());
     }
 
-    /** @param snapshotMs when the newest snapshot was written; null if there is none */
+    /**
+     * Adds one Raft group's metrics to the page.
+     *
+     * @param snapshotMs when the newest snapshot was written; null if there is none
+     */
     private static void addGroup(final OpenMetrics page, final RaftNode group,
             final Long snapshotMs) {
         final NodeMetrics metrics = group.metrics();

@@ -45,7 +45,7 @@ final class ChronicleProcessSettings {
         }
     }
 
-    /** Initialises Chronicle's class Jvm, with properties that are set for that moment only. */
+    /** Initialises Chronicle's class {@code Jvm}, with some system properties set temporarily. */
     private static void initialiseChronicle() {
         final List<String> temporary = new ArrayList<>();
         // Jvm loads a file "system.properties" of the working directory into the whole process,

@@ -84,10 +84,7 @@ final class AdaptiveReceiverWindow implements CongestionControl {
         bulkBytes += bytes >= LONG_DATAGRAM ? bytes : 0;
     }
 
-    /**
-     * Shrinks the window after a loss. Further losses within the range already granted to the
-     * sender do not shrink it again.
-     */
+    /** Shrinks the window after a loss, at most once for each window of data. */
     private void onLoss(final long grantedFrom, final long nowNs) {
         lossEnd = Math.max(grantedFrom + window, highest);
         resize(window * 7L / 10);
@@ -117,8 +114,8 @@ final class AdaptiveReceiverWindow implements CongestionControl {
     }
 
     /**
-     * Adjusts the window to a measured round trip. If data has queued, it shrinks the window
-     * towards what the link carries in the allowed time; otherwise the window may grow.
+     * Adjusts the window after a round trip was measured. It shrinks the window if data has queued
+     * on the link, and may grow it otherwise.
      */
     @Override
     public void onRttMeasurement(final long nowNs, final long rttNs,

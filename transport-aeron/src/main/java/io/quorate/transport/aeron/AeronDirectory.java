@@ -45,8 +45,8 @@ final class AeronDirectory {
     }
 
     /**
-     * An unused directory below {@code memory} if that has room after a clean-up, else below
-     * {@code disk}.
+     * Returns the name of a new directory: under {@code memory} if there is room, else under
+     * {@code disk}. Removes stale directories first.
      *
      * @param memory a directory in memory; it need not exist
      * @param disk   a directory that may be on a disk, which is slower
@@ -77,8 +77,8 @@ final class AeronDirectory {
     }
 
     /**
-     * A random number for this process. The process id is not enough, as a process in another
-     * container that shares the memory may have the same. All class loaders get the same number.
+     * Returns a random token that identifies this process, in all class loaders. The pid is not
+     * unique among containers that share memory.
      */
     private static String processToken() {
         return (String) System.getProperties().computeIfAbsent(PROCESS_TOKEN, key -> token());
@@ -134,9 +134,8 @@ final class AeronDirectory {
     }
 
     /**
-     * Locks a file in the driver's directory for as long as this process lives, so that others see
-     * that it is in use. The driver's heartbeat is not enough: it does not follow a change of the
-     * host's clock.
+     * Locks a file in the driver's directory, to show other processes that it is in use. Unlike the
+     * driver's heartbeat, the lock is not affected by changes of the clock.
      *
      * @throws TransportException if the file cannot be written
      */
@@ -164,8 +163,8 @@ final class AeronDirectory {
     }
 
     /**
-     * Whether a driver may be starting in {@code directory}, in a process that this one cannot see.
-     * A driver killed during its start counts as starting until its files are old enough.
+     * Returns whether another process may be starting a driver in {@code directory}. Incomplete
+     * files count as a start in progress while they are recent.
      */
     private static boolean mayBeStarting(final Path directory) throws IOException {
         final Path state = directory.resolve(CncFileDescriptor.CNC_FILE);

@@ -180,8 +180,8 @@ public final class AeronDriver implements AutoCloseable {
     }
 
     /**
-     * The directory with the driver's files. An application may connect Aeron clients of its own
-     * there; while it does, the threads that run an invoked driver poll instead of waiting.
+     * Returns the media driver's directory. An application may connect its own Aeron clients there,
+     * but an invoked driver is then polled and never waited for.
      */
     public String directory() {
         return directory;

@@ -64,7 +64,7 @@ final class AeronErrors implements ErrorHandler {
         }
     }
 
-    /** The line to log; null if this kind of error was logged less than a minute ago. */
+    /** The text to log for an error; null if a similar one was logged within the last minute. */
     private synchronized String line(final Throwable error) {
         final long nowNs = clock.nanoTime();
         final String text = describe(error);

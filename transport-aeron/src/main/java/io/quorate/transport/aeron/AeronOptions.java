@@ -63,8 +63,8 @@ record AeronOptions(String directory, boolean isInvoked, Idle idle, int mtu) {
     }
 
     /**
-     * Whether the node's thread runs the driver: by default on few processors, unless the driver's
-     * idle strategy is set.
+     * Whether the node's thread should run the media driver. That is the default on hosts with few
+     * processors, unless a driver idle strategy is set.
      */
     private static boolean isInvoked(final Map<String, String> options, final int processors) {
         return options.containsKey(THREADING)

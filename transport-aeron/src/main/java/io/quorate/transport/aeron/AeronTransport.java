@@ -70,10 +70,7 @@ public final class AeronTransport implements Transport {
         return connections != null && !isClosed && connections.await(timeoutNs);
     }
 
-    /**
-     * Wakes the thread that waits for messages. Connections that were just replaced need no
-     * wake-up, as the thread that replaced them is awake.
-     */
+    /** Wakes the thread that waits for messages, if there are open connections. */
     @Override
     public void wake() {
         final MemberConnections awaited = reopener.current();

@@ -64,7 +64,7 @@ abstract class BatchingReceiveEndpoint extends ReceiveChannelEndpoint {
         return !hasMessage || streams.count() >= MANY_STREAMS;
     }
 
-    /** Returns false for a datagram that ends the batch: one of a rare type. */
+    /** Handles one datagram; returns false if it is of a rare type, which ends the batch. */
     private boolean handle(final ByteBuffer buffer, final InetSocketAddress from) {
         final int length = buffer.position();
         datagram.wrap(buffer);

@@ -59,7 +59,7 @@ abstract class BatchingSendEndpoint extends SendChannelEndpoint {
         return from;
     }
 
-    /** Returns false for a datagram that ends the batch: any but a status message. */
+    /** Handles one datagram; returns false unless it is a status message, to end the batch. */
     private boolean handle(final ByteBuffer buffer, final InetSocketAddress from) {
         final int length = buffer.position();
         datagram.wrap(buffer);

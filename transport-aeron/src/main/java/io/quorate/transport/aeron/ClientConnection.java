@@ -185,8 +185,8 @@ final class ClientConnection {
     }
 
     /**
-     * Whether the timeout has passed for a member that has not connected back. Starts the timer if
-     * needed.
+     * Returns whether the wait for the member to connect back has timed out. The first call starts
+     * the timer.
      */
     private boolean hasWaited(final long nowNs) {
         final boolean isReached = isConnected();
@@ -277,9 +277,8 @@ final class ClientConnection {
     }
 
     /**
-     * Handles a member that receives requests but whose replies do not arrive. Tries another reply
-     * port, which also gives the member another socket. It does so only once, as each new
-     * publication takes memory at a stalled member.
+     * Handles a timeout in which the member received requests but no reply arrived. The first time,
+     * it switches to another reply port. The second time, it logs a warning.
      */
     private void onSilence(final long nowNs) {
         silences++;

@@ -84,8 +84,8 @@ final class ClientConnectionEncryption implements FragmentHandler {
     }
 
     /**
-     * Finds a reply image that is newer than the publication, by comparing ids, which a driver
-     * issues in rising order.
+     * Finds the image that carries the replies to the current publication. That image must be newer
+     * than the publication.
      */
     private void findImage(final Subscription subscription, final long nowNs) {
         for (int i = 0; i < subscription.imageCount(); i++) {
@@ -106,7 +106,7 @@ final class ClientConnectionEncryption implements FragmentHandler {
         return image != null && !image.isClosed() && (keys.isSealed() || keys.isClear());
     }
 
-    /** Whether the member has ended the connection, so that only another publication helps. */
+    /** Whether this connection is over, so that a new publication is needed. */
     boolean hasEnded() {
         return keys != null && (keys.isSpent() || image != null && image.isClosed());
     }
@@ -118,8 +118,8 @@ final class ClientConnectionEncryption implements FragmentHandler {
     }
 
     /**
-     * Returns a reason, to do with keys, why a member that receives this client's frames may not
-     * answer; null if there is none.
+     * Returns a problem with keys that could explain why the member does not answer; null if there
+     * is none.
      */
     String whySilent() {
         if (sealing.acceptsClear() || keys == null) {

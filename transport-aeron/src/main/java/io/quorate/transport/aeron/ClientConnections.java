@@ -138,8 +138,8 @@ final class ClientConnections implements AeronResources {
     }
 
     /**
-     * Reconnects all members after a pause of this client, as neither end of a connection may have
-     * noticed the pause yet.
+     * Reconnects to all members if this client was paused for long, as its connections may have
+     * timed out unnoticed.
      */
     private void noticePause(final long nowNs) {
         if (nowNs - ranNs > PAUSE_NS) {

@@ -123,7 +123,7 @@ abstract class ClientEndpoint {
     /**
      * Continues the handshakes of clients.
      *
-     * @param hasChanged whether all connections must be looked at, as the list of keys is new
+     * @param hasChanged whether the list of keys is new, so that all connections must be checked
      * @return whether it should be called again at once
      */
     boolean tend(final long nowNs, final boolean hasChanged) {

@@ -29,8 +29,8 @@ final class ClientFlowControl {
         private int count;
 
         /**
-         * Into how many shares the buffer is divided. Many are rounded up to a power of two, as
-         * each change sends a status message to every client.
+         * Returns the number of shares that the buffer is divided into. A large number is rounded
+         * up to a power of two, as each change sends a status message to every client.
          */
         int shares() {
             return count <= EXACT_SHARES_MAX ? count : BitUtil.findNextPositivePowerOfTwo(count);

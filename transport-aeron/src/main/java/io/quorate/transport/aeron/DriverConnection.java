@@ -56,8 +56,8 @@ final class DriverConnection implements AutoCloseable {
     }
 
     /**
-     * Connects, and waits for a first answer: the files of a killed driver look alive for 10 s. If
-     * a new driver replaces them meanwhile, connects to that one.
+     * Connects to an external driver, and checks that it answers: a killed driver's files look
+     * alive for 10 s. Retries if the driver is replaced meanwhile.
      */
     private Aeron connectExternal(final String name) {
         for (int attempt = 1; true; attempt++) {
@@ -112,8 +112,7 @@ final class DriverConnection implements AutoCloseable {
     }
 
     /**
-     * Whether a stream could not be mapped because its file is gone: it began and ended before this
-     * client ran, as can happen while a member opens a long log.
+     * Whether {@code error} only means that a stream ended before this client could map its file.
      */
     private static boolean isOfEndedStream(final Throwable error) {
         return error instanceof AeronException && error.getCause() instanceof NoSuchFileException;

@@ -54,9 +54,8 @@ final class DriverInvocationPolicy {
     }
 
     /**
-     * Sends what was offered, after a poll that received nothing; returns 0 if another poll would
-     * not help. A transport with its own driver reads no socket here, as its next wait detects
-     * incoming data.
+     * Sends the queued messages after a poll that received nothing. Returns the work done; 0 means
+     * that polling again would not help.
      */
     int afterEmptyPoll() {
         if (runner.hasToSend() && !driver.selector().hasOneClient()) {
@@ -67,8 +66,8 @@ final class DriverInvocationPolicy {
     }
 
     /**
-     * Sends what was offered, unless another transport uses the driver. Members on one loop send
-     * together when the driver next runs.
+     * Sends the queued messages now, if this transport has the driver to itself. With a shared
+     * driver they wait for its next run, and leave together.
      */
     void flush() {
         if (runner.hasToSend() && driver.selector().hasOneClient()) {

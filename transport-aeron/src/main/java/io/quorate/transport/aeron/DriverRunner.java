@@ -59,18 +59,16 @@ final class DriverRunner {
     }
 
     /**
-     * Runs one duty cycle of an invoked driver, or a few while many datagrams are in flight. A
-     * cycle sends what was offered and receives one datagram from each socket. Returns the work
-     * done; 0 while another thread runs the driver.
+     * Runs the invoked media driver for one duty cycle, or for a few if many datagrams are in
+     * flight. Returns the work done; 0 if another thread is running the driver.
      */
     int run() {
         return run(false);
     }
 
     /**
-     * Sends what was offered, and reads no socket. Only for a driver with one client. It may run
-     * several cycles, as each sends one datagram per stream, and none beyond the end of an Aeron
-     * term.
+     * Runs the driver only to send the queued messages, without reading any socket. Call it only if
+     * the driver has a single client.
      */
     void send() {
         run(true);
@@ -106,8 +104,8 @@ final class DriverRunner {
     }
 
     /**
-     * Lowers each receiver's count of pending datagrams by one, or to 0 if the cycle did no
-     * {@code work}.
+     * Updates the counts of pending datagrams after a driver cycle, which reads one datagram per
+     * socket. A cycle without {@code work} resets the counts to 0.
      */
     private void countReceived(final int work) {
         for (int receiver = 0; receiver < RECEIVERS; receiver++) {
@@ -120,10 +118,7 @@ final class DriverRunner {
         return runs;
     }
 
-    /**
-     * Whether the last cycle did no work. If it did, the next cycle may have more to send, such as
-     * data that a status message has allowed.
-     */
+    /** Returns whether the driver's last cycle did no work, so that it has nothing left to send. */
     boolean isSettled() {
         return isSettled;
     }

@@ -55,7 +55,8 @@ final class DriverSelector implements AutoCloseable {
     }
 
     /**
-     * Makes that driver create its endpoints here. Call it before the driver starts.
+     * Makes the driver create its UDP endpoints through this object. Call it before the driver
+     * starts.
      *
      * @param isInvoked whether the driver has no thread of its own, so that its sockets are waited
      *                  for here
@@ -67,10 +68,7 @@ final class DriverSelector implements AutoCloseable {
                 .sendChannelEndpointSupplier(Sending::new);
     }
 
-    /**
-     * Adjusts the count of the transports' Aeron clients: {@code more} is 1 on connect, -1 on
-     * close.
-     */
+    /** Adds {@code more}, 1 or -1, to the count of Aeron clients that belong to transports. */
     void count(final int more) {
         clients.addAndGet(more);
     }
@@ -90,11 +88,10 @@ final class DriverSelector implements AutoCloseable {
     }
 
     /**
-     * Waits until a socket can be read, {@link #wake} is called, or the timeout is over. Works only
-     * if the driver has one client: with several, the wrong thread could be woken. While a
-     * datagram is missing the wait is short, as the request for it may have been lost, too.
+     * Blocks until one of the driver's sockets is readable, {@link #wake} is called, or the timeout
+     * expires. The wait is shortened while a lost datagram is being requested.
      *
-     * @return false, at once, if this driver cannot be waited for
+     * @return false, without waiting, unless the driver is invoked and has a single client
      */
     boolean await(final long timeoutNs) {
         if (!isOpen || !hasOneClient()) {
@@ -170,7 +167,7 @@ final class DriverSelector implements AutoCloseable {
         return datagrams;
     }
 
-    /** Whether a read of that socket can be left out. */
+    /** Whether reading this socket can be skipped, as it would probably find nothing. */
     private boolean isEmpty(final SocketReadPredictor socket, final long nowNs) {
         if (isSending) {
             return true;

@@ -51,8 +51,8 @@ final class HandshakeReplySender {
     }
 
     /**
-     * Sends an answer to the peer's known address. If that has failed before, it tries the address
-     * in the HELLO too: the peer may have moved.
+     * Sends a handshake answer to the peer's known address. A repeated answer also goes to the
+     * address in the HELLO, as the peer may have moved.
      */
     void send(final DirectBuffer answer, final byte[] hello, final boolean isRepeated,
             final long nowNs) {

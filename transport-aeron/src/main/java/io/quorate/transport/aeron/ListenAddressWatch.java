@@ -90,8 +90,8 @@ final class ListenAddressWatch {
     }
 
     /**
-     * Returns a message that the member's name now resolves to another address, so it must listen
-     * anew; null if not.
+     * Returns a message if the member's host name now resolves to a different address than the one
+     * it listens at; else null.
      */
     String whyMoved() {
         return newEndpoint == null ? null : "member." + self.id() + " = " + self.address()

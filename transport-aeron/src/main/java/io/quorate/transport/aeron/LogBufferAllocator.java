@@ -154,12 +154,12 @@ final class LogBufferAllocator implements AutoCloseable {
         }
     }
 
-    /** Opens a stream's log buffers, and declares the exception that Aeron throws undeclared. */
+    /** Opens a stream's log buffers. Aeron may throw {@code IOException} without declaring it. */
     private static LogBuffers open(final Path stream) throws IOException {
         return new LogBuffers(stream.toString());
     }
 
-    /** Allocates each page by a store that changes nothing, even while others write to it. */
+    /** Faults in a range of pages without changing their content, even while others write. */
     private static void touch(final UnsafeBuffer term, final int from, final int to) {
         for (int page = from; page < to; page += PAGE) {
             term.compareAndSetInt(page, 0, 0);

@@ -86,8 +86,8 @@ final class MemberAddresses {
     }
 
     /**
-     * Returns the loopback address to which the member's name resolves for clients on its host, if
-     * the member listens at another address for its peers; else null.
+     * Returns an extra loopback endpoint for local clients, if the member's name resolves to
+     * loopback on its own host; else null.
      */
     String loopbackEndpoint() {
         return loopbackEndpoint;
@@ -130,16 +130,16 @@ final class MemberAddresses {
                 : endpoint.isEmpty();
     }
 
-    /**
-     * Returns the channel with a client's {@code endpoint}, for sending to it or listening as it.
-     */
+    /** Returns the Aeron channel on which a client at {@code endpoint} receives its replies. */
     ChannelUriStringBuilder channelToClient(final String endpoint) {
         final ChannelUriStringBuilder channel = new ChannelUriStringBuilder();
         return isUdp ? channel.media(CommonContext.UDP_MEDIA).endpoint(endpoint)
                 : channel.media(CommonContext.IPC_MEDIA);
     }
 
-    /** The local address from which that member is reached, with port 0 for a free one. */
+    /**
+     * Returns this host's address on the route to {@code member}, with port 0 for any free port.
+     */
     String freeEndpoint(final Peer member) {
         if (!isUdp) {
             return "";

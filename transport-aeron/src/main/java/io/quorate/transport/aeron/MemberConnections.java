@@ -74,7 +74,7 @@ final class MemberConnections implements AeronResources {
                         : SealedFrameHeader.OVERHEAD);
     }
 
-    /** Sets which peers are connected at first, and how new and moved ones are connected. */
+    /** Sets the initial peer connections, and the functions that connect new and moved peers. */
     void links(final PeerConnection[] toPeers, final PeerAddressLookups newPeers,
             final BiFunction<Peer, String, PeerConnection> toNewPeer,
             final BiConsumer<PeerConnection, String> toMovedPeer) {

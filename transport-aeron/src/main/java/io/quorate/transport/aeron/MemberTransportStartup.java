@@ -266,8 +266,8 @@ final class MemberTransportStartup {
     }
 
     /**
-     * The term length of the bulk lane, no longer than the longest frame needs. Each first use of a
-     * page costs a page fault at both ends, which would delay a member that catches up.
+     * Returns the Aeron term length for the bulk stream: just enough for the longest frames. Longer
+     * terms would cause more page faults while a member catches up.
      */
     static int bulkTerm(final Settings settings) {
         return Math.max(BULK_TERM_MIN, BitUtil.findNextPositivePowerOfTwo(

@@ -118,7 +118,7 @@ final class PeerHandshakes {
         return lanes[lane];
     }
 
-    /** Makes the receiving side of a lane, which passes the peer's messages to {@code frames}. */
+    /** Creates the receiver of one lane, which decrypts the peer's messages for {@code frames}. */
     SealedImages receiving(final int lane, final FragmentHandler frames) {
         images[lane] = new SealedImages(this, sealing, lane, frames);
         return images[lane];
@@ -172,8 +172,8 @@ final class PeerHandshakes {
     }
 
     /**
-     * Records that the peer has proved {@code key}, and retries this member's own handshakes on
-     * lanes in clear text.
+     * Records that the peer has authenticated with {@code key}. Retries the handshake on any stream
+     * to it that still uses clear text.
      */
     void onProved(final TrustedKey key) {
         proved = key;

@@ -133,11 +133,11 @@ final class PeerPublication {
     }
 
     /**
-     * Reconnects after the peer's first message, as setup frames sent before it were lost.
+     * Reconnects when the peer's first message shows that it is up, as earlier setup frames were
+     * lost.
      *
-     * <p>The peer does the same when it receives the new publication. On a busy host neither
-     * connects within the shortest time, and each would replace its publication again and again. So
-     * that time doubles with each attempt.
+     * <p>The peer does the same. The delay between attempts doubles, or two slow peers would keep
+     * replacing their publications.
      */
     void connectBack(final long nowNs) {
         isConnectingBack = true;
@@ -190,7 +190,7 @@ final class PeerPublication {
      * Replaces the socket if no publication has connected over it for a while, as when a NAT has
      * forgotten its flow. Call it several times a second.
      *
-     * @param isWorthTrying false where a new publication would be made in vain
+     * @param isWorthTrying false if a new publication could not connect either
      */
     void tendSocket(final long nowNs, final boolean isWorthTrying) {
         if (isConnected()) {

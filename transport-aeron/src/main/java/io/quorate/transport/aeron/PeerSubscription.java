@@ -98,8 +98,8 @@ final class PeerSubscription {
     }
 
     /**
-     * Whether {@code session} is the newest session of a peer process other than the one that is
-     * followed.
+     * Returns whether {@code session} is the newest session of a second process of the peer, such
+     * as a clone.
      */
     private boolean isOfSecondProcess(final int session) {
         final int process = StreamIds.incarnation(session);

@@ -40,7 +40,7 @@ final class PollBeforeSleep {
         resumeNs = clock.nanoTime();
     }
 
-    /** Begins a wait. Returns true if a poll has found news, and false if the caller must sleep. */
+    /** Polls briefly for input; returns false if there is none, and the caller should sleep. */
     boolean poll(final BooleanSupplier hasNews) {
         beganNs = clock.nanoTime();
         if (shortWaits < SHORT_WAITS_MIN || beganNs - resumeNs < 0) {

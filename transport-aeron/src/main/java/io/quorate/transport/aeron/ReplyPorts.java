@@ -55,7 +55,7 @@ final class ReplyPorts {
         return new Replies(subscription, local, addresses.isUdp() ? resolved(subscription) : local);
     }
 
-    /** Makes later subscriptions on the local address of {@code replies} use another port. */
+    /** Makes later subscriptions stop sharing the port of {@code replies}. */
     void abandon(final Replies replies) {
         tagByLocalAddress.remove(replies.localAddress());
     }

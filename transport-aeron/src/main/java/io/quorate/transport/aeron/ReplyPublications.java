@@ -111,8 +111,7 @@ final class ReplyPublications {
         }
 
         /**
-         * Marks the publication for closing by the next poll, as Aeron allows no close in its
-         * callbacks.
+         * Schedules the publication to be closed by the next poll; Aeron forbids it in a callback.
          */
         void close() {
             toClose.add(this);

@@ -37,8 +37,8 @@ final class RoundTripMeter {
     }
 
     /**
-     * Keeps {@code silenceNs} if it is among the longest silences, and returns the one that it
-     * displaces; otherwise returns {@code silenceNs}.
+     * Adds {@code silenceNs} to the list of the longest silences, and returns the value that drops
+     * out, which may be {@code silenceNs} itself.
      */
     private long keepIfLongest(final long silenceNs) {
         long shorterNs = silenceNs;
@@ -87,7 +87,8 @@ final class RoundTripMeter {
     }
 
     /**
-     * Returns the link's busy time divided by the allowed time. Above 1, the window was too long.
+     * Returns the link's load during the last round trip, as its busy time over the allowed time.
+     * Above 1, the receiver window is too large.
      */
     double load() {
         final long emptyNs = Math.max(distanceNs, newestNs - busyNs);

@@ -43,7 +43,7 @@ abstract class SealedImage {
     /** Receives a message of the sender: sealed, or in clear text where that is accepted. */
     abstract void onMessage(DirectBuffer buffer, int offset, int length);
 
-    /** Receives any other frame with an envelope, such as one of a handshake. */
+    /** Receives a frame of the encryption protocol that carries no message, such as a HELLO. */
     abstract void onOther(DirectBuffer frame, int offset, int length);
 
     /** Whether its sender has proved a key that is still listed. */
@@ -59,7 +59,7 @@ abstract class SealedImage {
         return acceptsClear && !wasSealed;
     }
 
-    /** Why its sender has no keys in common with this member. */
+    /** Returns why this image's sender could not be authenticated. */
     final String whyNoKeys() {
         final String refusal = responder.refusal();
         return refusal == null ? "it has no key for this member" : refusal;

@@ -66,7 +66,10 @@ final class SealedPublication implements HandshakeFrameSender {
         return isClear;
     }
 
-    /** Whether a key was withdrawn, and only another publication could go on in clear text. */
+    /**
+     * Returns whether this publication must be replaced: it has lost its keys, and only a new
+     * publication may fall back to clear text.
+     */
     boolean isSpent() {
         return acceptsClear && wasSealed && (!isSealed() || initiator.whyNoKeys() != null);
     }

@@ -31,8 +31,8 @@ final class SendSockets {
     }
 
     /**
-     * Stops using socket {@code tag}, over which {@code channel} does not connect, unless another
-     * user has replaced it already.
+     * Makes future publications to the channel's endpoint use a new socket instead of {@code tag}.
+     * Does nothing if that socket was already replaced.
      */
     void abandon(final ChannelUriStringBuilder channel, final long tag) {
         if (channel.endpoint() != null) {        // IPC has no socket

@@ -37,7 +37,7 @@ final class SocketReadPredictor {
         this.isForData = isForData;
     }
 
-    /** Records that the wait numbered {@code wait} found a datagram in this socket. */
+    /** Records that select number {@code wait} has found this socket readable. */
     void onReadable(final long wait) {
         readableAfter = wait;
     }
@@ -68,8 +68,8 @@ final class SocketReadPredictor {
     }
 
     /**
-     * Whether a datagram is known to be in the socket: {@code lastWait} found one, or this driver
-     * sent one to it.
+     * Returns whether a datagram is known to be waiting: the select numbered {@code lastWait} found
+     * one, or this driver sent one to itself.
      */
     boolean hasDatagram(final long lastWait) {
         return expected > 0 || readableAfter == lastWait;

@@ -74,7 +74,7 @@ final class StreamIds {
         return sessionId >>> PUBLICATION_BITS;
     }
 
-    /** Whether {@code sessionId} began before {@code other}, by less than an hour. */
+    /** Whether session {@code sessionId} is older than {@code other}, by less than an hour. */
     static boolean isOlder(final int sessionId, final int other) {
         final int ahead = other - sessionId;
         return ahead > 0 && ahead < HOUR;

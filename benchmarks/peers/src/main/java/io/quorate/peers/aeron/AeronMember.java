@@ -100,7 +100,7 @@ final class AeronMember implements PeerNode {
         return text.toString();
     }
 
-    /** Starts the member with its stored data, once the driver has released its previous run. */
+    /** Starts the member on its stored data, once the driver has dropped its previous run. */
     @Override
     public void start() {
         Deadline.await("the end of member " + node + "'s last life", () -> ClusterCounters.find(
@@ -117,8 +117,9 @@ final class AeronMember implements PeerNode {
     }
 
     /**
-     * Starts the archive and the consensus module on the driver's thread. The module blocks until
-     * the service is up, so the calling thread starts it and then hands it over.
+     * Starts the archive, the service and the consensus module, and hands archive and module to the
+     * driver's thread. The module is started on the calling thread, as its start blocks until the
+     * service is up.
      */
     private void startOnOneThread() {
         archive = Archive.launch(archive().threadingMode(ArchiveThreadingMode.INVOKER)
@@ -132,7 +133,7 @@ final class AeronMember implements PeerNode {
         cycle.add(module.conductorAgentInvoker());
     }
 
-    /** Connects an Aeron client whose caller runs the driver while it waits for a response. */
+    /** Connects an Aeron client that runs the media driver while it waits for a response. */
     private Aeron aeron() {
         return Aeron.connect(new Aeron.Context().aeronDirectoryName(driverDirectory)
                 .errorHandler(LEFT_TO_THE_CLIENT)

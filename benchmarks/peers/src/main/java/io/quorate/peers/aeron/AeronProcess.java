@@ -37,8 +37,8 @@ final class AeronProcess extends ChildProcess implements ProcessNode {
     }
 
     /**
-     * Deletes the driver's files, and the mark files, which would show the member as running for
-     * ten more seconds.
+     * Deletes the media driver's directory and Aeron's mark files. Old mark files would show the
+     * member as running for ten more seconds.
      */
     @Override
     protected void clean() {

@@ -42,7 +42,7 @@ enum AeronThreadingLayout {
         return Stream.of(layouts).map(AeronThreadingLayout::label).toList();
     }
 
-    /** Its name in tables. */
+    /** Returns the layout's name in tables. */
     String label() {
         return label;
     }
@@ -52,15 +52,12 @@ enum AeronThreadingLayout {
         return isOneThread;
     }
 
-    /**
-     * Returns whether the client's thread also runs the client's own media driver. If not, the
-     * client shares the driver of members in its process, or its driver has a thread.
-     */
+    /** Whether the client has a media driver of its own that runs on the client's thread. */
     boolean isClientInline() {
         return isClientInline;
     }
 
-    /** Returns the most times that a busy driver runs in one cycle of the shared thread. */
+    /** Returns how often, at most, the shared thread runs a busy media driver in one duty cycle. */
     int driverRuns() {
         return driverRuns;
     }

@@ -42,8 +42,8 @@ final class LogPurger implements AutoCloseable {
     }
 
     /**
-     * Deletes the segments that the slowest member has passed, as it may replay the leader's
-     * archive.
+     * Deletes the log segments that all members have passed. Newer segments stay, as a slow member
+     * may still replay them from the leader's archive.
      */
     private void purge() throws IOException {
         final List<Path> all = new ArrayList<>();

@@ -28,10 +28,7 @@ final class MediaDriverSettings {
                 layout.isOneThread() ? ThreadingMode.INVOKER : ThreadingMode.SHARED);
     }
 
-    /**
-     * The settings of a driver with a thread. For failovers it checks its timers more often than
-     * once a second.
-     */
+    /** The settings of a media driver with its own thread, with fast timers for failover runs. */
     static MediaDriver.Context context(final PeerConfig config) {
         return new MediaDriver.Context()
                 .aeronDirectoryName(CommonContext.generateRandomDirName())

@@ -50,7 +50,7 @@ final class SharedAgentThread implements IdleStrategy, Runnable {
         entries = more;
     }
 
-    /** An invoker that runs this cycle while a client waits for the driver or an archive. */
+    /** Returns an invoker with which a waiting Aeron client keeps this thread's agents running. */
     AgentInvoker invoker() {
         final AgentInvoker invoker = new AgentInvoker(error -> {}, null, new Agent() {
             @Override
@@ -85,7 +85,7 @@ final class SharedAgentThread implements IdleStrategy, Runnable {
         }
     }
 
-    /** Runs the agents once. Does nothing on any thread but the cycle's own. */
+    /** Runs each agent once. Does nothing unless called on the shared thread. */
     private int runAgents() {
         if (Thread.currentThread() != thread) {
             return 0;

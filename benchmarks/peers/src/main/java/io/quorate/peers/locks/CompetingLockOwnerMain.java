@@ -43,8 +43,8 @@ public final class CompetingLockOwnerMain {
     }
 
     /**
-     * Locks and unlocks at full speed for half of {@code seconds}, to warm up. Then takes timed
-     * turns at the lock for the other half, and returns those.
+     * Spends the first half of {@code seconds} on warm-up, and the second half taking and releasing
+     * the lock. Returns the times of each turn in the second half.
      */
     static List<Turn> takeTurns(final LockClient client, final int seconds) throws Exception {
         final long halfNs = TimeUnit.SECONDS.toNanos(seconds) / 2;

@@ -59,7 +59,7 @@ final class LockRun {
         }
     }
 
-    /** Returns the handover times of the turns that directly follow a turn of the other owner. */
+    /** The duration of each handover, from one owner's unlock until the other has the lock. */
     static List<Long> handoversNs(final List<Turn> own, final List<Turn> others) {
         final NavigableSet<Turn> all =
                 new TreeSet<>((one, other) -> Long.signum(one.lockedNs() - other.lockedNs()));
@@ -78,7 +78,7 @@ final class LockRun {
         return times;
     }
 
-    /** Measures single commits, each after the same pause that precedes a handover. */
+    /** Measures the latencies of single commits, with a lock's hold time between them. */
     List<Long> commitsNs() throws Exception {
         final List<Long> times = new ArrayList<>();
         for (int i = 0; i < COMMITS; i++) {

@@ -46,7 +46,7 @@ final class MicroRaftMember implements PeerNode, Transport, StateMachine, AutoCl
                 .build();
     }
 
-    /** Starts the member. A restart keeps its state in memory, which a real process could not. */
+    /** Starts the member, or resumes it with all its memory intact, unlike a real restart. */
     @Override
     public void start() {
         if (hasLived) {
@@ -85,7 +85,7 @@ final class MicroRaftMember implements PeerNode, Transport, StateMachine, AutoCl
         return applied.get();
     }
 
-    /** Pauses the node, which receives nothing. */
+    /** Simulates a kill by pausing the node and dropping its messages. */
     @Override
     public void kill() {
         isDead = true;

@@ -44,7 +44,7 @@ public final class MicroRaftPeer extends EmbeddedPeer<MicroRaftMember> {
         return asked.handle((done, failure) -> failure == null).join();
     }
 
-    /** How many times faster MicroRaft's clock must run, since its heartbeats are whole seconds. */
+    /** The speed-up of MicroRaft's clock, needed as its heartbeats are set in whole seconds. */
     private static int speed(final PeerConfig config) {
         return config.keepsLog() ? MS_PER_SECOND / config.heartbeatMs() : 1;
     }

@@ -30,7 +30,7 @@ final class PendingCommandCounter {
         return isTaken;
     }
 
-    /** Reports to that listener from now on. */
+    /** Sets the listener that receives the number of each committed command. */
     void reportTo(final LongConsumer listener) {
         onCommitted = listener;
     }

@@ -55,10 +55,7 @@ abstract class QuoratePeer implements Peer {
         return params;
     }
 
-    /**
-     * Whether members watch each other by TCP links: only over a network, and where leaders are
-     * killed.
-     */
+    /** Whether members use TCP liveness links, which only failover runs over UDP do. */
     private static boolean hasLinks(final PeerConfig config, final String transport) {
         return config.keepsLog() && transport.equals("aeron-udp");
     }

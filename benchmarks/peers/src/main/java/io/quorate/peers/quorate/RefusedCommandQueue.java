@@ -22,7 +22,8 @@ final class RefusedCommandQueue {
     }
 
     /**
-     * Reports a committed command and those held behind it, unless an earlier one is still missing.
+     * Reports committed commands to the listener in order. A command is held while an earlier,
+     * refused command is unanswered.
      */
     void committed(final long number, final LongConsumer listener) {
         if (unanswered.isEmpty()) {

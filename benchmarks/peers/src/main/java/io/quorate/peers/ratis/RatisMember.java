@@ -128,8 +128,8 @@ final class RatisMember implements PeerNode {
     }
 
     /**
-     * Stops the server on a separate thread, since it closes its sockets at once but then waits
-     * long.
+     * Stops the server on a separate thread, because closing a Ratis server blocks long after its
+     * sockets are closed.
      */
     @Override
     public void kill() {

@@ -71,8 +71,8 @@ final class EnsembleMember implements PeerNode {
     }
 
     /**
-     * The server's configuration. A leader pings every half tick, and is given up after
-     * {@code syncLimit} ticks.
+     * Returns the text of the server's configuration file. A leader pings every half tick, and
+     * followers give it up after {@code syncLimit} ticks.
      */
     private String text(final Path data) {
         final int tickMs = config.keepsLog() ? 2 * config.heartbeatMs() : PATIENT_TICK_MS;
