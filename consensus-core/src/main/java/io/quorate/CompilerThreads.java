@@ -1,7 +1,7 @@
 package io.quorate;
 
+import io.quorate.linux.JitThreadDetector;
 import io.quorate.linux.LinuxCalls;
-import io.quorate.linux.ThreadNames;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -43,7 +43,7 @@ public final class CompilerThreads {
 
     private static boolean yields(final Path thread, final LinuxCalls linux) {
         try {
-            return ThreadNames.isCompiler(thread) && linux.setNice(
+            return JitThreadDetector.isCompiler(thread) && linux.setNice(
                     Integer.parseInt(thread.getFileName().toString()), NICE) == 0;
         } catch (final IOException hasEnded) {
             return false;

@@ -1,10 +1,10 @@
 package io.quorate.benchmarks;
 
 import io.quorate.benchmarks.load.ClosedLoop;
-import io.quorate.benchmarks.load.RecordedLoop;
+import io.quorate.benchmarks.load.RecordedClosedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.Member;
-import io.quorate.benchmarks.rig.MemberTarget;
+import io.quorate.benchmarks.rig.MemberLoadTarget;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -39,7 +39,7 @@ import org.openjdk.jmh.infra.IterationParams;
  * no other time and is not compiled yet. The warm-up covers them, since the floor is measured with
  * compiled code too.
  */
-@AnswersQuestion("How fast does a follower that was away catch up, and what do commits notice?")
+@BenchmarkQuestion("How fast does a follower that was away catch up, and what do commits notice?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
@@ -71,9 +71,9 @@ public class CatchUpBenchmark extends ClusterParams {
     public String threading;
 
     private ClusterRig rig;
-    private MemberTarget liveTarget;
-    private MemberTarget fastTarget;
-    private RecordedLoop live;
+    private MemberLoadTarget liveTarget;
+    private MemberLoadTarget fastTarget;
+    private RecordedClosedLoop live;
     private ClosedLoop fast;
     private Member leader;
     private Member away;
@@ -86,11 +86,11 @@ public class CatchUpBenchmark extends ClusterParams {
                     + " follower is away: set nodes=3 or more");
         }
         rig = launch(params);
-        liveTarget = MemberTarget.commands(rig, window);
-        fastTarget = MemberTarget.commands(rig, FAST);
+        liveTarget = MemberLoadTarget.commands(rig, window);
+        fastTarget = MemberLoadTarget.commands(rig, FAST);
         fast = new ClosedLoop(fastTarget, FAST, payload);
         isCatchUp = params.getBenchmark().endsWith(".catchUp");
-        live = new RecordedLoop(isCatchUp ? "catch-up" : "catch-up-none", params, liveTarget,
+        live = new RecordedClosedLoop(isCatchUp ? "catch-up" : "catch-up-none", params, liveTarget,
                 window,
                 payload);
     }

@@ -1,9 +1,9 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.load.LatencyLoop;
-import io.quorate.benchmarks.load.RecordedLoop;
+import io.quorate.benchmarks.load.RecordedClosedLoop;
+import io.quorate.benchmarks.load.RecordedOpenLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.MemberTarget;
+import io.quorate.benchmarks.rig.MemberLoadTarget;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -32,7 +32,7 @@ import org.openjdk.jmh.infra.IterationParams;
  * ramp: {@code -p rate=10000,50000,100000}. Expect microseconds below the knee, and milliseconds
  * above.
  */
-@AnswersQuestion("How long does a commit take while commands come at a fixed rate?")
+@BenchmarkQuestion("How long does a commit take while commands come at a fixed rate?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SampleTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -49,16 +49,16 @@ public class CommitLatencyBenchmark extends LoadParams {
     public int roundTripMs;
 
     private ClusterRig rig;
-    private MemberTarget target;
-    private LatencyLoop client;
-    private RecordedLoop recorder;
+    private MemberLoadTarget target;
+    private RecordedOpenLoop client;
+    private RecordedClosedLoop recorder;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
         rig = launch(params);
-        target = MemberTarget.commands(rig, OUTSTANDING);
-        client = new LatencyLoop(target, rate, OUTSTANDING, payload);
-        recorder = new RecordedLoop("open", params, client);
+        target = MemberLoadTarget.commands(rig, OUTSTANDING);
+        client = new RecordedOpenLoop(target, rate, OUTSTANDING, payload);
+        recorder = new RecordedClosedLoop("open", params, client);
     }
 
     @Setup(Level.Iteration)

@@ -2,11 +2,11 @@ package io.quorate.benchmarks;
 
 import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.benchmarks.load.LoadTarget;
-import io.quorate.benchmarks.load.RecordedLoop;
+import io.quorate.benchmarks.load.RecordedClosedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.Labels;
-import io.quorate.benchmarks.rig.MemberTarget;
-import io.quorate.benchmarks.rig.NetworkTarget;
+import io.quorate.benchmarks.rig.MemberLoadTarget;
+import io.quorate.benchmarks.rig.NetworkLoadTarget;
+import io.quorate.benchmarks.rig.ParameterLabels;
 import io.quorate.benchmarks.rig.RigConfig;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -42,7 +42,7 @@ import org.openjdk.jmh.infra.IterationParams;
  * <p>After each iteration all members must have applied the same commands, each exactly once;
  * otherwise there is an error and no score.
  */
-@AnswersQuestion("How many commands a second does a cluster commit, and how long does each take?")
+@BenchmarkQuestion("How many commands a second does a cluster commit, and how long does each take?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -72,16 +72,16 @@ public class CommitThroughputBenchmark extends LoadParams {
 
     private ClusterRig rig;
     private LoadTarget target;
-    private RecordedLoop loop;
+    private RecordedClosedLoop loop;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        Labels.require("client", client, "in-process", "network");
+        ParameterLabels.require("client", client, "in-process", "network");
         rig = ClusterRig.launch(RigConfig.of(settings(params)));
         rig.awaitLeader();
-        target = client.equals("network") ? new NetworkTarget(rig, window)
-                : MemberTarget.commands(rig, window);
-        loop = new RecordedLoop("commit", params, target, window, payload);
+        target = client.equals("network") ? new NetworkLoadTarget(rig, window)
+                : MemberLoadTarget.commands(rig, window);
+        loop = new RecordedClosedLoop("commit", params, target, window, payload);
     }
 
     /** Returns the parameters from which the cluster is configured. */

@@ -28,7 +28,7 @@ import org.openjdk.jmh.infra.Blackhole;
  * a heartbeat interval.
  * Compare with {@code election-timeout}, which does the least.
  */
-@AnswersQuestion("What does a failure detector cost its duty cycle?")
+@BenchmarkQuestion("What does a failure detector cost its duty cycle?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

@@ -25,7 +25,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * A cold start waits for a timeout too, after the logs are opened. Each member has a thread of its
  * own, for the reason that {@link FailoverTimeBenchmark} gives.
  */
-@AnswersQuestion("How long does a cluster need to have a leader again?")
+@BenchmarkQuestion("How long does a cluster need to have a leader again?")
 public class ElectionLatencyBenchmark extends LeaderLossBenchmarkBase {
     @Param({"crash"})
     public String cause;

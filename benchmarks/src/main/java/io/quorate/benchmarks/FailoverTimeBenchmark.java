@@ -33,7 +33,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * <p>Each member has a thread of its own. On one thread, a pause of the machine would let the
  * timeouts of all survivors expire at the same moment.
  */
-@AnswersQuestion("How long are writes impossible when the leader fails?")
+@BenchmarkQuestion("How long are writes impossible when the leader fails?")
 public class FailoverTimeBenchmark extends LeaderLossBenchmarkBase {
     @Param({"1000"})
     public int rate;

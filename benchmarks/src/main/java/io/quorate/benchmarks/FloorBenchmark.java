@@ -1,9 +1,9 @@
 package io.quorate.benchmarks;
 
 import io.quorate.benchmarks.floor.FloorRig;
-import io.quorate.benchmarks.load.RecordedLoop;
+import io.quorate.benchmarks.load.RecordedClosedLoop;
 import io.quorate.benchmarks.process.TempDataDirectory;
-import io.quorate.benchmarks.rig.Labels;
+import io.quorate.benchmarks.rig.ParameterLabels;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -33,7 +33,7 @@ import org.openjdk.jmh.infra.IterationParams;
  * network too, as {@link CommitThroughputBenchmark} has it by {@code client=network}, and as there
  * {@code driver=own-thread} takes the media driver out of the loop.
  */
-@AnswersQuestion("How fast could any three-node majority log over Aeron be?")
+@BenchmarkQuestion("How fast could any three-node majority log over Aeron be?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -62,14 +62,14 @@ public class FloorBenchmark {
     public String dir;
 
     private FloorRig rig;
-    private RecordedLoop client;
+    private RecordedClosedLoop client;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        Labels.require("driver", driver, "auto", "own-thread");
+        ParameterLabels.require("driver", driver, "auto", "own-thread");
         rig = new FloorRig(transport, payload, legs, driver.equals("own-thread"),
                 TempDataDirectory.parent(dir));
-        client = new RecordedLoop("floor", params, rig, window, payload);
+        client = new RecordedClosedLoop("floor", params, rig, window, payload);
     }
 
     @Setup(Level.Iteration)

@@ -26,7 +26,7 @@ import org.openjdk.jmh.annotations.Warmup;
  * same commands and keeps no time. The difference is the overhead of the harness in every
  * throughput of this suite.
  */
-@AnswersQuestion("What do the stamps and the histogram of a closed loop cost a command?")
+@BenchmarkQuestion("What do the stamps and the histogram of a closed loop cost a command?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

@@ -9,7 +9,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * with followers that check their leader every {@code checkIntervalMs}. A check may take as long as
  * the shortest election timeout, so that no pause of the machine deposes the leader.
  */
-@AnswersQuestion("What do frequent leader checks cost in commits?")
+@BenchmarkQuestion("What do frequent leader checks cost in commits?")
 public class LeaderCheckCostBenchmark extends CommitThroughputBenchmark {
     @Param({"10"})
     public int checkIntervalMs;

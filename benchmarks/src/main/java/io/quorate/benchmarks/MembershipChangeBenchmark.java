@@ -37,7 +37,7 @@ import org.openjdk.jmh.infra.IterationParams;
  * shorter still. The timeouts are long, so that no pause of the machine causes an election in the
  * middle of a change.
  */
-@AnswersQuestion(
+@BenchmarkQuestion(
         "How long does it take to replace all members, and how wide is the gap in commits?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)

@@ -1,9 +1,9 @@
 package io.quorate.benchmarks;
 
 import io.quorate.benchmarks.load.JmhParamsConverter;
-import io.quorate.benchmarks.load.RecordedLoop;
+import io.quorate.benchmarks.load.RecordedClosedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.MemberTarget;
+import io.quorate.benchmarks.rig.MemberLoadTarget;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.benchmarks.rig.RigCustomizer;
 import io.quorate.node.ReadLevel;
@@ -39,7 +39,7 @@ import org.openjdk.jmh.infra.IterationParams;
  * lease, and local ones, near {@link ReadHandOffBenchmark}, which hands the same bytes through the
  * same rings and does nothing else. {@link CommitThroughputBenchmark} has what writes cost.
  */
-@AnswersQuestion(
+@BenchmarkQuestion(
         "How many reads a second does a member answer at each level, and how long does each take?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.Throughput)
@@ -60,18 +60,18 @@ public class ReadBenchmark extends LoadParams {
     public int window;
 
     private ClusterRig rig;
-    private MemberTarget target;
-    private RecordedLoop client;
+    private MemberLoadTarget target;
+    private RecordedClosedLoop client;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        final MemberTarget.At at = MemberTarget.At.valueOf(member.toUpperCase(Locale.ROOT));
+        final MemberLoadTarget.At at = MemberLoadTarget.At.valueOf(member.toUpperCase(Locale.ROOT));
         final Map<String, String> words = new TreeMap<>(JmhParamsConverter.of(params));
-        words.put("observers", at == MemberTarget.At.OBSERVER ? "1" : "0");
+        words.put("observers", at == MemberLoadTarget.At.OBSERVER ? "1" : "0");
         rig = ClusterRig.launch(RigConfig.of(words), new WithLease());
-        target = MemberTarget.reads(rig, ReadLevel.valueOf(level.toUpperCase(Locale.ROOT)), at,
+        target = MemberLoadTarget.reads(rig, ReadLevel.valueOf(level.toUpperCase(Locale.ROOT)), at,
                 window);
-        client = new RecordedLoop("read", params, target, window, payload);
+        client = new RecordedClosedLoop("read", params, target, window, payload);
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.load.RecordedLoop;
+import io.quorate.benchmarks.load.RecordedClosedLoop;
 import io.quorate.benchmarks.load.RingBufferOnlyTarget;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -25,7 +25,7 @@ import org.openjdk.jmh.infra.IterationParams;
  * {@link ReadBenchmark}: the same client and the same kinds of rings, in one thread, with nothing
  * between them. No read can be faster; batched ones should come near.
  */
-@AnswersQuestion("How many reads a second could there be if no member had to answer them?")
+@BenchmarkQuestion("How many reads a second could there be if no member had to answer them?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -41,12 +41,12 @@ public class ReadHandOffBenchmark {
     @Param({"1", "64", "1024"})
     public int window;
 
-    private RecordedLoop client;
+    private RecordedClosedLoop client;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        client = new RecordedLoop("handOff", params, new RingBufferOnlyTarget(window, payload),
-                window, payload);
+        client = new RecordedClosedLoop("handOff", params,
+                new RingBufferOnlyTarget(window, payload), window, payload);
     }
 
     @Setup(Level.Iteration)

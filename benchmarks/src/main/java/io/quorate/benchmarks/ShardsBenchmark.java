@@ -39,7 +39,7 @@ import org.openjdk.jmh.annotations.Warmup;
  * members and a client in one JVM, over UDP, with logs in mapped files. One shard is the baseline.
  * On few cores more shards mean more work for the same threads, and less throughput.
  */
-@AnswersQuestion("How many writes a second does a cluster with several shards commit?")
+@BenchmarkQuestion("How many writes a second does a cluster with several shards commit?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks;
 
 import io.quorate.benchmarks.deployed.ProcFiles;
-import io.quorate.benchmarks.deployed.ProcessorTime;
+import io.quorate.benchmarks.deployed.ProcessCpuTime;
 import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
@@ -41,7 +41,7 @@ import org.openjdk.jmh.annotations.Warmup;
  * the killed one led. One shard is the failover of a single group. At the end it prints what a
  * member without load costs.
  */
-@AnswersQuestion("How long do the shards of a killed member not answer?")
+@BenchmarkQuestion("How long do the shards of a killed member not answer?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
@@ -114,7 +114,7 @@ public class ShardsFailoverBenchmark {
 
     private long cpuNs() {
         return cluster.members().stream().map(MemberProcess::handle)
-                .mapToLong(ProcessorTime::cpuNs).sum();
+                .mapToLong(ProcessCpuTime::cpuNs).sum();
     }
 
     private boolean isReady() {

@@ -1,9 +1,9 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.load.RecordedLoop;
+import io.quorate.benchmarks.load.RecordedClosedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.Member;
-import io.quorate.benchmarks.rig.MemberTarget;
+import io.quorate.benchmarks.rig.MemberLoadTarget;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -33,7 +33,7 @@ import org.openjdk.jmh.infra.IterationParams;
  * loop: a stall counts once for each command of the window. With {@code threading=inline} the
  * restarted member's work also delays the leader, unlike on separate machines.
  */
-@AnswersQuestion("What do commits notice while a snapshot is taken or installed?")
+@BenchmarkQuestion("What do commits notice while a snapshot is taken or installed?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
@@ -52,8 +52,8 @@ public class SnapshotBenchmark extends LoadParams {
     public int megabytes;
 
     private ClusterRig rig;
-    private MemberTarget target;
-    private RecordedLoop client;
+    private MemberLoadTarget target;
+    private RecordedClosedLoop client;
     private Member leader;
     private Member away;
     private long awayCovered;                             // index of its own snapshot at the crash
@@ -62,9 +62,9 @@ public class SnapshotBenchmark extends LoadParams {
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
         rig = launch(params);
-        target = MemberTarget.commands(rig, window);
+        target = MemberLoadTarget.commands(rig, window);
         isInstall = params.getBenchmark().endsWith(".installed");
-        client = new RecordedLoop(isInstall ? "snapshot-installed"
+        client = new RecordedClosedLoop(isInstall ? "snapshot-installed"
                 : params.getBenchmark().endsWith(".taken") ? "snapshot-taken" : "snapshot-none",
                 params, target, window, payload);
         if (isInstall && nodes < 3) {

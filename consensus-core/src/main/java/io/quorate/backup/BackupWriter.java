@@ -73,7 +73,7 @@ final class BackupWriter {
         long position = BackupIndex.HEAD_LENGTH;
         for (final QuorateClient client : shards) {
             final int shard = offers.size();
-            final BackupSnapshotOffer offer = new SnapshotFetch(client, timeout,
+            final BackupSnapshotOffer offer = new SnapshotFetcher(client, timeout,
                     (step, done, total) ->
                     progress.onProgress(BackupIndex.step(step, shard, shards.size()), done, total))
                     .into(file, position);

@@ -30,7 +30,7 @@ final class ClientAgent implements Agent {
             new ManyToOneConcurrentArrayQueue<>(QUEUE);
     private final ArrayDeque<Call> offered = new ArrayDeque<>();
     private final Deque<Call> pool;              // free calls to offer; null without a listener
-    private final MemberAnswerLog asked;
+    private final LastAnswerByMember asked;
     private final ClusterConnection connection;
     private final Consumer<Call> take;
     private final String name;
@@ -52,7 +52,7 @@ final class ClientAgent implements Agent {
         name = "quorate-client-" + settings.clusterId();
         workedNs = clock.nanoTime();
         pool = listener == null ? null : poolOf(2 * settings.window(), listener);
-        asked = new MemberAnswerLog(settings, channel, clock);
+        asked = new LastAnswerByMember(settings, channel, clock);
         connection = new ClusterConnection(channel, settings, asked, workedNs);
         take = connection::add;
         callNs = settings.callNs();
@@ -97,7 +97,7 @@ final class ClientAgent implements Agent {
             final boolean isWhole = reply.outcome().isDone()
                     && reply.outcome() != Outcome.ANSWER_TOO_LONG;
             future.completeOn(callbacks, reply, isWhole ? null
-                    : new CallExceptions(kind, reply, asked, connection.target())
+                    : new CallExceptionFactory(kind, reply, asked, connection.target())
                             .exception(isClosed));
         });
         return future;

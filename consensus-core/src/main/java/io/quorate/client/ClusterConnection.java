@@ -21,7 +21,7 @@ import java.util.Map;
 final class ClusterConnection {
     private final Channel channel;
     private final ClientSettings settings;
-    private final MemberAnswerLog asked;
+    private final LastAnswerByMember asked;
     private final SessionlessCalls sessionless;
     private final ClientEffort effort = new ClientEffort();
     private final Deque<Call> waiting = new ArrayDeque<>();
@@ -37,7 +37,7 @@ final class ClusterConnection {
     private long targetRound = 1;        // the round in which the target was chosen
 
     ClusterConnection(final Channel channel, final ClientSettings settings,
-            final MemberAnswerLog asked, final long nowNs) {
+            final LastAnswerByMember asked, final long nowNs) {
         this.channel = channel;
         this.asked = asked;
         this.settings = settings;

@@ -9,7 +9,7 @@ import io.quorate.node.Outcome;
 public final class InDoubtException extends ClientException {
     private static final long serialVersionUID = 1L;
 
-    InDoubtException(final CallKind kind, final MemberAnswerLog asked) {
+    InDoubtException(final CallKind kind, final LastAnswerByMember asked) {
         super(Outcome.INDETERMINATE, "the " + kind + " may have been executed or not; "
                 + kind.remedyInDoubt + "; " + asked);
     }

@@ -10,7 +10,7 @@ import io.quorate.node.Outcome;
 public final class NobodyAnsweredException extends ClientException {
     private static final long serialVersionUID = 1L;
 
-    NobodyAnsweredException(final CallKind kind, final MemberAnswerLog asked) {
+    NobodyAnsweredException(final CallKind kind, final LastAnswerByMember asked) {
         super(Outcome.NOT_LEADER, "nobody answered the " + kind + ", and nothing was executed; "
                 + asked + ". Look whether they run, and whether they have these ids and addresses"
                 + " and cluster.id = " + asked.clusterId() + "; with security, whether they"

@@ -17,8 +17,8 @@ import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
 import io.quorate.node.UpgradeState;
 import io.quorate.node.access.SecurityStatusCodec;
+import io.quorate.node.health.CountersAndReportCodec;
 import io.quorate.node.health.ExplanationCodec;
-import io.quorate.node.health.ReportCodec;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MembershipChange;
 import io.quorate.security.SecurityStatus;
@@ -170,8 +170,8 @@ public final class QuorateClient implements AutoCloseable {
      * the member's build is too old.
      */
     public CompletableFuture<Map<String, Long>> counters() {
-        return agent.future(CallKind.STATUS, ReportCodec.COUNTERS_LEVEL, NOTHING)
-                .thenApply(reply -> ReportCodec.decodeCounters(reply.bytes()));
+        return agent.future(CallKind.STATUS, CountersAndReportCodec.COUNTERS_LEVEL, NOTHING)
+                .thenApply(reply -> CountersAndReportCodec.decodeCounters(reply.bytes()));
     }
 
     /** Requests the security status of the member that this client talks to. */
@@ -182,8 +182,8 @@ public final class QuorateClient implements AutoCloseable {
 
     /** Requests process details for a bug report from the member that this client talks to. */
     public CompletableFuture<ProcessReport> report() {
-        return agent.future(CallKind.STATUS, ReportCodec.REPORT_LEVEL, NOTHING)
-                .thenApply(reply -> ReportCodec.decode(reply.bytes()));
+        return agent.future(CallKind.STATUS, CountersAndReportCodec.REPORT_LEVEL, NOTHING)
+                .thenApply(reply -> CountersAndReportCodec.decode(reply.bytes()));
     }
 
     /** Requests the cluster's configuration from the member that this client talks to. */

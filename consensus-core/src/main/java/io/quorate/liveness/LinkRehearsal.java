@@ -29,7 +29,7 @@ public final class LinkRehearsal {
     private final Selector selector;
     private SocketChannel accepted;
     /** As {@link TcpLiveness} passes them on. */
-    private final OneToOneConcurrentArrayQueue<ConnectionOutage> lost =
+    private final OneToOneConcurrentArrayQueue<PeerOutageTracker> lost =
             new OneToOneConcurrentArrayQueue<>(2);
     private int noticed;
 
@@ -74,7 +74,7 @@ public final class LinkRehearsal {
             accepted = null;
         }
         await(link, () -> !lost.isEmpty());
-        final ConnectionOutage outage = lost.poll();
+        final PeerOutageTracker outage = lost.poll();
         noticed += outage != null && outage.report(0) ? 1 : 0;
         link.close();
     }

@@ -26,7 +26,7 @@ import org.agrona.CloseHelper;
  *     └─────────────────────────────────┴── connects again, after a delay that doubles
  * </pre>
  * An end of stream alone proves nothing, as connections break for many reasons. A peer counts as
- * lost if the next connection is refused and the {@link ConnectionOutage} takes that as proof, or
+ * lost if the next connection is refused and the {@link PeerOutageTracker} takes that as proof, or
  * if the next handshake has another incarnation. A peer that was never connected is never reported
  * as lost.
  *
@@ -47,7 +47,7 @@ final class PeerLink {
      * @param onEnded  receives the time at which an open connection ended
      * @param resolver looks up host:port, and may block
      */
-    record Callbacks(Consumer<ConnectionOutage> onLost, LongConsumer onEnded,
+    record Callbacks(Consumer<PeerOutageTracker> onLost, LongConsumer onEnded,
             Function<String, InetSocketAddress> resolver) {
     }
 
@@ -67,8 +67,8 @@ final class PeerLink {
     private final ByteBuffer received = Handshake.buffer();
     private volatile State state = State.DOWN;      // only the liveness thread writes it
     private SocketChannel channel;
-    private volatile ConnectionOutage outage;                // null while it is up, and before that
-    private ConnectionOutage nextOutage;
+    private volatile PeerOutageTracker outage;               // null while it is up, and before that
+    private PeerOutageTracker nextOutage;
     private Handshake known;                         // null until the first connection
     private long expected;                           // the number that the peer must show
     private long dueNs;
@@ -96,11 +96,11 @@ final class PeerLink {
     }
 
     /**
-     * Records a message from the peer; see {@link ConnectionOutage#onHeard}. Any thread may call
+     * Records a message from the peer; see {@link PeerOutageTracker#onHeard}. Any thread may call
      * it.
      */
     boolean onHeard() {
-        final ConnectionOutage current = outage;
+        final PeerOutageTracker current = outage;
         return current != null && current.onHeard();
     }
 
@@ -186,7 +186,7 @@ final class PeerLink {
             callbacks.onLost.accept(outage);     // it has restarted already
         }
         outage = null;
-        nextOutage = new ConnectionOutage(peer.id());
+        nextOutage = new PeerOutageTracker(peer.id());
         known = handshake;
         received.clear();
         state = State.UP;

@@ -37,13 +37,13 @@ public final class TcpLiveness implements Liveness {
     private final Selector selector;
     private final ServerSocketChannel listener;          // null for a client, which nobody watches
     private final boolean isUnshared;
-    private final OneToOneConcurrentArrayQueue<ConnectionOutage> lost =
+    private final OneToOneConcurrentArrayQueue<PeerOutageTracker> lost =
             new OneToOneConcurrentArrayQueue<>(QUEUE);
     private final PeerLink.Callbacks callbacks;
     private final Thread thread;
     private List<Peer> followed = List.of();         // what the thread has followed so far
-    private WatcherServer server;                    // one of these two accepts a member's watchers
-    private WatcherConnections watchers;
+    private InboundLinkThread server;                // one of these two accepts a member's watchers
+    private InboundLinks watchers;
     private boolean hasWarned;
     private long polls;                              // of the polling thread
     private volatile PeerLink[] links = {};
@@ -79,7 +79,7 @@ public final class TcpLiveness implements Liveness {
      *
      * @param incarnation the process incarnation; different for each start
      * @param isUnshared  whether to make peers notice a kill of this process sooner, where
-     *                    possible; see {@link WatcherServer}
+     *                    possible; see {@link InboundLinkThread}
      * @throws TransportException if the address can't be listened at
      */
     public static TcpLiveness open(final long clusterId, final int member, final int incarnation,
@@ -135,7 +135,7 @@ public final class TcpLiveness implements Liveness {
     public int poll(final LostHandler handler) {
         int count = 0;
         polls++;
-        for (ConnectionOutage outage = lost.poll(); outage != null; outage = lost.poll()) {
+        for (PeerOutageTracker outage = lost.poll(); outage != null; outage = lost.poll()) {
             if (outage.report(polls)) {
                 handler.onLost(outage.peer());
                 count++;
@@ -249,9 +249,9 @@ public final class TcpLiveness implements Liveness {
 
     /** Starts accepting connections. May take 0.2 s, as a JVM's first native call is slow. */
     private void startServer() throws IOException {
-        server = isUnshared ? WatcherServer.start(self, keyring, listener) : null;
+        server = isUnshared ? InboundLinkThread.start(self, keyring, listener) : null;
         if (server == null) {
-            watchers = new WatcherConnections(self, keyring, selector, listener);
+            watchers = new InboundLinks(self, keyring, selector, listener);
         }
     }
 
@@ -319,7 +319,7 @@ public final class TcpLiveness implements Liveness {
         }
     }
 
-    private void onLost(final ConnectionOutage outage) {
+    private void onLost(final PeerOutageTracker outage) {
         lost.offer(outage);
         waker.run();
     }

@@ -7,7 +7,7 @@
  * of a connection (FIN) plus a refused reconnect is evidence; a message that was still under way
  * withdraws it until the next refusal. A firewall refuses connections too, so a message after the
  * second refusal withdraws the evidence until a connection is open again
- * ({@code ConnectionOutage}). A hang, a core dump, a partition or a lost host gives no such
+ * ({@code PeerOutageTracker}). A hang, a core dump, a partition or a lost host gives no such
  * evidence and is left to the detector. A member's port closes only when the member ends, whatever
  * {@code accept} returns, and names are looked up on threads of their own. On JDK 22 and Linux 5.9
  * or newer the connections are held by a thread with its own file table, so they close before the
@@ -22,6 +22,6 @@
  * <p>Clients hold such connections too ({@code ClientBuilder.link}). A member reserves 960 places
  * for clients and keeps the rest of 1,024 for members. TCP keepalive frees the place of a vanished
  * host after a minute. A connection that shows no handshake is closed after a second; with keys it
- * must show a number that it has got over the sealed transport ({@code WatcherConnectionSlots}).
+ * must show a number that it has got over the sealed transport ({@code InboundLinkSlots}).
  */
 package io.quorate.liveness;

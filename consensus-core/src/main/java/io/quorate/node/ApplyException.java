@@ -1,6 +1,6 @@
 package io.quorate.node;
 
-import io.quorate.node.reads.QueryFailure;
+import io.quorate.node.reads.QueryFailureText;
 
 /**
  * The state machine threw an exception as it applied a committed entry, so the member has stopped:
@@ -17,7 +17,8 @@ public final class ApplyException extends IllegalStateException {
             final int length, final Throwable reason) {
         super("the state machine failed at entry " + index + " (term " + term + ", a command "
                 + (isOfSession ? "of a session" : "without a session") + ", " + length
-                + " bytes): " + QueryFailure.describe(reason) + "; if no member can execute it, see"
+                + " bytes): " + QueryFailureText.describe(reason)
+                + "; if no member can execute it, see"
                 + " docs/OPERATIONS.md for how to skip it", reason);
         this.index = index;
     }
@@ -25,7 +26,7 @@ public final class ApplyException extends IllegalStateException {
     /** Describes the timer at which the state machine failed, and the entry that let it expire. */
     public ApplyException(final long index, final long timer, final Throwable reason) {
         super("the state machine failed as timer " + timer + " expired with entry " + index + ": "
-                + QueryFailure.describe(reason) + "; if no member can execute it, see"
+                + QueryFailureText.describe(reason) + "; if no member can execute it, see"
                 + " docs/OPERATIONS.md for how to skip it with --timers", reason);
         this.index = index;
     }

@@ -3,7 +3,7 @@ package io.quorate.node;
 import io.quorate.Internal;
 import io.quorate.node.access.MemberSecurity;
 import io.quorate.node.cycle.DutyCycle;
-import io.quorate.node.health.HealthPolicy;
+import io.quorate.node.health.HealthyLeaderPolicy;
 import io.quorate.node.metrics.MetricsSampler;
 import io.quorate.port.DiskProbe;
 import io.quorate.port.Liveness;
@@ -77,7 +77,7 @@ public final class NodeAgent implements Agent {
      * without it the node is always healthy.
      */
     public void watchHealth(final HealthLimits limits) {
-        cycle.health = new HealthPolicy(limits, cycle.raft, config, cycle.lastCycleNs());
+        cycle.health = new HealthyLeaderPolicy(limits, cycle.raft, config, cycle.lastCycleNs());
     }
 
     /**

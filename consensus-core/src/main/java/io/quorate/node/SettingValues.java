@@ -1,8 +1,8 @@
 package io.quorate.node;
 
-import io.quorate.node.config.DefaultStorage;
+import io.quorate.node.config.DefaultStorageChooser;
 import io.quorate.node.config.DetectionSettings;
-import io.quorate.node.config.DirectoryParser;
+import io.quorate.node.config.DirectorySettingParser;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.Settings.Range;
 import io.quorate.node.config.Settings;
@@ -39,9 +39,9 @@ final class SettingValues {
         final boolean isUnspoken = get(Settings.STORAGE).equals(NodeConfig.Disk.MEMORY)
                 && !settings.containsKey(Settings.DURABILITY.key());
         final Path directory = settings.containsKey(Settings.DIRECTORY.key())
-                ? DirectoryParser.toPath(get(Settings.DIRECTORY)) : null;
+                ? DirectorySettingParser.toPath(get(Settings.DIRECTORY)) : null;
         return new NodeConfig.Disk(settings.containsKey(Settings.STORAGE.key())
-                ? get(Settings.STORAGE) : DefaultStorage.of(directory), directory,
+                ? get(Settings.STORAGE) : DefaultStorageChooser.of(directory), directory,
                 isUnspoken ? Durability.MEMORY : get(Settings.DURABILITY),
                 get(Settings.BOOTSTRAP), get(Settings.SEGMENT).intValue(),
                 get(Settings.HEALTH_PROBE));

@@ -2,7 +2,7 @@ package io.quorate.node;
 
 import io.quorate.node.local.LocalSubmitters;
 import io.quorate.node.local.ReplyRing;
-import io.quorate.node.requests.RequestRecord;
+import io.quorate.node.requests.RequestRingLayout;
 import io.quorate.wire.ClientRequest;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
@@ -101,7 +101,7 @@ public final class Submitter implements AutoCloseable {
         final int at =
                 write(request.kind(), request.level(), request.correlation(), body, offset, length);
         if (at >= 0) {
-            RequestRecord.writeSession(commands.buffer(), at, request.session(), request.seq(),
+            RequestRingLayout.writeSession(commands.buffer(), at, request.session(), request.seq(),
                     request.firstOutstanding());
         }
         return commit(at, length);
@@ -112,11 +112,11 @@ public final class Submitter implements AutoCloseable {
             final DirectBuffer body, final int offset, final int length) {
         body.boundsCheck(offset, length);                // a later exception would block the ring
         final int at = length > maxCommandLength || isOver() || free == 0 ? -1
-                : commands.tryClaim(RequestRecord.typeOf(number),
-                        RequestRecord.HEAD_LENGTH + length);
+                : commands.tryClaim(RequestRingLayout.typeOf(number),
+                        RequestRingLayout.HEAD_LENGTH + length);
         if (at >= 0) {
-            RequestRecord.write(commands.buffer(), at, take(correlationId), kind, level);
-            commands.buffer().putBytes(at + RequestRecord.HEAD_LENGTH, body, offset, length);
+            RequestRingLayout.write(commands.buffer(), at, take(correlationId), kind, level);
+            commands.buffer().putBytes(at + RequestRingLayout.HEAD_LENGTH, body, offset, length);
         }
         return at;
     }

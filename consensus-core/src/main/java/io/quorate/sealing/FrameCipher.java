@@ -109,8 +109,8 @@ final class FrameCipher {
 
     /** Starts the cipher's warm-up if a frame of {@code length} bytes is long enough to need it. */
     private static void rehearseFor(final int length) {
-        if (length >= CipherRehearsal.LONG_FRAME) {
-            CipherRehearsal.begin();
+        if (length >= CipherWarmup.LONG_FRAME) {
+            CipherWarmup.begin();
         }
     }
 

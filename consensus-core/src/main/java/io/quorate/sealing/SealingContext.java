@@ -71,7 +71,7 @@ public final class SealingContext {
 
     /** Warms up the cipher in the background. A member calls it as it starts. */
     public static void rehearse() {
-        CipherRehearsal.begin();
+        CipherWarmup.begin();
     }
 
     /**

@@ -7,7 +7,7 @@ import io.quorate.node.AdmissionLimits;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.Roles;
 import io.quorate.node.Threading;
-import io.quorate.node.config.HoldEntriesValue;
+import io.quorate.node.config.HoldEntriesSettingCodec;
 import io.quorate.node.config.ShardCountFile;
 import io.quorate.port.StorageFactory;
 import io.quorate.port.TransportFactory.Peer;
@@ -124,7 +124,7 @@ public final class ShardConfig {
                 new AdmissionLimits(share(all.inFlightBytes(), shards),
                         share(all.uncommittedBytes(), shards), share(all.backlogBytes(), shards),
                         share(all.totalBytes(), shards), all.heapPercent()),
-                HoldEntriesValue.ofShard(limits.held(), shard), limits.oldMaxReply(),
+                HoldEntriesSettingCodec.ofShard(limits.held(), shard), limits.oldMaxReply(),
                 Math.max(1, limits.maxStateBytes() / shards));
     }
 

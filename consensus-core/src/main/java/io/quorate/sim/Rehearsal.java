@@ -5,7 +5,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounters;
 import io.quorate.port.StateMachine;
 import io.quorate.sim.checks.RuleViolation;
-import io.quorate.sim.clients.RehearsalClientChannel;
+import io.quorate.sim.clients.ScriptedClientChannel;
 import io.quorate.sim.cluster.ScriptedCluster;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
@@ -27,7 +27,7 @@ public final class Rehearsal {
     private final long seed;
     private final String replay;
     private final SimulationContext sim;
-    private final RehearsalClientChannel way;
+    private final ScriptedClientChannel way;
 
     /**
      * A cluster of the members that the configuration names, all of them started.

@@ -16,13 +16,13 @@ import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.disk.SimulatedDiskProbe;
 import io.quorate.sim.faults.AddressChanges;
+import io.quorate.sim.faults.BootstrapFaults;
 import io.quorate.sim.faults.DiskReplacements;
-import io.quorate.sim.faults.FoundingFaults;
-import io.quorate.sim.faults.JointConfigTrigger;
+import io.quorate.sim.faults.DiskRollbacks;
+import io.quorate.sim.faults.JointConfigFaultTrigger;
 import io.quorate.sim.faults.MembershipChurn;
 import io.quorate.sim.faults.Nemesis;
 import io.quorate.sim.faults.ProcessPauses;
-import io.quorate.sim.faults.RestoredDisks;
 import io.quorate.sim.faults.RollingUpgrade;
 import io.quorate.sim.faults.WallClockSteps;
 import io.quorate.sim.network.SimulatedLiveness;
@@ -140,9 +140,9 @@ final class SimulationRun {
         new MixedSizeLoad(sim, workload, load, sessions).begin();
         new WallClockSteps(sim).begin();
         sim.outages.begin();
-        new FoundingFaults(sim).begin();
+        new BootstrapFaults(sim).begin();
         losses.begin();
-        new RestoredDisks(sim, losses).begin();
+        new DiskRollbacks(sim, losses).begin();
         moves.begin();
         upgrade.begin();
         sim.time.runUntil(simulation.minutes * 60L * RunParameters.SECONDS);
@@ -159,7 +159,7 @@ final class SimulationRun {
         final SeededRandom ofPauses = randomOf(PAUSES);
         if (Objects.requireNonNullElse(simulation.isAmbushed, ofPauses.chance(0.4))) {
             new ProcessPauses(sim, ofPauses).begin();
-            sim.jointConfigTrigger = new JointConfigTrigger(sim, randomOf(AMBUSHES), nemesis);
+            sim.jointConfigTrigger = new JointConfigFaultTrigger(sim, randomOf(AMBUSHES), nemesis);
         }
     }
 

@@ -15,10 +15,10 @@
  *   I1 election safety         ElectionSafetyChecker, HardStateChecker
  *   I2 leader append-only      ElectionSafetyChecker
  *   I3 log matching            LogMatchingChecker
- *   I4 leader completeness     CommittedHistory
+ *   I4 leader completeness     CommittedLogChecker
  *   I5 state machine safety    StateMachineSafetyChecker
- *   I6 committed on a quorum   CommittedHistory
- *   I7 committed is immutable  CommittedHistory
+ *   I6 committed on a quorum   CommittedLogChecker
+ *   I7 committed is immutable  CommittedLogChecker
  *   I8, I9 indexes             MonotonicityChecker
  *   I10 durable before sent    HardStateChecker
  *   I11 replies to clients     ReplyChecker, ReadChecker

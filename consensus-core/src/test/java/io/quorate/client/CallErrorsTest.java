@@ -41,8 +41,8 @@ class CallErrorsTest {
 
     private ClientException exception(final CallKind kind, final Outcome outcome) {
         final ClientSettings settings = ScriptedClient.settings(true);
-        return new CallExceptions(kind, Reply.of(outcome, 0, 0, new byte[0]),
-                new MemberAnswerLog(settings, silence, () -> nowNs), 2).exception(false);
+        return new CallExceptionFactory(kind, Reply.of(outcome, 0, 0, new byte[0]),
+                new LastAnswerByMember(settings, silence, () -> nowNs), 2).exception(false);
     }
 
     @ParameterizedTest

@@ -122,8 +122,9 @@ class ForeignClusterTest {
     private String failure() {
         final ClientSettings settings = new ClientSettings(CLUSTER,
                 Map.of(1, "a:1", 2, "b:2", 3, "c:3"), 1, 1, 1, 1, 1, 1, true);
-        return new CallExceptions(CallKind.COMMAND,
+        return new CallExceptionFactory(CallKind.COMMAND,
                 Reply.of(Outcome.INDETERMINATE, 0, 0, new byte[0]),
-                new MemberAnswerLog(settings, channel, () -> 0), 1).exception(false).getMessage();
+                new LastAnswerByMember(settings, channel, () -> 0), 1).exception(false)
+                .getMessage();
     }
 }

@@ -159,7 +159,7 @@ class ResendingTest {
                     WINDOW, 30_000 * MS, 1_000 * MS, MS, Duration.ofMinutes(1).toNanos(),
                     Duration.ofMinutes(30).toNanos(), true);
             final ClusterConnection client = new ClusterConnection(member, settings,
-                    new MemberAnswerLog(settings, member, () -> nowNs), nowNs);
+                    new LastAnswerByMember(settings, member, () -> nowNs), nowNs);
             run(client);
             assertEquals(runCapacity > 0, member.together > 0);
             assertEquals(IntStream.rangeClosed(1, COMMANDS).boxed().toList(), member.executed);

@@ -25,7 +25,7 @@ abstract class ScriptedClient {
     ClusterConnection connect(final boolean retriesOverload) {
         final ClientSettings settings = settings(retriesOverload);
         return new ClusterConnection(script, settings,
-                new MemberAnswerLog(settings, script, () -> nowNs), nowNs);
+                new LastAnswerByMember(settings, script, () -> nowNs), nowNs);
     }
 
     static ClientSettings settings(final boolean retriesOverload) {

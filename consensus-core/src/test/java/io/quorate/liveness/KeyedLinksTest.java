@@ -33,7 +33,7 @@ class KeyedLinksTest {
             keyring.linkNumbers().give(KEYS.member(2).publicKey(), 2);
     private final List<Integer> closed = new ArrayList<>();
     private final ByteBuffer answer = Handshake.buffer();
-    private WatcherConnectionSlots places = new WatcherConnectionSlots(SELF, keyring, closed::add);
+    private InboundLinkSlots places = new InboundLinkSlots(SELF, keyring, closed::add);
     private long nowNs;
 
     private boolean admits(final int watcher, final long number) {
@@ -55,7 +55,7 @@ class KeyedLinksTest {
 
     @Test
     void clientsThatAreAcceptedInClearTextNeedNoNumberButMembersDo() {
-        places = new WatcherConnectionSlots(SELF, keyring.withClients(SecurityMode.ACCEPTED),
+        places = new InboundLinkSlots(SELF, keyring.withClients(SecurityMode.ACCEPTED),
                 closed::add);
 
         assertTrue(admits(Handshake.CLIENT, LivenessLinkTokens.NONE));
@@ -69,7 +69,7 @@ class KeyedLinksTest {
         }
         assertTrue(admits(2, ofTwo.ofWatcher()));
         places.closeOverdue(SECOND_NS);
-        assertEquals(1_101 - WatcherConnectionSlots.PLACES, closed.size());
+        assertEquals(1_101 - InboundLinkSlots.PLACES, closed.size());
 
         places.closeOverdue(nowNs + SECOND_NS);
         assertEquals(1_100, closed.size());

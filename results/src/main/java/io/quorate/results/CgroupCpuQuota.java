@@ -9,9 +9,9 @@ final class CgroupCpuQuota {
     private static final String V2 = "sys/fs/cgroup";
     private static final String V1 = "sys/fs/cgroup/cpu";
 
-    private final HostFiles files;
+    private final ProcFileReader files;
 
-    CgroupCpuQuota(final HostFiles files) {
+    CgroupCpuQuota(final ProcFileReader files) {
         this.files = files;
     }
 
@@ -52,7 +52,7 @@ final class CgroupCpuQuota {
     private Optional<Double> quotaV2(final String group) {
         final String[] parts = files.line(group + "/cpu.max").orElse("").split(" ", -1);
         return parts.length == 2
-                ? share(HostFiles.wholeNumber(parts[0]), HostFiles.wholeNumber(parts[1]))
+                ? share(ProcFileReader.wholeNumber(parts[0]), ProcFileReader.wholeNumber(parts[1]))
                 : Optional.empty();
     }
 

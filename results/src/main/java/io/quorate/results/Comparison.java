@@ -96,7 +96,7 @@ public record Comparison(
             throw new ResultsException("nothing can be compared: A has " + benchmarks(a)
                     + " and B has " + benchmarks(b) + "; name two runs of the same benchmarks");
         }
-        final List<String> obstacles = new Comparability(a, b).obstacles(matcher.pairs());
+        final List<String> obstacles = new ComparabilityCheck(a, b).obstacles(matcher.pairs());
         if (!obstacles.isEmpty() && !options.allowDifferent()) {
             throw new ResultsException(String.join("; ", obstacles)
                     + "; such runs are compared only with --allow-different");

@@ -25,7 +25,7 @@ import org.apache.commons.statistics.distribution.TDistribution;
 public record ComparisonRow(
         String benchmark,
         SortedMap<String, String> key,
-        Metric metric,
+        BenchmarkMetric metric,
         double q,
         Side a,
         Side b,
@@ -90,7 +90,7 @@ public record ComparisonRow(
 
     /** Creates a row without a verdict from a {@code ratio} that was estimated from the forks. */
     static Unjudged of(final String title, final SortedMap<String, String> key,
-            final Metric metric, final double q, final Side a, final Side b,
+            final BenchmarkMetric metric, final double q, final Side a, final Side b,
             final ForkEstimate ratio) {
         return new Unjudged(new ComparisonRow(title, key, metric, q, a, b, ratio.interval(),
                 ComparisonVerdict.INCONCLUSIVE, 0), ratio.chance());
@@ -98,7 +98,7 @@ public record ComparisonRow(
 
     private static Unjudged bootstrapped(final SortedMap<String, String> key, final Series a,
             final Series b, final double q, final Comparison.Options options) {
-        final Bootstrap bootstrap = new Bootstrap(options.seed());
+        final BootstrapResampling bootstrap = new BootstrapResampling(options.seed());
         final BootstrapReplicates ofA = bootstrap.draw(a.observations().resampler(q));
         final BootstrapReplicates ofB = bootstrap.draw(b.observations().resampler(q));
         final Interval ratio = ofB.ratioTo(ofA);
@@ -173,7 +173,7 @@ public record ComparisonRow(
     /** Whether this row is the median of a benchmark's main metric, not of one of its phases. */
     boolean isMainMedian() {
         return q == 0.5 && (metric.isAverage() || metric.quantiles().size() > 1
-                || metric.unit() == Metric.Unit.TIMES_FLOOR);
+                || metric.unit() == BenchmarkMetric.Unit.TIMES_FLOOR);
     }
 
     /**

@@ -14,7 +14,7 @@ public record DisplayUnit(String symbol, double size) {
     private static final DisplayUnit RATIO = new DisplayUnit("x", 1);
 
     /** The largest unit in which a typical figure is at least 1. */
-    public static DisplayUnit of(final Metric.Unit unit, final double typical) {
+    public static DisplayUnit of(final BenchmarkMetric.Unit unit, final double typical) {
         return switch (unit) {
             case NANOS -> ofNanos(typical);
             case OPS_PER_SECOND -> OPS_PER_SECOND;

@@ -25,7 +25,7 @@ final class DisturbedSamples {
     DisturbedSamples(final Path run) {
         wasWatched = Files.exists(run.resolve(IterationNoise.FILE));
         final Path file = run.resolve(RunPart.TRIALS);
-        final List<Trial> trials = Files.exists(file) ? Trials.read(file) : List.of();
+        final List<Trial> trials = Files.exists(file) ? TrialsCsvFile.read(file) : List.of();
         final Set<String> withTrials = new HashSet<>();
         for (final Trial trial : trials) {
             withTrials.add(trial.benchmark());

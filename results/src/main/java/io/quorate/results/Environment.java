@@ -31,11 +31,11 @@ public record Environment(Map<String, Map<String, String>> sections) {
      */
     public static Environment capture(
             final Path logDirectory, final Map<String, String> dependencies) {
-        return capture(new HostFiles(Path.of("/")), logDirectory, dependencies);
+        return capture(new ProcFileReader(Path.of("/")), logDirectory, dependencies);
     }
 
     static Environment capture(
-            final HostFiles files, final Path logDirectory,
+            final ProcFileReader files, final Path logDirectory,
             final Map<String, String> dependencies) {
         final HostFacts host = new HostFacts(files);
         final Map<String, Map<String, String>> sections = new LinkedHashMap<>();
@@ -52,7 +52,7 @@ public record Environment(Map<String, Map<String, String>> sections) {
     }
 
     /** How busy the host was just before the run. */
-    private static Map<String, String> load(final HostFiles files) {
+    private static Map<String, String> load(final ProcFileReader files) {
         final Map<String, String> load = new TreeMap<>();
         load.put("average", files.line("proc/loadavg").orElse(UNKNOWN));
         for (final String resource : new String[] {"cpu", "io", "memory"}) {

@@ -33,7 +33,7 @@ final class HeadlineCharts {
                 "headline-" + title.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-"),
                 "headline", title + ": medians",
                 "Lines are 95 % intervals by the forks; a single fork has none.",
-                ReportText.commands(runs),
+                ReportLabels.commands(runs),
                 Map.of("bars", of, "unit", scales.get(title).symbol()))));
         return charts;
     }
@@ -41,17 +41,17 @@ final class HeadlineCharts {
     private Map<String, Object> bar(final RecordedRun run, final Series series,
             final DisplayUnit scale) {
         final Map<String, Object> bar = new LinkedHashMap<>();
-        final String name = (ReportText.name(runs, run)
-                + ReportText.varying(run, series.benchmark(), series.params())).strip();
+        final String name = (ReportLabels.name(runs, run)
+                + ReportLabels.varying(run, series.benchmark(), series.params())).strip();
         bar.put("name", name.isEmpty() ? run.info().name() : name);
         final Interval median = Plot.Point.of(0, series, 0.5, scale.size()).map(Plot.Point::y)
                 .orElse(null);
-        bar.put("value", ReportText.round(median == null
+        bar.put("value", ReportLabels.round(median == null
                 ? scale.from(series.observations().quantile(0.5)) : median.estimate()));
         bar.put("forks", series.observations().forks());
         if (median != null && median.low() < median.high()) {
-            bar.put("low", ReportText.round(median.low()));
-            bar.put("high", ReportText.round(median.high()));
+            bar.put("low", ReportLabels.round(median.low()));
+            bar.put("high", ReportLabels.round(median.high()));
         }
         return bar;
     }

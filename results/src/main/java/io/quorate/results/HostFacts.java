@@ -17,9 +17,9 @@ final class HostFacts {
     private static final List<String> SOCKET_LIMITS =
             List.of("rmem_max", "rmem_default", "wmem_max", "wmem_default");
 
-    private final HostFiles files;
+    private final ProcFileReader files;
 
-    HostFacts(final HostFiles files) {
+    HostFacts(final ProcFileReader files) {
         this.files = files;
     }
 
@@ -143,7 +143,7 @@ final class HostFacts {
     private Optional<String> memInfo(final String key) {
         return files.field("proc/meminfo", key)
                 .map(value -> value.replace(" kB", ""))
-                .flatMap(HostFiles::wholeNumber)
+                .flatMap(ProcFileReader::wholeNumber)
                 .map(kib -> Long.toString(kib * 1024));
     }
 

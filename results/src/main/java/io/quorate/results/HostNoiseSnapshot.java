@@ -22,15 +22,15 @@ public record HostNoiseSnapshot(long atNs, Long stealTicks, Long totalTicks, Map
 
     /** Takes a snapshot of the host's counters. */
     public static HostNoiseSnapshot now() {
-        return now(new HostFiles(Path.of("/")), System.nanoTime());
+        return now(new ProcFileReader(Path.of("/")), System.nanoTime());
     }
 
     /** Takes a snapshot of stolen time only, which reads a single file. */
     static HostNoiseSnapshot stealAlone() {
-        return of(System.nanoTime(), ticks(new HostFiles(Path.of("/"))), Map.of());
+        return of(System.nanoTime(), ticks(new ProcFileReader(Path.of("/"))), Map.of());
     }
 
-    private static String[] ticks(final HostFiles files) {
+    private static String[] ticks(final ProcFileReader files) {
         return files.line("proc/stat").orElse("").split(" +", -1);
     }
 
@@ -41,7 +41,7 @@ public record HostNoiseSnapshot(long atNs, Long stealTicks, Long totalTicks, Map
                 : new HostNoiseSnapshot(nowNs, null, null, stalled);
     }
 
-    static HostNoiseSnapshot now(final HostFiles files, final long nowNs) {
+    static HostNoiseSnapshot now(final ProcFileReader files, final long nowNs) {
         final Map<String, Long> stalled = new LinkedHashMap<>();
         for (final String resource : List.of("cpu", "io", "memory")) {
             total(files.line("proc/pressure/" + resource))
@@ -89,6 +89,6 @@ public record HostNoiseSnapshot(long atNs, Long stealTicks, Long totalTicks, Map
     private static Optional<Long> total(final Optional<String> line) {
         return line.filter(text -> text.startsWith("some ") && text.contains(" total="))
                 .map(text -> text.substring(text.lastIndexOf('=') + 1))
-                .flatMap(HostFiles::wholeNumber);
+                .flatMap(ProcFileReader::wholeNumber);
     }
 }

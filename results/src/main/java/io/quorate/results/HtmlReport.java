@@ -55,10 +55,10 @@ public final class HtmlReport {
 
     private List<ReportChart> data() {
         final List<ReportChart> figures = new ArrayList<>();
-        plots().forEach(plot -> figures.add(ReportChart.of(plot, ReportText.commands(runs))));
+        plots().forEach(plot -> figures.add(ReportChart.of(plot, ReportLabels.commands(runs))));
         figures.addAll(new HeadlineCharts(runs).all());
         figures.addAll(new TrialCharts(runs).all());
-        figures.addAll(new RateCharts(runs).all());
+        figures.addAll(new ThroughputAndLatencyCharts(runs).all());
         return figures;
     }
 
@@ -70,11 +70,11 @@ public final class HtmlReport {
         final Map<String, Object> page = new LinkedHashMap<>();
         page.put("title", runs.size() == 1 ? runs.get(0).info().name()
                 : String.join(" / ", runs.stream().map(run -> run.info().name()).toList()));
-        page.put("cards", ReportCards.cards(runs));
-        page.put("tables", ReportCards.tables(runs));
+        page.put("cards", ReportTextSections.cards(runs));
+        page.put("tables", ReportTextSections.tables(runs));
         page.put("figures", data());
-        page.put("environment", runs.stream().map(ReportCards::environment).toList());
-        page.put("caveats", ReportCards.caveats(runs));
+        page.put("environment", runs.stream().map(ReportTextSections::environment).toList());
+        page.put("caveats", ReportTextSections.caveats(runs));
         write(file, page);
     }
 

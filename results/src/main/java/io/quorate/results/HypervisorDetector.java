@@ -15,13 +15,13 @@ final class HypervisorDetector {
     private HypervisorDetector() {
     }
 
-    static boolean isSeen(final HostFiles files) {
+    static boolean isSeen(final ProcFileReader files) {
         return files.exists("sys/hypervisor/type") || files.field("proc/cpuinfo", "flags")
                 .map(flags -> (" " + flags + " ").contains(" hypervisor "))
                 .orElseGet(() -> isInDmi(files) || isInDeviceTree(files));
     }
 
-    private static boolean isInDmi(final HostFiles files) {
+    private static boolean isInDmi(final ProcFileReader files) {
         final String product = files.line("sys/class/dmi/id/sys_vendor").orElse("") + " "
                 + files.line("sys/class/dmi/id/product_name").orElse("");
         return VIRTUAL_PRODUCT.matcher(product).find() && !RENTED_METAL.matcher(product).find();
@@ -30,7 +30,7 @@ final class HypervisorDetector {
     /**
      * Whether the device tree names a virtual board, as those of QEMU, Firecracker and crosvm do.
      */
-    private static boolean isInDeviceTree(final HostFiles files) {
+    private static boolean isInDeviceTree(final ProcFileReader files) {
         return files.exists("sys/firmware/devicetree/base/hypervisor")
                 || files.line("sys/firmware/devicetree/base/compatible").orElse("")
                         .contains("dummy-virt");

@@ -93,7 +93,7 @@ public final class InterruptedRun {
                     Files.delete(file);      // JMH makes it first; a full disk takes half of it
                 }
             }
-            final List<Path> parts = PartMerger.children(run.resolve(RunPart.PARTS));
+            final List<Path> parts = ForkOutputMerger.children(run.resolve(RunPart.PARTS));
             setAside(run, parts.subList(Math.min(ended, parts.size()), parts.size()));
             return RunFolder.reopened(run, RunInfo.read(run));
         } catch (final IOException e) {
@@ -114,7 +114,7 @@ public final class InterruptedRun {
     /** Moves the records of JVMs that started at or after {@code from} to {@code broken/}. */
     public static void setAside(final Path run, final Instant from) {
         try {
-            setAside(run, PartMerger.children(run.resolve(RunPart.PARTS)).stream()
+            setAside(run, ForkOutputMerger.children(run.resolve(RunPart.PARTS)).stream()
                     .filter(part -> RunPart.startedMillis(part) >= from.toEpochMilli()).toList());
         } catch (final IOException e) {
             throw new ResultsException("cannot set aside what is broken in " + run + ": "
@@ -130,6 +130,6 @@ public final class InterruptedRun {
     }
 
     private List<Path> jmhFiles() throws IOException {
-        return PartMerger.children(run.resolve("jmh"));
+        return ForkOutputMerger.children(run.resolve("jmh"));
     }
 }

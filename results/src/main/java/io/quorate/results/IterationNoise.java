@@ -63,7 +63,7 @@ public record IterationNoise(String benchmark, SortedMap<String, String> params,
     }
 
     private String line() {
-        final List<String> cells = new ArrayList<>(List.of(benchmark, TrialFormat.joined(params),
+        final List<String> cells = new ArrayList<>(List.of(benchmark, TrialCsvFormat.joined(params),
                 "" + fork, "" + iteration, String.join(" ", flags), log,
                 "" + disturbance.durationNs()));
         for (final String name : HOST) {
@@ -104,9 +104,9 @@ public record IterationNoise(String benchmark, SortedMap<String, String> params,
                 }
             }
             final int rest = first + HOST.size();
-            return new IterationNoise(cells.get(0), TrialFormat.params(cells.get(1)),
+            return new IterationNoise(cells.get(0), TrialCsvFormat.params(cells.get(1)),
                     Integer.parseInt(cells.get(2)), Integer.parseInt(cells.get(3)),
-                    new TreeSet<>(TrialFormat.words(cells.get(4))), cells.get(5),
+                    new TreeSet<>(TrialCsvFormat.words(cells.get(4))), cells.get(5),
                     new Disturbance(Long.parseLong(cells.get(6)), host,
                             Long.parseLong(cells.get(rest)), Long.parseLong(cells.get(rest + 1)),
                             Long.parseLong(cells.get(rest + 2)),

@@ -54,7 +54,7 @@ public final class JmhJson {
         final String benchmark = text(result, "benchmark");
         final JsonNode achieved = result.path("secondaryMetrics").path(ACHIEVED);
         if (!achieved.isMissingNode()) {
-            return new Series(benchmark, params(result), Metric.throughput(),
+            return new Series(benchmark, params(result), BenchmarkMetric.throughput(),
                     values(achieved.path("rawData"), 1, benchmark));
         }
         final String mode = text(result, "mode");
@@ -66,12 +66,12 @@ public final class JmhJson {
         return new Series(benchmark, params(result), metric(mode), observations);
     }
 
-    private Metric metric(final String mode) {
+    private BenchmarkMetric metric(final String mode) {
         return switch (mode) {
-            case "thrpt" -> Metric.throughput();
-            case "avgt" -> Metric.averageTime();
-            case "sample" -> Metric.latency();
-            case "ss" -> Metric.singleShot();
+            case "thrpt" -> BenchmarkMetric.throughput();
+            case "avgt" -> BenchmarkMetric.averageTime();
+            case "sample" -> BenchmarkMetric.latency();
+            case "ss" -> BenchmarkMetric.singleShot();
             default -> throw foreign("'" + mode + "' is no mode of JMH");
         };
     }

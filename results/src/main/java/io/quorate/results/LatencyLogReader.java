@@ -54,7 +54,7 @@ final class LatencyLogReader {
         final String name = log.getFileName().toString().replace(SUFFIX, "");
         final Map<Integer, Integer> places = new HashMap<>();
         final SortedMap<Integer, List<SortedMap<Double, Long>>> forks = new TreeMap<>();
-        for (final EncodableHistogram interval : Histograms.intervals(log)) {
+        for (final EncodableHistogram interval : HistogramFiles.intervals(log)) {
             final SortedMap<Double, Long> values = values((Histogram) interval);
             final int fork = fork(interval.getTag());
             final int place = places.merge(fork, 1, Integer::sum) - 1;
@@ -67,7 +67,7 @@ final class LatencyLogReader {
         final String[] words = name.split("_(?=[A-Za-z]+=)", -1);
         final SortedMap<String, String> params = params(words);
         params.replaceAll(typed.getOrDefault(name, Map.of())::getOrDefault);
-        return forks.isEmpty() ? null : new Series(words[0], params, Metric.latency(),
+        return forks.isEmpty() ? null : new Series(words[0], params, BenchmarkMetric.latency(),
                 new HistogramObservations(List.copyOf(forks.values())));
     }
 

@@ -87,9 +87,9 @@ public final class NoiseMeter {
     private static long switches() {
         try (Stream<Path> tasks = Files.list(Path.of("/proc/self/task"))) {
             final List<String> ids = tasks.map(task -> task.getFileName().toString()).toList();
-            final HostFiles files = new HostFiles(Path.of("/proc/self/task"));
+            final ProcFileReader files = new ProcFileReader(Path.of("/proc/self/task"));
             return ids.stream().mapToLong(id -> files.field(id + "/status", SWITCHES)
-                    .flatMap(HostFiles::wholeNumber).orElse(0L)).sum();
+                    .flatMap(ProcFileReader::wholeNumber).orElse(0L)).sum();
         } catch (final IOException e) {
             return 0;                        // not Linux: they are not counted
         }

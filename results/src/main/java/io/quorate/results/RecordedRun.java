@@ -60,7 +60,7 @@ public record RecordedRun(Path path, RunInfo info, Environment environment, List
     /** Every trial, those of the warm-up and failed ones too; none if the run recorded none. */
     public List<Trial> trials() {
         final Path file = path.resolve(RunPart.TRIALS);
-        return Files.exists(file) ? Trials.read(file) : List.of();
+        return Files.exists(file) ? TrialsCsvFile.read(file) : List.of();
     }
 
     private static Path pointedAt(final Path pointer) {

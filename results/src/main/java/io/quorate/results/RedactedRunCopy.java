@@ -40,7 +40,7 @@ public final class RedactedRunCopy {
         final Path from = run.path();
         final Path next = to.resolveSibling(to.getFileName() + ".next");
         try {
-            PartMerger.deleteTree(next);             // of a publication that was killed
+            ForkOutputMerger.deleteTree(next);             // of a publication that was killed
             copyAll(from, next, homes(from, home));
             Checksums.write(next);
             Files.move(next, to);
@@ -48,7 +48,7 @@ public final class RedactedRunCopy {
             throw new ResultsException("cannot publish " + from + " in " + to + ": "
                     + Json.reason(e), e);
         } finally {
-            PartMerger.deleteTree(next);
+            ForkOutputMerger.deleteTree(next);
         }
     }
 

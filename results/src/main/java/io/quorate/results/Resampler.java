@@ -4,7 +4,7 @@ import java.util.SplittableRandom;
 
 /**
  * One statistic of one sample, as it is and as it would have come out had the experiment been run
- * again: what {@link Bootstrap} needs to know.
+ * again: what {@link BootstrapResampling} needs to know.
  *
  * <p>Not thread-safe: implementations work in scratch space of their own and allocate nothing in
  * {@link #resample}.

@@ -134,12 +134,12 @@ public final class RunFolder {
     /** Whether nothing was measured yet: no fork has written anything. */
     public boolean isEmpty() {
         try {
-            for (final Path file : PartMerger.children(path.resolve("jmh"))) {
+            for (final Path file : ForkOutputMerger.children(path.resolve("jmh"))) {
                 if (Files.size(file) > 0) {
                     return false;
                 }
             }
-            return PartMerger.children(path.resolve(RunPart.PARTS)).isEmpty();
+            return ForkOutputMerger.children(path.resolve(RunPart.PARTS)).isEmpty();
         } catch (final IOException e) {
             return false;                    // unreadable: better not deleted
         }
@@ -148,7 +148,7 @@ public final class RunFolder {
     /** Deletes a folder in which nothing was measured; any other stays. */
     public void discardIfEmpty() {
         if (isEmpty() && Files.exists(path.resolve(INCOMPLETE))) {
-            PartMerger.deleteTree(path);
+            ForkOutputMerger.deleteTree(path);
         }
     }
 
@@ -169,7 +169,7 @@ public final class RunFolder {
      */
     public void seal() {
         try {
-            new PartMerger(path).merge();
+            new ForkOutputMerger(path).merge();
             MergedJmhJson.write(path);
             info.finished(utc(Instant.now()), HostNoiseSnapshot.now().since(noiseAtStart))
                     .write(path);
@@ -201,7 +201,7 @@ public final class RunFolder {
         } catch (final ResultsException e) {
             throw unfinished(e.getMessage(), e);
         }
-        new PartMerger(path).clear();
+        new ForkOutputMerger(path).clear();
     }
 
     private ResultsException unfinished(final String reason, final Exception cause) {

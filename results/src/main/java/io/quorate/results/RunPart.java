@@ -23,7 +23,7 @@ public final class RunPart implements AutoCloseable {
     static final String HIST = "hist";
 
     private final Optional<Path> directory;
-    private Trials.Writer trials;
+    private TrialsCsvFile.Writer trials;
 
     private RunPart(final Optional<Path> directory) {
         this.directory = directory;
@@ -67,7 +67,7 @@ public final class RunPart implements AutoCloseable {
             return;
         }
         if (trials == null) {
-            trials = Trials.append(made(directory.get()).resolve(TRIALS));
+            trials = TrialsCsvFile.append(made(directory.get()).resolve(TRIALS));
         }
         trials.write(trial);
     }
@@ -99,7 +99,7 @@ public final class RunPart implements AutoCloseable {
             throw new IllegalArgumentException("no name for a histogram: '" + name + "'");
         }
         directory.ifPresent(part ->
-            Histograms
+            HistogramFiles
                 .append(made(part.resolve(HIST)).resolve(name + ".hlog"), tag, interval));
     }
 

@@ -108,7 +108,7 @@ public final class RunPlotBuilder {
         return new Plot("windows", "Throughput by window", "Commands outstanding at a time, and how"
                 + " many complete in a second: medians over iterations. " + INTERVALS, "window",
                 List.of(new Plot.Panel("Throughput", "ops/s", false, curves("window",
-                        series -> series.metric().unit() == Metric.Unit.OPS_PER_SECOND,
+                        series -> series.metric().unit() == BenchmarkMetric.Unit.OPS_PER_SECOND,
                         (run, series) -> Plot.Point.of(number(series, "window"), series, 0.5, 1)))))
                 .split();
     }
@@ -124,7 +124,7 @@ public final class RunPlotBuilder {
             run.series().stream().filter(wanted)
                     .filter(series -> series.params().getOrDefault(param, "").matches("[1-9]\\d*"))
                     .forEach(series -> point.apply(run, series).ifPresent(
-                            at -> add(curves, ReportText.label(runs, run, series, param), at)));
+                            at -> add(curves, ReportLabels.label(runs, run, series, param), at)));
         }
         curves.values().removeIf(points -> points.size() < 2);
         return curves;

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 public record Series(
         String benchmark,
         SortedMap<String, String> params,
-        Metric metric,
+        BenchmarkMetric metric,
         Observations observations) {
 
     private static final double RATE_MET = 0.99;
@@ -76,7 +76,7 @@ public record Series(
      */
     public boolean missedItsRate() {
         final String rate = params.getOrDefault("rate", "");
-        return metric.unit() == Metric.Unit.OPS_PER_SECOND && rate.matches("\\d+")
+        return metric.unit() == BenchmarkMetric.Unit.OPS_PER_SECOND && rate.matches("\\d+")
                 && observations.quantile(0.5) < RATE_MET * Double.parseDouble(rate);
     }
 

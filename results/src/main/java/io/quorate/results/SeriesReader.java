@@ -41,7 +41,7 @@ final class SeriesReader {
     static List<Series> read(final Path run, final DisturbedSamples quiet) {
         final SeriesReader reader = new SeriesReader(quiet);
         final Path file = run.resolve(RunPart.TRIALS);
-        final List<Trial> trials = Files.exists(file) ? Trials.read(file) : List.of();
+        final List<Trial> trials = Files.exists(file) ? TrialsCsvFile.read(file) : List.of();
         reader.addTrials(trials);
         final Set<String> withTrials = new HashSet<>();
         trials.forEach(trial -> withTrials.add(trial.benchmark()));
@@ -104,9 +104,9 @@ final class SeriesReader {
     }
 
     private void addMeasure(final Key key, final List<Trial> group, final Measure measure) {
-        final Metric metric = switch (measure.kind()) {
-            case HEADLINE -> Metric.headline(measure.title());
-            case PHASE, AFTERMATH -> Metric.phase(measure.title());
+        final BenchmarkMetric metric = switch (measure.kind()) {
+            case HEADLINE -> BenchmarkMetric.headline(measure.title());
+            case PHASE, AFTERMATH -> BenchmarkMetric.phase(measure.title());
             case MARK, COUNT -> null;     // they explain the times, and no ratio of them means much
         };
         final List<double[]> forks = metric == null ? List.of() : byFork(group, measure);

@@ -74,10 +74,11 @@ public record SweepCell(String mode, int nodes, int heartbeatMs, int timeoutMinM
      * Returns the upper 95 % confidence limit of needless elections per hour. It is above 0 even if
      * none was observed.
      *
-     * @see NeedlessElections#atMost
+     * @see SpuriousElectionEstimate#atMost
      */
     public double falsePerHour() {
-        return Double.isNaN(mostPerHour) ? NeedlessElections.mostOf(falseElections) / watchedHours
+        return Double.isNaN(mostPerHour)
+                ? SpuriousElectionEstimate.mostOf(falseElections) / watchedHours
                 : mostPerHour;
     }
 

@@ -61,7 +61,7 @@ final class SweepCharts {
             final double at = value.applyAsDouble(cell);
             if (Double.isFinite(at)) {
                 points.add(new double[] {xs.indexOf(cell.heartbeatMs()), ys.indexOf(range(cell)),
-                    ReportText.round(at)});
+                    ReportLabels.round(at)});
             }
         }
         return new ReportChart(id, "heat", title, "A cell that is empty was dropped, or its sample"
@@ -85,8 +85,8 @@ final class SweepCharts {
         final List<Object> points = new ArrayList<>();
         for (final SweepCell cell : cells) {
             if (cell.p99Ms() > 0 && cell.watchedHours() > 0) {
-                points.add(List.of(ReportText.round(cell.p99Ms()),
-                        ReportText.round(cell.falsePerHour()),
+                points.add(List.of(ReportLabels.round(cell.p99Ms()),
+                        ReportLabels.round(cell.falsePerHour()),
                         cell.heartbeatMs() + " / " + cell.timeoutMinMs()));
             }
         }

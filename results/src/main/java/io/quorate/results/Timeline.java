@@ -65,7 +65,7 @@ public record Timeline(String benchmark, SortedMap<String, String> params, int f
     void append(final Path file) {
         final StringBuilder text = new StringBuilder(Files.exists(file) ? "" : HEADER + "\n");
         for (final Moment moment : moments) {
-            text.append(Csv.join(List.of(benchmark, TrialFormat.joined(params), "" + fork,
+            text.append(Csv.join(List.of(benchmark, TrialCsvFormat.joined(params), "" + fork,
                     "" + trial, "" + moment.atNs, "" + moment.member, moment.event,
                     "" + moment.term, "" + moment.leader, "" + moment.latencyNs))).append('\n');
         }
@@ -94,7 +94,7 @@ public record Timeline(String benchmark, SortedMap<String, String> params, int f
 
     private static Timeline parse(final List<List<String>> lines) {
         final List<String> first = lines.get(0);
-        return new Timeline(first.get(0), new TreeMap<>(TrialFormat.params(first.get(1))),
+        return new Timeline(first.get(0), new TreeMap<>(TrialCsvFormat.params(first.get(1))),
                 Integer.parseInt(first.get(2)), Integer.parseInt(first.get(3)),
                 lines.stream().map(cells -> new Moment(Long.parseLong(cells.get(4)),
                         Integer.parseInt(cells.get(5)), cells.get(6),

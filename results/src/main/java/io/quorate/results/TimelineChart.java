@@ -52,7 +52,7 @@ final class TimelineChart {
         lanes.put("requests", requests);
         lanes.put("unanswered", unanswered);
         lanes.put("from", -LEAD_IN_MS);
-        lanes.put("to", ReportText.round(end));
+        lanes.put("to", ReportLabels.round(end));
         return lanes;
     }
 
@@ -83,6 +83,6 @@ final class TimelineChart {
     }
 
     private static double ms(final long nanos) {
-        return ReportText.round(nanos / NANOS_PER_MILLI);
+        return ReportLabels.round(nanos / NANOS_PER_MILLI);
     }
 }

@@ -39,7 +39,7 @@ final class TrialCharts {
             run.trials().stream().filter(Trial::isMeasured).forEach(trial -> groups
                     .computeIfAbsent(trial.benchmark() + trial.params(), k -> new ArrayList<>())
                     .add(trial));
-            groups.values().forEach(group -> addCell(run, ReportText.name(runs, run), group));
+            groups.values().forEach(group -> addCell(run, ReportLabels.name(runs, run), group));
         }
         parts = PHASES.stream().filter(phase -> cells.stream()
                 .flatMap(cell -> cell.trials().stream())
@@ -55,7 +55,7 @@ final class TrialCharts {
             return;
         }
         final String label = runName + measure.title() + " "
-                + ReportText.varying(run, first.benchmark(), first.params());
+                + ReportLabels.varying(run, first.benchmark(), first.params());
         group.sort(Comparator.comparingLong(trial -> trial.measures().get(measure)));
         cells.add(new Cell(label.strip(), run, group, measure));
     }
@@ -85,7 +85,7 @@ final class TrialCharts {
     }
 
     private String command() {
-        return ReportText.commands(cells.stream().map(Cell::run).distinct().toList());
+        return ReportLabels.commands(cells.stream().map(Cell::run).distinct().toList());
     }
 
     private ReportChart distribution() {
@@ -128,7 +128,7 @@ final class TrialCharts {
         final double[] sample = model.get().sample();
         final List<double[]> quantiles = new ArrayList<>();
         for (double left = 1; left > 0.0005; left = Math.max(left - 0.01, left * 0.8)) {
-            quantiles.add(new double[] {ReportText.round(1 - left), ReportText.round(
+            quantiles.add(new double[] {ReportLabels.round(1 - left), ReportLabels.round(
                     sample[Quantiles.rank(1 - left, sample.length)])});
         }
         return quantiles;
@@ -155,7 +155,7 @@ final class TrialCharts {
         final Map<String, Object> bar = new LinkedHashMap<>();
         bar.put("name", name);
         bar.put("values", parts.stream().map(trial.measures()::get).map(phase ->
-                phase == null ? null : ReportText.round(phase / NANOS_PER_MILLI)).toList());
+                phase == null ? null : ReportLabels.round(phase / NANOS_PER_MILLI)).toList());
         bar.put("fork", trial.fork());
         bar.put("trial", trial.trial());
         return bar;
@@ -186,7 +186,7 @@ final class TrialCharts {
 
     private void addLanes(final Cell cell, final String which, final Trial trial,
             final List<Object> lanes) {
-        TimelineSelection.of(cell.run().path(), trial).ifPresent(timeline -> {
+        TrialTimelineSelector.of(cell.run().path(), trial).ifPresent(timeline -> {
             final Map<String, Object> one = course(cell, which, trial);
             one.putAll(TimelineChart.of(timeline,
                     (trial.measures().get(cell.measure())
@@ -229,7 +229,7 @@ final class TrialCharts {
             inOrder.sort(Comparator.comparingInt(Trial::fork).thenComparingInt(Trial::trial));
             final Map<Integer, List<double[]>> forks = new LinkedHashMap<>();
             inOrder.forEach(trial -> forks.computeIfAbsent(trial.fork(), f -> new ArrayList<>())
-                    .add(new double[] {trial.trial(), ReportText.round(
+                    .add(new double[] {trial.trial(), ReportLabels.round(
                             trial.measures().get(cell.measure()) / NANOS_PER_MILLI)}));
             if (inOrder.size() > forks.size()) {
                 lines.add(Map.of("name", cell.label(), "forks", List.copyOf(forks.values())));

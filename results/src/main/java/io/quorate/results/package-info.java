@@ -4,9 +4,9 @@
  * <pre>
  *   command line    RunFolder ---- run.json, env.json, jmh/, SHA256SUMS
  *                       |
- *   forked JVMs     RunPart ------ parts/: Trial, Histograms  --finish()-->  trials.csv, hist/
+ *   forked JVMs     RunPart ------ parts/: Trial, histograms  --finish()-->  trials.csv, hist/
  *                       :
- *   afterwards      RecordedRun -- Series (from JmhJson, Trials) of Observations
+ *   afterwards      RecordedRun -- Series (from JmhJson, TrialsCsvFile) of Observations
  *                       |
  *                   Comparison --- ForkEstimate, Verdict  -->  ComparisonTable (TextTable)
  * </pre>

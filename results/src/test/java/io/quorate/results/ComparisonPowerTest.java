@@ -47,8 +47,8 @@ class ComparisonPowerTest {
     }
 
     private static Series series(final List<double[]> forks) {
-        return new Series("a.Benchmark.method", new TreeMap<>(Map.of()), Metric.throughput(),
-                new SingleValueObservations(forks));
+        return new Series("a.Benchmark.method", new TreeMap<>(Map.of()),
+                BenchmarkMetric.throughput(), new SingleValueObservations(forks));
     }
 
     private static boolean isAnyDifferent(final List<ComparisonRow.Unjudged> rows) {

@@ -62,8 +62,8 @@ class ComparisonRowTest {
     @Test
     void aRowIsFoundByWordsOfIt() {
         final ComparisonRow row = new ComparisonRow("FailoverTime.failover",
-                new TreeMap<>(Map.of("nodes", "5")), Metric.headline("failover"), 0.99, null, null,
-                new Interval(1, 0.9, 1.1), ComparisonVerdict.INCONCLUSIVE, 0);
+                new TreeMap<>(Map.of("nodes", "5")), BenchmarkMetric.headline("failover"), 0.99,
+                null, null, new Interval(1, 0.9, 1.1), ComparisonVerdict.INCONCLUSIVE, 0);
         assertTrue(row.isCalled("failover p99") && row.isCalled("nodes=5"));
         assertFalse(row.isCalled("failover p50"));
     }

@@ -13,14 +13,14 @@ class DisplayUnitTest {
         "-5e6, ms, -5"})
     void aTimeIsShownInTheLargestUnitThatFits(
             final double nanos, final String symbol, final double shown) {
-        final DisplayUnit scale = DisplayUnit.of(Metric.Unit.NANOS, nanos);
+        final DisplayUnit scale = DisplayUnit.of(BenchmarkMetric.Unit.NANOS, nanos);
         assertEquals(symbol, scale.symbol());
         assertEquals(shown, scale.from(nanos), 1e-9);
     }
 
     @Test
     void aRateStaysWhatItIs() {
-        final DisplayUnit scale = DisplayUnit.of(Metric.Unit.OPS_PER_SECOND, 412_300);
+        final DisplayUnit scale = DisplayUnit.of(BenchmarkMetric.Unit.OPS_PER_SECOND, 412_300);
         assertEquals("ops/s", scale.symbol());
         assertEquals(412_300, scale.from(412_300));
     }

@@ -24,7 +24,7 @@ final class FakeHost {
         }
     }
 
-    HostFiles files() {
-        return new HostFiles(root);
+    ProcFileReader files() {
+        return new ProcFileReader(root);
     }
 }

@@ -58,7 +58,7 @@ class InterruptedRunTest {
 
         runs.throughput(resumed, PARAMS, 1, 1e6);
         resumed.finish();
-        assertEquals(10, Trials.read(run.path().resolve("trials.csv")).size());
+        assertEquals(10, TrialsCsvFile.read(run.path().resolve("trials.csv")).size());
         assertTrue(find("compare", WORDS, commit(run)).isEmpty(), "it is finished");
     }
 

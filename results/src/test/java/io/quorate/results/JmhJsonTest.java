@@ -44,7 +44,7 @@ class JmhJsonTest {
     @Test
     void throughputIsOperationsPerSecond() {
         final Series throughput = JmhJson.read(golden()).get(0);
-        assertEquals(Metric.throughput(), throughput.metric());
+        assertEquals(BenchmarkMetric.throughput(), throughput.metric());
         assertEquals(6, throughput.observations().n());
         assertEquals(5615.285339277277, throughput.observations().max());
         assertEquals(5445.39192055674, throughput.quantile(0.5).value().getAsDouble());
@@ -53,7 +53,7 @@ class JmhJsonTest {
     @Test
     void sampledTimesAreNanosecondsWithTheirCounts() {
         final Series latency = JmhJson.read(golden()).get(2);
-        assertEquals(Metric.latency(), latency.metric());
+        assertEquals(BenchmarkMetric.latency(), latency.metric());
         assertEquals(1_071_104, latency.observations().quantile(0.001), 1e-3);
         assertTrue(latency.observations().n() > 80);
     }
@@ -61,7 +61,7 @@ class JmhJsonTest {
     @Test
     void singleShotsAreNanoseconds() {
         final Series shots = JmhJson.read(golden()).get(3);
-        assertEquals(Metric.singleShot(), shots.metric());
+        assertEquals(BenchmarkMetric.singleShot(), shots.metric());
         assertEquals(1_113_322, shots.observations().max(), 1e-3);
     }
 

@@ -18,7 +18,7 @@ class ReadmeTest {
 
     @Test
     void everyColumnIsDocumented() {
-        TrialFormat.columns().forEach(this::assertDocumented);
+        TrialCsvFormat.columns().forEach(this::assertDocumented);
     }
 
     @Test

@@ -107,7 +107,7 @@ class RunFolderTest {
         record(run, 20, "a.B.c", "50");
         run.finish();
 
-        final List<Trial> trials = Trials.read(run.path().resolve("trials.csv"));
+        final List<Trial> trials = TrialsCsvFile.read(run.path().resolve("trials.csv"));
         assertEquals(List.of("10/0/10", "50/0/20", "10/1/30"), trials.stream()
                 .map(t -> t.params().get("heartbeatMs") + "/" + t.fork() + "/" + t.seed())
                 .toList());
@@ -133,7 +133,7 @@ class RunFolderTest {
         Files.writeString(part, "a.B.c,heartbeatMs=10,0,", StandardOpenOption.APPEND);
         record(run, 20, "a.B.c", "10");
         run.finish();
-        assertEquals(2, Trials.read(run.path().resolve("trials.csv")).size());
+        assertEquals(2, TrialsCsvFile.read(run.path().resolve("trials.csv")).size());
     }
 
     @Test
@@ -150,7 +150,7 @@ class RunFolderTest {
         final Path hist = run.path().resolve("hist");
         assertEquals(
                 List.of("fork0", "fork1"),
-                List.copyOf(Histograms.read(hist.resolve("commit_window=64.hlog")).keySet()));
+                List.copyOf(HistogramFiles.read(hist.resolve("commit_window=64.hlog")).keySet()));
         assertTrue(Files.exists(hist.resolve("commit_window=64.hgrm")));
     }
 

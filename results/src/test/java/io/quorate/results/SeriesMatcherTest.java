@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class SeriesMatcherTest {
     private static Series series(final String benchmark, final Map<String, String> params) {
         return new Series(
-                benchmark, new TreeMap<>(params), Metric.throughput(),
+                benchmark, new TreeMap<>(params), BenchmarkMetric.throughput(),
                 new SingleValueObservations(List.of(new double[] {1})));
     }
 

@@ -12,7 +12,7 @@ class SummaryTableTest {
     private static Series series(
             final String benchmark,
             final Map<String, String> params,
-            final Metric metric,
+            final BenchmarkMetric metric,
             final double... values) {
         return new Series(
                 benchmark, new TreeMap<>(params), metric,
@@ -24,11 +24,11 @@ class SummaryTableTest {
         final double[] times = IntStream.rangeClosed(1, 20).mapToDouble(ms -> ms * 1e6).toArray();
         final String table = SummaryTable.render(List.of(
                 series("a.FBenchmark.go", Map.of("nodes", "3"),
-                        Metric.headline("failover"), times),
+                        BenchmarkMetric.headline("failover"), times),
                 series("a.C.go", Map.of("window", "1", "nodes", "3"),
-                        Metric.throughput(), 1, 2, 3),
+                        BenchmarkMetric.throughput(), 1, 2, 3),
                 series("a.C.go", Map.of("window", "64", "nodes", "3"),
-                        Metric.throughput(), 41_234)));
+                        BenchmarkMetric.throughput(), 41_234)));
         assertEquals("""
                 benchmark  parameters  metric      unit      p50    p90  p99    max  forks x trials
                 ---------  ----------  ----------  -----  ------  -----  ---  -----  --------------

@@ -43,7 +43,7 @@ public final class BackupCommand extends Verb {
         public final Integer call() {
             final CommandOutput out = new CommandOutput(out(), spec.commandLine().getErr(), isJson);
             try {
-                run(Backup.at(file).reportingTo(new BackupText(out, System::nanoTime)), out);
+                run(Backup.at(file).reportingTo(new BackupInfoPrinter(out, System::nanoTime)), out);
                 out.endAsDone();
                 return ExitCode.OK;
             } catch (final ConfigException | BackupException e) {
@@ -63,7 +63,7 @@ public final class BackupCommand extends Verb {
     static final class Check extends Action {
         @Override
         void run(final Backup backup, final CommandOutput out) {
-            BackupText.print("whole", backup.check(), out);
+            BackupInfoPrinter.print("whole", backup.check(), out);
         }
     }
 
@@ -88,7 +88,7 @@ public final class BackupCommand extends Verb {
         @Override
         void run(final Backup backup, final CommandOutput out) {
             final List<NodeConfig> members = files.stream().map(ClusterConfig::loadNode).toList();
-            BackupText.print("restored", backup.restore(members, name), out);
+            BackupInfoPrinter.print("restored", backup.restore(members, name), out);
             for (final NodeConfig member : members) {
                 final String directory = member.disk().directory().toString();
                 out.print("member " + member.memberId() + " can start on " + directory);

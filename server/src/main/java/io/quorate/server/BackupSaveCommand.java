@@ -44,9 +44,9 @@ final class BackupSaveCommand extends ClientVerb {
     @Override
     void run(final ClusterAccess cluster, final CommandOutput out) {
         final Backup backup = Backup.at(file).withTimeout(cluster.timeout())
-                .reportingTo(new BackupText(out, System::nanoTime));
+                .reportingTo(new BackupInfoPrinter(out, System::nanoTime));
         try {
-            BackupText.print("saved", cluster.shards() == 1
+            BackupInfoPrinter.print("saved", cluster.shards() == 1
                     ? cluster.ask(client -> CompletableFuture.completedFuture(backup.save(client)))
                     : saveShards(backup, cluster), out);
         } catch (final ClientException e) {

@@ -9,13 +9,13 @@ import picocli.CommandLine.ScopeType;
 
 /** {@code quorate client}: sends commands, reads and operator requests to a running cluster. */
 @Command(name = "client", subcommands = {
-    StoreCommand.Get.class, StoreCommand.Put.class, StoreCommand.Cas.class,
-    StoreCommand.Delete.class, ListCommand.class,
-    StatusCommand.class, ExplainCommand.class, CountersCommand.class, ReportCommand.class,
-    LockCommand.class, LeadCommand.class, WatchCommand.class,
+    SingleKeyCommand.Get.class, SingleKeyCommand.Put.class, SingleKeyCommand.Cas.class,
+    SingleKeyCommand.Delete.class, ListKeysCommand.class,
+    StatusCommand.class, ExplainCommand.class, CountersCommand.class, BugReportCommand.class,
+    LockCommand.class, RunWhileLeaderCommand.class, WatchCommand.class,
     MembersCommand.class, TransferCommand.class, SnapshotCommand.class,
     BackupSaveCommand.Parent.class,
-    FoundClusterCommand.class, UpgradeCommand.class, SkipCommand.class},
+    FoundClusterCommand.class, UpgradeCommand.class, SkipEntryCommand.class},
         header = "Puts, gets, and looks after the members of a running cluster.",
         synopsisHeading = "%nUsage: ",
         customSynopsis = "quorate client FILE ACTION [WORD...] [--timeout TIME] [--json]",

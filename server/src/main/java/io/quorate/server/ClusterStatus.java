@@ -18,16 +18,16 @@ record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
     /** Prints the status as text or JSON, with notes on what an operator should look at. */
     void print(final CommandOutput out) {
         if (shards == 1) {
-            out.print(MemberTable.of(answers));
+            out.print(MemberStatusTable.of(answers));
         } else {
-            new ShardTable(shards, answers).print(out);
+            new ShardStatusTable(shards, answers).print(out);
         }
         out.set("shards", IntStream.range(0, shards).mapToObj(this::shardJson).toList());
         out.set("members", answers.stream().map(StatusJson::of).toList());
-        out.set("requiredCutsOffNobody", SecurityNotes.couldRequire(answers));
+        out.set("requiredCutsOffNobody", SecurityStatusText.couldRequire(answers));
         StatusExplanation.print(answers, shards, out);
         answers.forEach(answer -> noteLoading(answer, out));
-        SecurityNotes.of(answers).forEach(out::note);
+        SecurityStatusText.of(answers).forEach(out::note);
         UpgradeCommand.advice(shards, answers).ifPresent(out::note);
         answers.stream().map(MemberShardStatuses::problem).filter(Objects::nonNull)
                 .forEach(problem -> out.note("quorate: " + problem));

@@ -36,7 +36,7 @@ final class LeadershipTransfers {
             if (cluster.shards() == 1) {
                 out.print(transfer(client, 0));
             } else {
-                new ShardTransfers(cluster.shards(), shard -> transfer(client, shard),
+                new ShardLeadershipTransfers(cluster.shards(), shard -> transfer(client, shard),
                         this::isHopeless).run(out);
             }
         }

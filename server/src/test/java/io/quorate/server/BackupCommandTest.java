@@ -83,7 +83,7 @@ class BackupCommandTest {
     void progressIsPrintedEveryFiveSeconds() {
         final StringWriter err = new StringWriter();
         final CachedNanoClock clock = new CachedNanoClock();
-        final BackupText text = new BackupText(
+        final BackupInfoPrinter text = new BackupInfoPrinter(
                 new CommandOutput(new PrintWriter(new StringWriter()), new PrintWriter(err), true),
                 clock);
 

@@ -2,7 +2,7 @@ package io.quorate.peers;
 
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.load.JmhParamsConverter;
-import io.quorate.benchmarks.load.LatencyLoop;
+import io.quorate.benchmarks.load.RecordedOpenLoop;
 import io.quorate.benchmarks.rig.SafetyViolation;
 import io.quorate.results.RunPart;
 import java.util.HashMap;
@@ -83,8 +83,8 @@ final class CommitRun {
             if (!peer.isOrdered() || rate > bestPerSecond) {
                 break;
             }
-            final LatencyLoop loop =
-                    new LatencyLoop(PeerLoadTarget.ofOpenLoop(peer), rate, config.window(),
+            final RecordedOpenLoop loop =
+                    new RecordedOpenLoop(PeerLoadTarget.ofOpenLoop(peer), rate, config.window(),
                             payload);
             run(loop, plan.warmUpNs());
             run(loop, plan.measureNs());
@@ -96,7 +96,7 @@ final class CommitRun {
         }
     }
 
-    private static void run(final LatencyLoop loop, final long forNs) {
+    private static void run(final RecordedOpenLoop loop, final long forNs) {
         final long startNs = System.nanoTime();
         loop.beginInterval();
         while (System.nanoTime() - startNs < forNs) {
@@ -166,7 +166,7 @@ final class CommitRun {
     /** Waits until the leader has applied what was answered; throws if a command is lost. */
     static void awaitApplied(final Peer peer, final long answered, final LongConsumer onAnswer) {
         try {
-            Deadline.await("what was answered to be applied", () -> {
+            ConditionWaiter.await("what was answered to be applied", () -> {
                 peer.poll(onAnswer);
                 return peer.applied() >= answered;
             });

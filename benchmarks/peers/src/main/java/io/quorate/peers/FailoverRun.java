@@ -60,7 +60,7 @@ final class FailoverRun {
         final long startNs = System.nanoTime();
         while (System.nanoTime() - startNs < forNs || peer.leader() < 0 || !peer.isComplete()) {
             turn();
-            Deadline.requireInTime(startNs, "a leader and all nodes");
+            ConditionWaiter.requireInTime(startNs, "a leader and all nodes");
         }
         awaitAnswer(sent, "a command while nothing was amiss");
     }
@@ -86,7 +86,7 @@ final class FailoverRun {
         final long startNs = System.nanoTime();
         while (newest < number) {
             turn();
-            Deadline.requireInTime(startNs, "the answer to " + what);
+            ConditionWaiter.requireInTime(startNs, "the answer to " + what);
         }
     }
 

@@ -23,10 +23,10 @@ final class ForkLauncher {
     private static final String POOL = "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2";
 
     private final List<String> recording;
-    private final ExternalPeers external;
+    private final UserSuppliedPeers external;
 
     /** Forks that record in a run, by its arguments, and know these peers besides ours. */
-    ForkLauncher(final List<String> recording, final ExternalPeers external) {
+    ForkLauncher(final List<String> recording, final UserSuppliedPeers external) {
         this.recording = recording;
         this.external = external;
     }

@@ -1,6 +1,6 @@
 package io.quorate.peers;
 
-import io.quorate.benchmarks.deployed.ProcessorTime;
+import io.quorate.benchmarks.deployed.ProcessCpuTime;
 import io.quorate.benchmarks.process.ChildProcess;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
@@ -29,8 +29,8 @@ final class LineProtocolPeer implements Peer {
     private final BufferedWriter orders;
     private final Path log;
     private final BlockingQueue<String> replies = new ArrayBlockingQueue<>(16);
-    private final Inbox inbox = new Inbox();
-    private final AnswerOrder order = new AnswerOrder();
+    private final AnsweredCommandQueue inbox = new AnsweredCommandQueue();
+    private final AnswerReorderBuffer order = new AnswerReorderBuffer();
     private volatile int leader = -1;
     private boolean hasUnsent;
 
@@ -52,7 +52,7 @@ final class LineProtocolPeer implements Peer {
         reader.start();
         ask("start " + NODES + " " + config.directory() + " " + config.durability().label() + " "
                 + config.heartbeatMs() + " " + config.electionTimeoutMs(), "ok");
-        Deadline.await("a leader", () -> leader() >= 0);
+        ConditionWaiter.await("a leader", () -> leader() >= 0);
     }
 
     private void read() {
@@ -79,7 +79,7 @@ final class LineProtocolPeer implements Peer {
         write(line);
         flush();
         try {
-            final String reply = replies.poll(Deadline.SECONDS, TimeUnit.SECONDS);
+            final String reply = replies.poll(ConditionWaiter.SECONDS, TimeUnit.SECONDS);
             if (reply == null || !reply.startsWith(word)) {
                 throw new IllegalStateException("'" + line + "' was answered with '" + reply
                         + "', not with '" + word + "'; the program's last lines: "
@@ -161,12 +161,12 @@ final class LineProtocolPeer implements Peer {
 
     @Override
     public long outsideCpuNs() {
-        return processes().mapToLong(ProcessorTime::cpuNs).sum();
+        return processes().mapToLong(ProcessCpuTime::cpuNs).sum();
     }
 
     @Override
     public long outsideCompilerNs() {
-        return processes().mapToLong(ProcessorTime::compilerNsOf).sum();
+        return processes().mapToLong(ProcessCpuTime::compilerNsOf).sum();
     }
 
     private Stream<ProcessHandle> processes() {

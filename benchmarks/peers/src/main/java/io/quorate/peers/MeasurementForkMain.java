@@ -61,7 +61,7 @@ final class MeasurementForkMain {
     private static PeerKind kind(final String name) {
         return Stream.concat(Arrays.stream(PeerKind.values()), PeerKind.GROUPED.stream())
                 .filter(kind -> kind.label().equals(name)).findFirst()
-                .orElseGet(() -> ExternalPeers.ofThisJvm(name));
+                .orElseGet(() -> UserSuppliedPeers.ofThisJvm(name));
     }
 
     /**

@@ -28,7 +28,7 @@ final class MultiGroupResultTable {
         plan.windows().forEach(window -> table.right("commits/s, window " + window));
         plan.windows().forEach(window -> table.right("CPU s/M, window " + window));
         table.right("idle CPU/node");
-        for (final String groups : GroupedPeer.COUNTS) {
+        for (final String groups : MultiGroupPeer.COUNTS) {
             results.keySet().forEach(kind -> table.row(row(kind, groups)));
         }
         return table;

@@ -10,7 +10,8 @@ import java.util.List;
  * @param forks of each peer
  * @param external what forks must know of peers that are not ours
  */
-record PeerComparisonPlan(List<PeerKind> kinds, ForkPlan plan, int forks, ExternalPeers external) {
+record PeerComparisonPlan(List<PeerKind> kinds, ForkPlan plan, int forks,
+        UserSuppliedPeers external) {
     PeerComparisonPlan {
         kinds = List.copyOf(kinds);
     }

@@ -1,14 +1,14 @@
 package io.quorate.peers;
 
-import io.quorate.peers.aeron.AeronClusterDeployed;
 import io.quorate.peers.aeron.AeronClusterPeer;
+import io.quorate.peers.aeron.AeronMultiProcessPeer;
 import io.quorate.peers.etcd.EtcdPeer;
-import io.quorate.peers.jraft.SofaJRaftGroups;
+import io.quorate.peers.jraft.JRaftMultiGroupPeer;
 import io.quorate.peers.jraft.SofaJRaftPeer;
 import io.quorate.peers.microraft.MicroRaftPeer;
-import io.quorate.peers.quorate.QuorateDeployed;
-import io.quorate.peers.quorate.QuorateGroups;
 import io.quorate.peers.quorate.QuorateInProcess;
+import io.quorate.peers.quorate.QuorateMultiGroupPeer;
+import io.quorate.peers.quorate.QuorateMultiProcessPeer;
 import io.quorate.peers.quorate.QuorateOverNetwork;
 import io.quorate.peers.ratis.RatisPeer;
 import io.quorate.peers.zookeeper.ZooKeeperPeer;
@@ -61,22 +61,23 @@ public final class PeerKind implements Comparable<PeerKind> {
     public static final PeerKind QUORATE_DEPLOYED =
             new PeerKind(8, "quorate-deployed", Way.DEPLOYED,
                     onDisk("its nodes keep a log on a disk"), new ElectionTiming(10, 50),
-                    QuorateDeployed::new);
+                    QuorateMultiProcessPeer::new);
     /** Aeron Cluster, a process for each member, and its client. */
     public static final PeerKind AERON_CLUSTER_DEPLOYED =
             new PeerKind(9, "aeron-cluster-deployed", Way.DEPLOYED,
                     onDisk("its archive has no log in memory alone"), new ElectionTiming(10, 200),
-                    AeronClusterDeployed.LAYOUTS, AeronClusterDeployed::new);
+                    AeronMultiProcessPeer.LAYOUTS, AeronMultiProcessPeer::new);
 
     /** Quorate's shards, and SOFAJRaft with several groups; their layouts are numbers of groups. */
     static final List<PeerKind> GROUPED = List.of(
             new PeerKind(10, "quorate-shards", Way.IN_PROCESS, onDisk("its groups keep logs"),
-                    new ElectionTiming(10, 50), GroupedPeer.COUNTS,
-                    (config, groups) -> new QuorateGroups(config, Integer.parseInt(groups))),
+                    new ElectionTiming(10, 50), MultiGroupPeer.COUNTS,
+                    (config, groups) -> new QuorateMultiGroupPeer(config,
+                            Integer.parseInt(groups))),
             new PeerKind(11, "sofajraft-groups", Way.IN_PROCESS,
                     onDisk("it always keeps a log on a disk"), new ElectionTiming(10, 100),
-                    GroupedPeer.COUNTS,
-                    (config, groups) -> new SofaJRaftGroups(config, Integer.parseInt(groups))));
+                    MultiGroupPeer.COUNTS,
+                    (config, groups) -> new JRaftMultiGroupPeer(config, Integer.parseInt(groups))));
 
     private static final List<PeerKind> ALL = List.of(QUORATE, AERON_CLUSTER, ZOOKEEPER, ETCD,
             RATIS, QUORATE_IN_PROCESS, SOFAJRAFT, MICRORAFT, QUORATE_DEPLOYED,
@@ -189,7 +190,7 @@ public final class PeerKind implements Comparable<PeerKind> {
 
     /** Returns the minimum warm-up of each window and of each restarted node, in nanoseconds. */
     long warmUpNs() {
-        return way == Way.DEPLOYED ? TimeUnit.SECONDS.toNanos(DeployedPeer.WARM_UP_SECONDS) : 0;
+        return way == Way.DEPLOYED ? TimeUnit.SECONDS.toNanos(MultiProcessPeer.WARM_UP_SECONDS) : 0;
     }
 
     /**

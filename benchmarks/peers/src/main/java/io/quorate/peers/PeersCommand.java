@@ -121,7 +121,7 @@ public final class PeersCommand extends Verb {
 
     @Override
     public Integer call() {
-        final ExternalPeers external = external();
+        final UserSuppliedPeers external = external();
         final List<PeerComparisonPlan> sides = levels().stream()
                 .map(level -> new PeerComparisonPlan(kinds(external.kinds()), plan(level), forks,
                         external))
@@ -137,9 +137,9 @@ public final class PeersCommand extends Verb {
 
     private int measure(final PeerComparisonPlan side) {
         final List<String> words = commandLine(side.plan().durability());
-        try (PeersRun run = isResumed ? PeersRun.resume(words, side)
-                : PeersRun.begin(words, side)) {
-            final PeerTables tables = new PeerTables(side.plan(), run.measure());
+        try (PeerComparisonRun run = isResumed ? PeerComparisonRun.resume(words, side)
+                : PeerComparisonRun.begin(words, side)) {
+            final PeerResultTables tables = new PeerResultTables(side.plan(), run.measure());
             out().print(tables.text());
             run.finish(tables);
             if (!rates.isEmpty() && !tables.hasErrors()) {
@@ -152,9 +152,9 @@ public final class PeersCommand extends Verb {
         }
     }
 
-    private ExternalPeers external() {
+    private UserSuppliedPeers external() {
         try {
-            return ExternalPeers.of(jars, programs);
+            return UserSuppliedPeers.of(jars, programs);
         } catch (final IllegalArgumentException e) {
             throw new BadInputException(e.getMessage(), e);
         }

@@ -12,7 +12,7 @@ import java.util.spi.ToolProvider;
 /** The example provider, compiled and packed as its comment says. */
 class JarPeerTest extends PeerContract {
     JarPeerTest() {
-        super(ExternalPeers.of(List.of(jar()), List.of()).kinds().get(0));
+        super(UserSuppliedPeers.of(List.of(jar()), List.of()).kinds().get(0));
     }
 
     private static Path jar() {

@@ -17,7 +17,7 @@ class LineProtocolPeerTest extends PeerContract {
     private static final Path EXAMPLES = Path.of("examples").toAbsolutePath();
 
     LineProtocolPeerTest() {
-        super(ExternalPeers.of(List.of(), List.of("mine=" + java() + " " + program())).kinds()
+        super(UserSuppliedPeers.of(List.of(), List.of("mine=" + java() + " " + program())).kinds()
                 .get(0));
     }
 
@@ -32,7 +32,7 @@ class LineProtocolPeerTest extends PeerContract {
     @Test
     void aProgramThatIsWrittenWronglyIsRefusedInWords() {
         final IllegalArgumentException refusal = assertThrows(IllegalArgumentException.class,
-                () -> ExternalPeers.of(List.of(), List.of("./mine.py")));
+                () -> UserSuppliedPeers.of(List.of(), List.of("./mine.py")));
         assertTrue(refusal.getMessage().contains("must be NAME=COMMAND"), refusal.getMessage());
     }
 
@@ -49,7 +49,7 @@ class LineProtocolPeerTest extends PeerContract {
         final Path jar = Files.createTempFile("mine", ".jar");
         jar.toFile().deleteOnExit();
         final IllegalArgumentException refusal = assertThrows(IllegalArgumentException.class,
-                () -> ExternalPeers.of(List.of(jar), List.of()));
+                () -> UserSuppliedPeers.of(List.of(jar), List.of()));
         assertTrue(refusal.getMessage().contains("names no peer"), refusal.getMessage());
     }
 }

@@ -45,7 +45,7 @@ abstract class PeerContract {
             assertTrue(leader(peer) != killed, "member " + killed + " still leads");
             peer.restart(killed);
             goesOn(peer);
-            Deadline.await("the restarted node to take part", () -> {
+            ConditionWaiter.await("the restarted node to take part", () -> {
                 peer.poll(answers::addLong);
                 return peer.isComplete();
             });
@@ -64,7 +64,7 @@ abstract class PeerContract {
         for (int i = 0; i < COMMANDS; i++) {
             assertEquals(i, answers.getLong(i));
         }
-        Deadline.await("all commands to be applied", () -> peer.applied() == COMMANDS);
+        ConditionWaiter.await("all commands to be applied", () -> peer.applied() == COMMANDS);
     }
 
     private boolean send(final Peer peer) {
@@ -88,12 +88,12 @@ abstract class PeerContract {
     }
 
     private static int leader(final Peer peer) {
-        Deadline.await("a leader", () -> peer.leader() >= 0);
+        ConditionWaiter.await("a leader", () -> peer.leader() >= 0);
         return peer.leader();
     }
 
     private static void requireInTime(final long startNs, final String what) {
-        assertTrue(System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(Deadline.SECONDS),
+        assertTrue(System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(ConditionWaiter.SECONDS),
                 "waited in vain for " + what);
     }
 }

@@ -79,7 +79,7 @@ public final class BenchmarkRun implements AutoCloseable {
 
     private static RunRecorder begin(final String name, final List<String> commandLine,
             final List<SortedMap<String, List<String>>> params, final Options typed) {
-        final ForkJvm jvm = ForkJvm.of(typed);
+        final ForkJvmProbe jvm = ForkJvmProbe.of(typed);
         jvm.check();
         final SortedMap<String, String> settings = BenchmarkCatalogue.common(params);
         if (typed.getThreads().hasValue()) {

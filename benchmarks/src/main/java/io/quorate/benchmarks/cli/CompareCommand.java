@@ -80,7 +80,7 @@ final class CompareCommand extends Verb {
     private String config;
 
     @Mixin
-    private StageOptions stages = new StageOptions();
+    private CompareForkOptions stages = new CompareForkOptions();
 
     @Option(names = "--all", description = "Also prints tails, phases, noise and notes.")
     private boolean isAll;

@@ -75,7 +75,7 @@ final class GateCommand extends Verb {
             return exact(baselineOr("exact.properties"));
         }
         if (isDeployed) {
-            return new DeployedCostGate(out(), baselineOr("deployed.properties")).run(isUpdate);
+            return new SyscallAndDiskGate(out(), baselineOr("deployed.properties")).run(isUpdate);
         }
         if (baseline == null || candidate == null) {
             throw new BadInputException("gate needs --exact, --deployed, or --baseline RUN and a"

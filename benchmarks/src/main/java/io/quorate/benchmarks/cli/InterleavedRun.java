@@ -31,7 +31,7 @@ final class InterleavedRun {
      * @param budget after which no further round begins, once there were two
      * @param stages what is run of each side in a round
      */
-    record Plan(int forks, long seed, Duration budget, ComparedStages stages) {
+    record Plan(int forks, long seed, Duration budget, ComparisonRoundPlan stages) {
     }
 
     private final List<ParameterPreset> sides;

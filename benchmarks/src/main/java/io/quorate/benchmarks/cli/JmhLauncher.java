@@ -53,7 +53,7 @@ public final class JmhLauncher {
         }
         BenchmarkCatalogue.checkThreads(chosen, typed);
         BenchmarkCatalogue.checkProfilers(chosen, typed);
-        ForkJvm.of(typed).check();
+        ForkJvmProbe.of(typed).check();
         try {
             new Runner(withFlags(typed, List.of()).build()).run();
             return 0;

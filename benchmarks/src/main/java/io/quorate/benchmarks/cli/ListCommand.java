@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.benchmarks.AnswersQuestion;
+import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
 import java.io.PrintWriter;
@@ -39,8 +39,8 @@ final class ListCommand extends Verb {
 
     private static String question(final String type) {
         try {
-            final AnswersQuestion answers = Class.forName(type)
-                    .getAnnotation(AnswersQuestion.class);
+            final BenchmarkQuestion answers = Class.forName(type)
+                    .getAnnotation(BenchmarkQuestion.class);
             return answers == null ? "" : answers.value();
         } catch (final ClassNotFoundException e) {
             throw new IllegalStateException("JMH lists " + type + ", and it is not there", e);

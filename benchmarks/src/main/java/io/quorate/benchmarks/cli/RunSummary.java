@@ -1,12 +1,12 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.load.JmhParamsConverter;
+import io.quorate.results.BenchmarkMetric;
 import io.quorate.results.DisplayUnit;
 import io.quorate.results.ElectionModel;
 import io.quorate.results.FigureFormat;
-import io.quorate.results.Histograms;
+import io.quorate.results.HistogramFiles;
 import io.quorate.results.Measure;
-import io.quorate.results.Metric;
 import io.quorate.results.NoiseTable;
 import io.quorate.results.PerformanceTarget;
 import io.quorate.results.Quantile;
@@ -46,8 +46,8 @@ final class RunSummary {
             "ElectionLatency.elect", "election", "FailoverTime.failover", "failover",
             "DeployedFailover.failover", "failover");
     private static final Map<String, String> HISTOGRAMS = Map.ofEntries(
-            Map.entry(PerformanceBars.COMMIT, "commit"), Map.entry("CommitLatency.commit", "open"),
-            Map.entry(PerformanceBars.FLOOR, "floor"), Map.entry("Read.read", "read"),
+            Map.entry(PerformanceGoals.COMMIT, "commit"), Map.entry("CommitLatency.commit", "open"),
+            Map.entry(PerformanceGoals.FLOOR, "floor"), Map.entry("Read.read", "read"),
             Map.entry("ReadHandOff.handOff", "handOff"),
             Map.entry("CatchUp.catchUp", "catch-up"),
             Map.entry("CatchUp.baseline", "catch-up-none"),
@@ -136,7 +136,8 @@ final class RunSummary {
         final TextTable bars = bars();
         if (!bars.isEmpty()) {
             out.println(bars);
-        } else if (Set.of(PerformanceBars.COMMIT, PerformanceBars.FLOOR).stream().allMatch(title ->
+        } else if (Set.of(PerformanceGoals.COMMIT, PerformanceGoals.FLOOR).stream()
+                .allMatch(title ->
                 rates().stream().anyMatch(series -> series.title().equals(title)))) {
             out.println("No bar is of these parameters. Those of commits and the floor are of"
                     + " --config bars;\ndocs/PERFORMANCE.md tells what was reached.\n");
@@ -243,13 +244,14 @@ final class RunSummary {
     }
 
     private TextTable bars() {
-        return PerformanceTarget.table(new PerformanceBarEvaluator(run.series(), this::latencies)
+        return PerformanceTarget.table(new PerformanceGoalEvaluator(run.series(), this::latencies)
                 .held());
     }
 
     private List<Series> rates() {
         return run.series().stream()
-                .filter(series -> series.metric().unit() == Metric.Unit.OPS_PER_SECOND).toList();
+                .filter(series -> series.metric().unit() == BenchmarkMetric.Unit.OPS_PER_SECOND)
+                .toList();
     }
 
     private TextTable throughputs() {
@@ -271,7 +273,7 @@ final class RunSummary {
     private static String floor(final Series series, final List<Series> all) {
         final SortedMap<String, String> key = floorsKey(series);
         return all.stream()
-                .filter(other -> other.title().equals(PerformanceBars.FLOOR)
+                .filter(other -> other.title().equals(PerformanceGoals.FLOOR)
                         && floorsKey(other).equals(key))
                 .findFirst()
                 .map(floor -> FigureFormat.percent(series.observations().quantile(0.5)
@@ -304,7 +306,7 @@ final class RunSummary {
                 .map(name -> run.path().resolve("hist").resolve(name + ".hlog"))
                 .filter(log -> prefix != null && Files.exists(log)).findFirst().map(log -> {
                     final Histogram sum = new Histogram(3);
-                    Histograms.read(log).values().forEach(sum::add);
+                    HistogramFiles.read(log).values().forEach(sum::add);
                     return sum;
                 });
     }

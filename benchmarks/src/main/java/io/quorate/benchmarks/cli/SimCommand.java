@@ -49,13 +49,14 @@ final class SimCommand extends Verb {
             description = "Members of each cluster, 1 to 7; drawn from the seed unless told.")
     private Integer nodes;
 
-    @Option(names = "--with", paramLabel = "FAULT", split = ",", converter = FaultConverter.class,
+    @Option(names = "--with", paramLabel = "FAULT", split = ",",
+            converter = FaultNameConverter.class,
             description = "Faults that every run is to have, whatever its seed draws;"
             + " docs/authors/SIMULATION.md lists them.")
     private List<Fault> with = List.of();
 
     @Option(names = "--without", paramLabel = "FAULT", split = ",",
-            converter = FaultConverter.class,
+            converter = FaultNameConverter.class,
             description = "Those of the same faults that no run is to have.")
     private List<Fault> without = List.of();
 
@@ -96,7 +97,7 @@ final class SimCommand extends Verb {
     }
 
     private static String option(final String name, final List<Fault> faults) {
-        return faults.isEmpty() ? "" : faults.stream().map(FaultConverter::of)
+        return faults.isEmpty() ? "" : faults.stream().map(FaultNameConverter::of)
                 .collect(Collectors.joining(",", " " + name + " ", ""));
     }
 

@@ -2,11 +2,11 @@ package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.virtual.ElectionStatistics;
 import io.quorate.benchmarks.virtual.VirtualClusterSettings;
-import io.quorate.results.NeedlessElections;
-import io.quorate.results.PauseSample;
+import io.quorate.results.HostPauseLog;
 import io.quorate.results.Quantile;
 import io.quorate.results.RecordedRun;
 import io.quorate.results.Series;
+import io.quorate.results.SpuriousElectionEstimate;
 import io.quorate.results.SweepCell;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ import java.util.Map;
  * @param pauses      by which needless elections are counted
  * @param commandLine what was typed, for the records of real elections
  */
-record SweepCellRunner(boolean isSimulated, int elections, long seed, PauseSample pauses,
+record SweepCellRunner(boolean isSimulated, int elections, long seed, HostPauseLog pauses,
         List<String> commandLine) {
     private static final double DELAY_MS = 0.05;
     private static final double NANOS_PER_MILLI = 1e6;
@@ -64,7 +64,8 @@ record SweepCellRunner(boolean isSimulated, int elections, long seed, PauseSampl
 
     private SweepCell cell(final SweepGrid.Point point, final long n, final double p50Ms,
             final double p99Ms, final double maxMs, final double simP50Ms) {
-        final NeedlessElections needless = NeedlessElections.of(pauses, point.model());
+        final SpuriousElectionEstimate needless = SpuriousElectionEstimate.of(pauses,
+                point.model());
         return new SweepCell(mode(point), point.nodes(), point.heartbeatMs(), point.timeoutMinMs(),
                 point.timeoutMaxMs(), n, p50Ms, p99Ms, maxMs, simP50Ms, needless.seen(),
                 needless.hours(), needless.atMost());

@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.benchmarks.doctor.PauseSampler;
+import io.quorate.benchmarks.doctor.HostPauseSampler;
 import io.quorate.results.FigureFormat;
-import io.quorate.results.PauseSample;
+import io.quorate.results.HostPauseLog;
 import io.quorate.results.Quantile;
 import io.quorate.results.Sweep;
 import io.quorate.results.SweepCell;
@@ -108,7 +108,7 @@ final class SweepCommand extends Verb {
     }
 
     /** Returns the pause sample that this sweep began with, so that all cells use the same one. */
-    private PauseSample pauses(final Path folder) {
+    private HostPauseLog pauses(final Path folder) {
         final Path own = folder.resolve("pauses.hlog");
         if (pauseFile == null && !Files.exists(own)) {
             final Path tuned = TuneCommand.folder().resolve(TuneCommand.QUIET);
@@ -118,13 +118,13 @@ final class SweepCommand extends Verb {
                 } else {
                     out().println("sampling this host's pauses for " + SAMPLE_SECONDS + " s");
                     out().flush();
-                    PauseSampler.sample(own, Duration.ofSeconds(SAMPLE_SECONDS));
+                    HostPauseSampler.sample(own, Duration.ofSeconds(SAMPLE_SECONDS));
                 }
             } catch (final IOException e) {
                 throw new UncheckedIOException("cannot keep this host's pauses in " + own, e);
             }
         }
-        final PauseSample sample = PauseSample.read(pauseFile == null ? own : pauseFile);
+        final HostPauseLog sample = HostPauseLog.read(pauseFile == null ? own : pauseFile);
         if (sample.hours() == 0) {
             throw new BadInputException("there are no pauses in " + pauseFile);
         }

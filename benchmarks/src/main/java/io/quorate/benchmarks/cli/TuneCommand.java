@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.results.FigureFormat;
-import io.quorate.results.NeedlessElections;
-import io.quorate.results.PauseSample;
+import io.quorate.results.HostPauseLog;
+import io.quorate.results.SpuriousElectionEstimate;
 import io.quorate.results.SweepCell;
 import io.quorate.results.TextTable;
 import io.quorate.server.BadInputException;
@@ -106,7 +106,7 @@ final class TuneCommand extends Verb {
             throw new BadInputException("--needless and --elections must be above 0, --measured"
                     + " not below it, and --nodes 3 to 15");
         }
-        final StoredPauseSample kept = new StoredPauseSample(
+        final HostPauseStore kept = new HostPauseStore(
                 Files.createDirectories(folder).resolve(isBusy ? BUSY : QUIET), isBusy, out());
         final Duration wanted = Durations.parse(length);
         if (isBackground) {
@@ -115,7 +115,7 @@ final class TuneCommand extends Verb {
             return ExitCode.OK;
         }
         kept.fill(wanted);
-        final PauseSample pauses = kept.read();
+        final HostPauseLog pauses = kept.read();
         final int chosen = withinProvisionalBounds(choose(pauses), pauses);
         final SweepCellRunner virtual = new SweepCellRunner(true, elections, 42, pauses,
                 List.of("tune"));
@@ -132,7 +132,7 @@ final class TuneCommand extends Verb {
         return ExitCode.OK;
     }
 
-    private static int withinProvisionalBounds(final int choice, final PauseSample pauses) {
+    private static int withinProvisionalBounds(final int choice, final HostPauseLog pauses) {
         return pauses.hours() >= SETTLED_HOURS ? choice
                 : Arrays.binarySearch(TIMEOUTS_MS, Math.max(PROVISIONAL_MIN_MS,
                         Math.min(PROVISIONAL_MAX_MS, TIMEOUTS_MS[choice])));
@@ -143,17 +143,17 @@ final class TuneCommand extends Verb {
                 2 * timeoutMs, 0);
     }
 
-    private NeedlessElections needless(final int timeoutMs, final PauseSample pauses) {
-        return NeedlessElections.of(pauses, point(timeoutMs).model());
+    private SpuriousElectionEstimate needless(final int timeoutMs, final HostPauseLog pauses) {
+        return SpuriousElectionEstimate.of(pauses, point(timeoutMs).model());
     }
 
     /**
      * Returns the index of the shortest timeout whose expected needless elections a day are within
      * the limit. If there is none, returns the index of the longest.
      */
-    private int choose(final PauseSample pauses) {
+    private int choose(final HostPauseLog pauses) {
         for (int i = 0; i < TIMEOUTS_MS.length; i++) {
-            final NeedlessElections needless = needless(TIMEOUTS_MS[i], pauses);
+            final SpuriousElectionEstimate needless = needless(TIMEOUTS_MS[i], pauses);
             if (HOURS_PER_DAY * Math.min(needless.likely(), needless.atMost()) <= needlessPerDay) {
                 return i;
             }
@@ -161,7 +161,7 @@ final class TuneCommand extends Verb {
         return TIMEOUTS_MS.length - 1;
     }
 
-    private SweepCell printChoices(final int chosen, final PauseSample pauses,
+    private SweepCell printChoices(final int chosen, final HostPauseLog pauses,
             final SweepCellRunner virtual) {
         final TextTable table = new TextTable().right("heartbeat ms").right("timeout ms")
                 .right("replaced p50 ms").right("p99 ms").right("needless: in the sample")
@@ -170,7 +170,7 @@ final class TuneCommand extends Verb {
         for (int i = Math.max(0, chosen - AROUND); i <= Math.min(TIMEOUTS_MS.length - 1,
                 chosen + AROUND); i++) {
             final SweepCell cell = virtual.measure(point(TIMEOUTS_MS[i]));
-            final NeedlessElections needless = needless(TIMEOUTS_MS[i], pauses);
+            final SpuriousElectionEstimate needless = needless(TIMEOUTS_MS[i], pauses);
             table.row(cell.heartbeatMs(), cell.timeoutMinMs() + ".." + cell.timeoutMaxMs(),
                     ms(cell.p50Ms()), ms(cell.p99Ms()),
                     FigureFormat.of(needless.seen()), perDay(needless.likely()),
@@ -182,8 +182,8 @@ final class TuneCommand extends Verb {
         return answer;
     }
 
-    private void printAnswer(final SweepCell answer, final PauseSample pauses) {
-        final NeedlessElections needless = needless(answer.timeoutMinMs(), pauses);
+    private void printAnswer(final SweepCell answer, final HostPauseLog pauses) {
+        final SpuriousElectionEstimate needless = needless(answer.timeoutMinMs(), pauses);
         out().println("Heartbeat " + answer.heartbeatMs() + " ms, timeout " + answer.timeoutMinMs()
                 + " to " + answer.timeoutMaxMs() + " ms: a crashed leader is replaced in "
                 + ms(answer.p50Ms()) + " ms at the median, " + ms(answer.p99Ms())

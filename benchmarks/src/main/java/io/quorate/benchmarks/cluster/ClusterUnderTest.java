@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
  * A running cluster, with operations to inject faults, to observe members and to connect clients.
  * With shards, it is observed as the first of them. One thread calls all methods.
  */
-public interface ClusterUnderTest extends ObservedGroup, AutoCloseable {
+public interface ClusterUnderTest extends RaftGroupView, AutoCloseable {
     /** Describes the cluster, for printed output. */
     String label();
 
@@ -24,7 +24,7 @@ public interface ClusterUnderTest extends ObservedGroup, AutoCloseable {
     void turn(boolean isIdle);
 
     /** The Raft group of each shard. Faults strike a member in all of them. */
-    default List<ObservedGroup> groups() {
+    default List<RaftGroupView> groups() {
         return List.of(this);
     }
 
@@ -55,8 +55,8 @@ public interface ClusterUnderTest extends ObservedGroup, AutoCloseable {
     QuorateClient connect(ClientBuilder builder);
 
     /** Connects a client to every shard, each with these settings. */
-    default ShardClients clients(final UnaryOperator<ClientBuilder> settings) {
-        return ShardClients.inline(List.of(connect(settings.apply(client()))));
+    default ShardRoutingClient clients(final UnaryOperator<ClientBuilder> settings) {
+        return ShardRoutingClient.inline(List.of(connect(settings.apply(client()))));
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.deployed;
 
-import io.quorate.benchmarks.AnswersQuestion;
+import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.benchmarks.remote.CommitBenchmarkBase;
@@ -18,7 +18,7 @@ import org.openjdk.jmh.annotations.Warmup;
  * <p>The members' JIT compilers take both processors of a small host for 15 seconds and more, so it
  * warms up for 30.
  */
-@AnswersQuestion("How many commands a second do members commit that are processes of this host?")
+@BenchmarkQuestion("How many commands a second do members commit that are processes of this host?")
 @Warmup(iterations = 15, time = 2)
 public class DeployedCommitsBenchmark extends CommitBenchmarkBase {
     @Param({"3"})

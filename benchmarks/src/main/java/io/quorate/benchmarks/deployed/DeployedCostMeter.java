@@ -4,7 +4,7 @@ import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
-import io.quorate.benchmarks.remote.PutTarget;
+import io.quorate.benchmarks.remote.PutLoadTarget;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -65,7 +65,7 @@ public final class DeployedCostMeter {
             leader = cluster.awaitLeader();
             for (final int length : PAYLOADS) {
                 payload = length;
-                try (PutTarget target = new PutTarget(cluster.remote(), window, payload)) {
+                try (PutLoadTarget target = new PutLoadTarget(cluster.remote(), window, payload)) {
                     final ClosedLoop loop = new ClosedLoop(target, window, payload);
                     count.accept(loop);
                     loop.drain();

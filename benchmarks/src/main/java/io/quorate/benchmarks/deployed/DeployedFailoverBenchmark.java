@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.deployed;
 
-import io.quorate.benchmarks.AnswersQuestion;
+import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.benchmarks.trial.FailoverTrial;
@@ -33,7 +33,7 @@ import org.openjdk.jmh.infra.IterationParams;
  * <p>On JDK 22 and newer expect some milliseconds with any heap; on older ones the time in which
  * the kernel frees the {@code touchedMib} of heap comes on top.
  */
-@AnswersQuestion("How long are writes impossible when the leader's process is killed?")
+@BenchmarkQuestion("How long are writes impossible when the leader's process is killed?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
@@ -59,7 +59,7 @@ public class DeployedFailoverBenchmark {
     public int seed;
 
     private ProcessCluster cluster;
-    private KillTrial kills;
+    private LeaderKillTrial kills;
     private TrialRunner trials;
 
     @Setup(Level.Trial)
@@ -72,7 +72,7 @@ public class DeployedFailoverBenchmark {
         cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(nodes).security(security)
                 .touchedHeap((long) touchedMib << 20));
         cluster.awaitLeader();
-        kills = new KillTrial(cluster, seed);
+        kills = new LeaderKillTrial(cluster, seed);
         trials = new TrialRunner(kills, params, seed);
     }
 
@@ -95,17 +95,17 @@ public class DeployedFailoverBenchmark {
      * Measures the idle processor time of the busiest member. Returns the lowest of several rounds,
      * as other work on the host only adds to it.
      */
-    private ProcessorTime idleTime() {
+    private ProcessCpuTime idleTime() {
         return IntStream.range(0, IDLE_ROUNDS)
-                .mapToObj(round -> ProcessorTime.ofBusiest(cluster, IDLE_NS))
-                .min(Comparator.comparingLong(ProcessorTime::allNs)).orElseThrow();
+                .mapToObj(round -> ProcessCpuTime.ofBusiest(cluster, IDLE_NS))
+                .min(Comparator.comparingLong(ProcessCpuTime::allNs)).orElseThrow();
     }
 
     /** Prints the resources that an idle member uses, and stops the cluster. */
     @TearDown(Level.Trial)
     public void stop() {
         kills.awaitRest();
-        final ProcessorTime idle = idleTime();
+        final ProcessCpuTime idle = idleTime();
         System.out.printf(Locale.ROOT, "without load the busiest of %d members takes %.1f %% of a"
                 + " processor, and its JIT compiler %.1f %%, which rests after some minutes%n",
                 nodes, 100.0 * idle.otherNs() / IDLE_NS, 100.0 * idle.compilerNs() / IDLE_NS);

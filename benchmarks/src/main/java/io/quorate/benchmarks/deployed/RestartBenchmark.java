@@ -1,11 +1,11 @@
 package io.quorate.benchmarks.deployed;
 
-import io.quorate.benchmarks.AnswersQuestion;
+import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
-import io.quorate.benchmarks.remote.PutTarget;
+import io.quorate.benchmarks.remote.PutLoadTarget;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ import org.openjdk.jmh.annotations.Warmup;
  * <p>On a small host expect the processor time of the member's JIT compilers, divided by the share
  * of a processor that the load leaves them.
  */
-@AnswersQuestion("How soon is a restarted member back at 90 % of its speed?")
+@BenchmarkQuestion("How soon is a restarted member back at 90 % of its speed?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
@@ -60,7 +60,7 @@ public class RestartBenchmark {
     private final List<Long> usualRates = new ArrayList<>();
     private ProcessCluster cluster;
     private MemberProcess restarted;
-    private PutTarget target;
+    private PutLoadTarget target;
     private ClosedLoop loop;
     private long usualRate;
 
@@ -71,7 +71,7 @@ public class RestartBenchmark {
                 .launcher(ServerLauncher.prepared("on").command()));
         restarted = cluster.member(1);
         cluster.awaitLeader();
-        target = new PutTarget(cluster.remote(), window, PAYLOAD);
+        target = new PutLoadTarget(cluster.remote(), window, PAYLOAD);
         loop = new ClosedLoop(target, window, PAYLOAD);
         commitFor(WARMUP_SECONDS);
     }

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.deployed;
 
-import io.quorate.benchmarks.AnswersQuestion;
+import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
 import java.io.IOException;
@@ -27,7 +27,7 @@ import org.openjdk.jmh.annotations.Warmup;
  * <p>Expect it to be the processor time of four JVMs that start, divided by the processors, and an
  * election. {@code archive=off} shows what the archive of classes saves.
  */
-@AnswersQuestion("How soon do three members that are launched together answer a first put?")
+@BenchmarkQuestion("How soon do three members that are launched together answer a first put?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)

@@ -3,7 +3,7 @@ package io.quorate.benchmarks.doctor;
 import io.quorate.ThreadJoiner;
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.MemberTarget;
+import io.quorate.benchmarks.rig.MemberLoadTarget;
 import io.quorate.benchmarks.rig.RigConfig;
 import java.nio.file.Path;
 import java.util.Map;
@@ -51,7 +51,7 @@ final class BusyCluster implements AutoCloseable {
     }
 
     private void keepBusy() {
-        try (MemberTarget target = MemberTarget.commands(rig, WINDOW)) {
+        try (MemberLoadTarget target = MemberLoadTarget.commands(rig, WINDOW)) {
             final ClosedLoop loop = new ClosedLoop(target, WINDOW, rig.config().payload());
             while (!isOver) {
                 loop.complete(WINDOW);

@@ -68,7 +68,7 @@ public final class EnduranceRun {
     private final Random random;
     private final ArrayDeque<Fault> next = new ArrayDeque<>();
     private final Map<Fault, LongSummaryStatistics> catchUpsNs = new EnumMap<>(Fault.class);
-    private final CheckedLoad load = new CheckedLoad();
+    private final VerifyingWriteLoad load = new VerifyingWriteLoad();
     private final long beganNs = System.nanoTime();
     private volatile String doing = "the cluster starts";
     private ProcessCluster cluster;
@@ -201,7 +201,8 @@ public final class EnduranceRun {
 
     /** Waits until a command that is submitted after this call is acknowledged. */
     private void awaitWrites() {
-        final long enough = load.total(WriteLedger::acknowledged) + CheckedLoad.ALL_UNDER_WAY;
+        final long enough = load.total(WriteLedger::acknowledged)
+                + VerifyingWriteLoad.ALL_UNDER_WAY;
         cluster.await("clients are answered", () -> {
             load.checkFailure();
             return load.total(WriteLedger::acknowledged) >= enough;

@@ -3,7 +3,7 @@
  *
  * <pre>
  *   EnduranceRun ──► ProcessCluster   three processes, and what is done to them
- *        └─────────► CheckedLoad      a thread and a WriteLedger for each client
+ *        └─────────► VerifyingWriteLoad      a thread and a WriteLedger for each client
  * </pre>
  */
 package io.quorate.benchmarks.endure;

@@ -2,7 +2,7 @@ package io.quorate.benchmarks.history;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.quorate.benchmarks.history.HistoryLine.Outcome;
-import io.quorate.benchmarks.rig.Labels;
+import io.quorate.benchmarks.rig.ParameterLabels;
 import io.quorate.check.KeyValueCall.Kind;
 import io.quorate.check.KeyValueCall;
 import io.quorate.check.Operation;
@@ -37,7 +37,7 @@ public final class HistoryFile {
         final KeyValueCall call = operation.call();
         return JsonNodeFactory.instance.objectNode()
                 .put("client", operation.client())
-                .put("op", Labels.of(call.kind()))
+                .put("op", ParameterLabels.of(call.kind()))
                 .put("key", operation.key())
                 .put("value", call.kind() == Kind.GET ? null : value(call.value()))
                 .put("expect", call.kind() == Kind.CAS ? value(call.expect()) : null)
@@ -48,7 +48,7 @@ public final class HistoryFile {
                 })
                 .put("call", operation.callNs())
                 .put("return", operation.isAnswered() ? operation.returnNs() : null)
-                .put("outcome", Labels.of(line.outcome()))
+                .put("outcome", ParameterLabels.of(line.outcome()))
                 .toString();
     }
 

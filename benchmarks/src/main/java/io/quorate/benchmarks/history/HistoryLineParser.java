@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorate.benchmarks.history.HistoryLine.Outcome;
-import io.quorate.benchmarks.rig.Labels;
+import io.quorate.benchmarks.rig.ParameterLabels;
 import io.quorate.check.KeyValueCall.Kind;
 import io.quorate.check.KeyValueCall;
 import io.quorate.check.Operation;
@@ -57,7 +57,7 @@ final class HistoryLineParser {
 
     private <E extends Enum<E>> E word(final String field, final E[] words) {
         final String text = object.path(field).asText();
-        final List<String> known = Stream.of(words).map(Labels::of).toList();
+        final List<String> known = Stream.of(words).map(ParameterLabels::of).toList();
         if (!known.contains(text)) {
             throw wrong("has " + field + " '" + text + "', which is none of " + known, null);
         }

@@ -10,7 +10,7 @@ import org.agrona.BitUtil;
  * command is stamped before it is offered and after it was seen to complete: what is recorded is
  * never shorter than what happened.
  */
-public final class ClosedLoop extends TimedLoop {
+public final class ClosedLoop extends TimedLoadLoop {
     private final int window;
     private final long[] offeredAtNs;
     private long offered;

@@ -3,8 +3,8 @@ package io.quorate.benchmarks.load;
 import org.agrona.DirectBuffer;
 
 /**
- * Accepts commands from a {@link ClosedLoop} or a {@link LatencyLoop}, and completes them in the
- * same order. One thread calls everything.
+ * Accepts commands from a {@link ClosedLoop} or a {@link RecordedOpenLoop}, and completes them in
+ * the same order. One thread calls everything.
  */
 public interface LoadTarget extends AutoCloseable {
     /**

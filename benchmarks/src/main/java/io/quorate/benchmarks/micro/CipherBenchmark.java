@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.micro;
 
-import io.quorate.benchmarks.AnswersQuestion;
+import io.quorate.benchmarks.BenchmarkQuestion;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import javax.crypto.Cipher;
@@ -15,7 +15,7 @@ import org.openjdk.jmh.annotations.Setup;
  * connection does, and works on byte arrays. It is the least that {@code security = required} adds
  * to a message: once at the sender, once at the receiver.
  */
-@AnswersQuestion("What does the JDK's cipher cost for one frame, to seal it and to open it?")
+@BenchmarkQuestion("What does the JDK's cipher cost for one frame, to seal it and to open it?")
 public class CipherBenchmark extends MicroBenchmark {
     private static final int TAG_BITS = 128;
 

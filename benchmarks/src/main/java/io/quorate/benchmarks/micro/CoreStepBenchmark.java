@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.micro;
 
-import io.quorate.benchmarks.AnswersQuestion;
+import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.port.LogStorage;
 import io.quorate.port.Outbound;
 import io.quorate.port.Storage;
@@ -35,7 +35,7 @@ import org.openjdk.jmh.annotations.Setup;
  * majority. With {@code batch=1} each command pays for a whole duty cycle. The baseline appends the
  * same batch to the same log.
  */
-@AnswersQuestion(
+@BenchmarkQuestion(
         "What does the protocol itself cost a command, without a disk, a wire or a thread?")
 public class CoreStepBenchmark extends MicroBenchmark {
     private static final long CLUSTER = 1;

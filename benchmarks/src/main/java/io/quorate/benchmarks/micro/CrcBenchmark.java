@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.micro;
 
-import io.quorate.benchmarks.AnswersQuestion;
+import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.wire.Crc32c;
 import java.nio.ByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -12,7 +12,7 @@ import org.openjdk.jmh.annotations.Setup;
  * What does the checksum of an entry cost? The baseline is a copy of the same bytes, which every
  * entry pays several times over.
  */
-@AnswersQuestion("What does the checksum of an entry cost, beside a copy of its bytes?")
+@BenchmarkQuestion("What does the checksum of an entry cost, beside a copy of its bytes?")
 public class CrcBenchmark extends MicroBenchmark {
     @Param({"32", "256", "1024", "65536"})
     public int bytes;

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.micro;
 
-import io.quorate.benchmarks.AnswersQuestion;
+import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.wire.AppendEntries;
 import io.quorate.wire.EntryFrame;
 import io.quorate.wire.EntryType;
@@ -15,7 +15,7 @@ import org.openjdk.jmh.annotations.Setup;
  * What does it cost to write an entry as a frame, to check one that came, and to write and read the
  * head of the message that carries a run of them? The baseline is a copy of the payload.
  */
-@AnswersQuestion(
+@BenchmarkQuestion(
         "What does it cost to write and to check an entry, and the message that carries it?")
 public class FrameBenchmark extends MicroBenchmark {
     private static final long CLUSTER = 7;

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.micro;
 
-import io.quorate.benchmarks.AnswersQuestion;
+import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.node.Answer;
@@ -36,7 +36,7 @@ import org.openjdk.jmh.infra.Control;
  * <p>The group has a thread for the node and four for producers; those that {@code producers}
  * leaves out rest. With more threads than cores the scheduler is part of the score.
  */
-@AnswersQuestion(
+@BenchmarkQuestion(
         "How many requests a second do other threads hand to a node's own, and get answered?")
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)

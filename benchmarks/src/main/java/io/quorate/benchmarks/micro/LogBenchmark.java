@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.micro;
 
-import io.quorate.benchmarks.AnswersQuestion;
+import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.node.Adapters;
 import io.quorate.port.Durability;
@@ -26,7 +26,7 @@ import org.openjdk.jmh.annotations.TearDown;
  * cycle gathers them; the log is purged behind them, as by snapshots. The baseline of the runs is
  * the copy of as many bytes.
  */
-@AnswersQuestion("What does an entry cost a log, appended and read, in memory and in files?")
+@BenchmarkQuestion("What does an entry cost a log, appended and read, in memory and in files?")
 public class LogBenchmark extends MicroBenchmark {
     private static final int ENTRIES = 128;
     private static final int READ = 64;

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.micro;
 
-import io.quorate.benchmarks.AnswersQuestion;
+import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.port.Storage;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +23,7 @@ import org.openjdk.jmh.annotations.Warmup;
  * <p>What the kernel writes back meanwhile is in it: 10^8 entries of 32 bytes are 6 GiB, and a disk
  * that cannot take them as fast as they come holds the log up, not its length.
  */
-@AnswersQuestion("Does an append cost more in a log that is long?")
+@BenchmarkQuestion("Does an append cost more in a log that is long?")
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 @Warmup(iterations = 0)

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.micro;
 
-import io.quorate.benchmarks.AnswersQuestion;
+import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.node.Adapters;
 import io.quorate.port.Durability;
@@ -22,7 +22,7 @@ import org.openjdk.jmh.annotations.TearDown;
  * benchmark polls. Expect the disk's time for both kinds of storage: the mapped log is Chronicle's
  * baseline.
  */
-@AnswersQuestion("How long does it take until a batch is durable?")
+@BenchmarkQuestion("How long does it take until a batch is durable?")
 @BenchmarkMode(Mode.SampleTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
 public class LogSyncBenchmark extends MicroBenchmark {

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.micro;
 
-import io.quorate.benchmarks.AnswersQuestion;
+import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.node.Adapters;
 import io.quorate.port.Durability;
@@ -25,7 +25,7 @@ import org.openjdk.jmh.annotations.TearDown;
  * entries are appended at once. No synced commit of three members on one disk can be faster, as a
  * disk runs one sync after the other. {@link LogSyncBenchmark} measures a single log.
  */
-@AnswersQuestion("How long does it take until two of three logs on one disk are durable?")
+@BenchmarkQuestion("How long does it take until two of three logs on one disk are durable?")
 @BenchmarkMode(Mode.SampleTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
 public class MajoritySyncBenchmark extends MicroBenchmark {

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.micro;
 
-import io.quorate.benchmarks.AnswersQuestion;
+import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.node.Adapters;
 import io.quorate.port.Durability;
@@ -42,7 +42,8 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * second for ten million entries; 10^8 of 32 bytes take 6 GiB, so {@code -p entries=100000000
  * -p dir=} a disk with room.
  */
-@AnswersQuestion("How long does it take to open a long log, after it was closed and after a kill?")
+@BenchmarkQuestion(
+        "How long does it take to open a long log, after it was closed and after a kill?")
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
 @Fork(5)

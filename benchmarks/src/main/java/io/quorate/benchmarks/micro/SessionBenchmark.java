@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.micro;
 
-import io.quorate.benchmarks.AnswersQuestion;
+import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.session.SessionAction;
 import io.quorate.session.SessionLimits;
 import io.quorate.session.SessionTable;
@@ -17,7 +17,7 @@ import org.openjdk.jmh.annotations.Setup;
  * next command of a random session, which the session table checks and answers. The baseline draws
  * the session and writes the same header, without the table.
  */
-@AnswersQuestion("What does exactly-once cost a command, with up to a million sessions?")
+@BenchmarkQuestion("What does exactly-once cost a command, with up to a million sessions?")
 public class SessionBenchmark extends MicroBenchmark {
     private static final int TIMEOUT_MS = 60_000;
     private static final int DRAWN = 1 << 16;

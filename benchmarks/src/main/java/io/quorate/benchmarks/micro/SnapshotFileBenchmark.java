@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.micro;
 
-import io.quorate.benchmarks.AnswersQuestion;
+import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.node.Adapters;
 import io.quorate.port.Durability;
@@ -28,7 +28,7 @@ import org.openjdk.jmh.infra.Blackhole;
  * How fast is a snapshot written until it is durable, and read again? Its blocks are made once, and
  * checked by the writer as those of any snapshot. The baseline of reading is a copy in memory.
  */
-@AnswersQuestion("How fast is a snapshot written until it is durable, and read again?")
+@BenchmarkQuestion("How fast is a snapshot written until it is durable, and read again?")
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
 public class SnapshotFileBenchmark extends MicroBenchmark {
     private static final long CLUSTER = 1;

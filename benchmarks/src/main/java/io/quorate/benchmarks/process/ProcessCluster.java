@@ -4,8 +4,8 @@ import io.quorate.benchmarks.cluster.AdminClient;
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.cluster.FaultStrength;
-import io.quorate.benchmarks.cluster.ObservedGroup;
-import io.quorate.benchmarks.cluster.ShardClients;
+import io.quorate.benchmarks.cluster.RaftGroupView;
+import io.quorate.benchmarks.cluster.ShardRoutingClient;
 import io.quorate.benchmarks.relay.Relay;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
@@ -150,13 +150,13 @@ public final class ProcessCluster implements ClusterUnderTest {
     }
 
     @Override
-    public List<ObservedGroup> groups() {
+    public List<RaftGroupView> groups() {
         return IntStream.range(0, plan.shards())
-                .<ObservedGroup>mapToObj(shard -> new Shard(members, shard)).toList();
+                .<RaftGroupView>mapToObj(shard -> new Shard(members, shard)).toList();
     }
 
     /** What the members publish about one shard. */
-    private record Shard(List<MemberProcess> members, int shard) implements ObservedGroup {
+    private record Shard(List<MemberProcess> members, int shard) implements RaftGroupView {
         @Override
         public boolean runs(final int id) {
             return members.get(id - 1).runs();
@@ -267,9 +267,9 @@ public final class ProcessCluster implements ClusterUnderTest {
     }
 
     @Override
-    public ShardClients clients(final UnaryOperator<ClientBuilder> settings) {
+    public ShardRoutingClient clients(final UnaryOperator<ClientBuilder> settings) {
         return plan.shards() == 1 ? ClusterUnderTest.super.clients(settings)
-                : ShardClients.of(ShardedClient.connect(NodeConfig.loadCluster(remote.file()),
+                : ShardRoutingClient.of(ShardedClient.connect(NodeConfig.loadCluster(remote.file()),
                         builder -> direct(settings.apply(builder))), plan.shards());
     }
 

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.remote;
 
 import io.quorate.benchmarks.load.ClientTarget;
-import io.quorate.benchmarks.load.RecordedLoop;
+import io.quorate.benchmarks.load.RecordedClosedLoop;
 import io.quorate.server.BadInputException;
 import io.quorate.server.RemoteCluster;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ public abstract class ClientBenchmarkBase {
     static final int REQUESTS = 1024;                    // of one invocation of a closed loop
 
     ClientTarget target;
-    RecordedLoop loop;
+    RecordedClosedLoop loop;
 
     /**
      * The cluster that the parameter {@code cluster} names.
@@ -55,7 +55,7 @@ public abstract class ClientBenchmarkBase {
     @TearDown(Level.Iteration)
     public void endIteration(final IterationParams iteration) {
         loop.end(iteration);
-        if (target instanceof PutTarget puts) {
+        if (target instanceof PutLoadTarget puts) {
             puts.verify();
         }
     }

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.remote;
 
-import io.quorate.benchmarks.load.RecordedLoop;
+import io.quorate.benchmarks.load.RecordedClosedLoop;
 import io.quorate.server.RemoteCluster;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;
@@ -32,8 +32,8 @@ public abstract class CommitBenchmarkBase extends ClientBenchmarkBase {
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        target = new PutTarget(open(), window, payload);
-        loop = new RecordedLoop(histogram, params, target, window, payload);
+        target = new PutLoadTarget(open(), window, payload);
+        loop = new RecordedClosedLoop(histogram, params, target, window, payload);
     }
 
     @Benchmark

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.remote;
 
-import io.quorate.benchmarks.AnswersQuestion;
+import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.server.RemoteCluster;
 import org.openjdk.jmh.annotations.Param;
 
@@ -12,7 +12,7 @@ import org.openjdk.jmh.annotations.Param;
  * <p>Expect what {@code CommitThroughput -p client=network} shows, and the network's round trips
  * more.
  */
-@AnswersQuestion(
+@BenchmarkQuestion(
         "How many commands a second does a cluster elsewhere commit, and how long does each take?")
 public class RemoteCommitsBenchmark extends CommitBenchmarkBase {
     @Param({""})

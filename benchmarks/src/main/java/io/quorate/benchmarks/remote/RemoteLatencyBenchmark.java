@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.remote;
 
-import io.quorate.benchmarks.AnswersQuestion;
-import io.quorate.benchmarks.load.LatencyLoop;
-import io.quorate.benchmarks.load.RecordedLoop;
+import io.quorate.benchmarks.BenchmarkQuestion;
+import io.quorate.benchmarks.load.RecordedClosedLoop;
+import io.quorate.benchmarks.load.RecordedOpenLoop;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -21,7 +21,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * <p>The score is the time of a sample: a put is awaited when it becomes due, while the others go
  * on. After each iteration the newest value is read back; one that is not there is an error.
  */
-@AnswersQuestion(
+@BenchmarkQuestion(
         "How long does a commit take in a cluster elsewhere while commands come at a fixed rate?")
 @BenchmarkMode(Mode.SampleTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -37,14 +37,14 @@ public class RemoteLatencyBenchmark extends ClientBenchmarkBase {
     @Param({"2000"})
     public int rate;
 
-    private LatencyLoop client;
+    private RecordedOpenLoop client;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        target = new PutTarget(cluster(cluster), WINDOW, payload);
+        target = new PutLoadTarget(cluster(cluster), WINDOW, payload);
         target.watchClock();
-        client = new LatencyLoop(target, rate, WINDOW, payload);
-        loop = new RecordedLoop("remote-open", params, client);
+        client = new RecordedOpenLoop(target, rate, WINDOW, payload);
+        loop = new RecordedClosedLoop("remote-open", params, client);
     }
 
     @Setup(Level.Invocation)

@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.remote;
 
-import io.quorate.benchmarks.AnswersQuestion;
+import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.load.ClosedLoop;
-import io.quorate.benchmarks.load.RecordedLoop;
+import io.quorate.benchmarks.load.RecordedClosedLoop;
 import io.quorate.node.ReadLevel;
 import java.util.Locale;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -19,7 +19,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * cluster. A lease needs members whose {@code promise} is set; without one such a read is confirmed
  * by a round.
  */
-@AnswersQuestion("How many reads a second does a cluster elsewhere answer at each level?")
+@BenchmarkQuestion("How many reads a second does a cluster elsewhere answer at each level?")
 public class RemoteReadsBenchmark extends ClientBenchmarkBase {
     @Param({""})
     public String cluster;
@@ -35,9 +35,10 @@ public class RemoteReadsBenchmark extends ClientBenchmarkBase {
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        target = new GetTarget(cluster(cluster),
+        target = new GetLoadTarget(cluster(cluster),
                 ReadLevel.valueOf(level.toUpperCase(Locale.ROOT)), member);
-        loop = new RecordedLoop("remote-read", params, target, window, ClosedLoop.PAYLOAD_MIN);
+        loop = new RecordedClosedLoop("remote-read", params, target, window,
+                ClosedLoop.PAYLOAD_MIN);
     }
 
     @Benchmark

@@ -23,8 +23,9 @@ public final class ProducerThreads implements AutoCloseable {
         }
         this.rig = rig;
         for (int i = 0; i < count; i++) {
-            producers.add(new Producer(MemberTarget.commandsOfAnotherThread(rig, window / count),
-                    window / count));
+            producers.add(
+                    new Producer(MemberLoadTarget.commandsOfAnotherThread(rig, window / count),
+                            window / count));
         }
         producers.forEach(producer -> producer.thread.start());
     }
@@ -64,13 +65,13 @@ public final class ProducerThreads implements AutoCloseable {
     }
 
     private final class Producer implements Runnable {
-        private final MemberTarget target;
+        private final MemberLoadTarget target;
         private final ClosedLoop client;
         private final Thread thread = new Thread(this, "producer");
         private volatile long completed;
         private volatile RuntimeException failure;
 
-        Producer(final MemberTarget target, final int window) {
+        Producer(final MemberLoadTarget target, final int window) {
             this.target = target;
             client = new ClosedLoop(target, window, rig.config().payload());
         }

@@ -54,8 +54,8 @@ public record RigConfig(int nodes, int observers, int spares, int heartbeatMs,
         require(electionTimeoutMaxMs >= electionTimeoutMinMs, "electionTimeoutMaxMs="
                 + electionTimeoutMaxMs + " must not be below electionTimeoutMinMs="
                 + electionTimeoutMinMs + ": raise it, twice as much is usual");
-        Labels.require("transport", transport, "loopback", "aeron-ipc", "aeron-udp");
-        Labels.require("storage", storage, "memory", "mapped", "chronicle");
+        ParameterLabels.require("transport", transport, "loopback", "aeron-ipc", "aeron-udp");
+        ParameterLabels.require("storage", storage, "memory", "mapped", "chronicle");
         require(durability == Durability.MEMORY || !storage.equals("memory"), "storage=memory"
                 + " cannot give durability=" + durability.label()
                 + ": set durability=memory, or storage=mapped or chronicle");
@@ -91,7 +91,7 @@ public record RigConfig(int nodes, int observers, int spares, int heartbeatMs,
                 params.getOrDefault("transport", "aeron-udp"),
                 params.getOrDefault("storage", "chronicle"),
                 Durability.ofLabel(params.getOrDefault("durability", "page-cache")),
-                Labels.find("threading", params.getOrDefault("threading", "inline"),
+                ParameterLabels.find("threading", params.getOrDefault("threading", "inline"),
                         Threading.values(), Threading::label),
                 number(params, "payload", 32),
                 (long) number(params, "megabytes", 0) << 20,
@@ -116,7 +116,7 @@ public record RigConfig(int nodes, int observers, int spares, int heartbeatMs,
     private static Detection detection(final Map<String, String> params) {
         final ElectionSettings raft = ElectionSettings.RANDOM;
         final ElectionSettings.Kind election =
-                Labels.find("election", params.getOrDefault("election", "random"),
+                ParameterLabels.find("election", params.getOrDefault("election", "random"),
                         ElectionSettings.Kind.values(), ElectionSettings.Kind::label);
         return new Detection(new DetectorSettings(
                 detector(params.getOrDefault("detector", "election-timeout")),
@@ -139,7 +139,7 @@ public record RigConfig(int nodes, int observers, int spares, int heartbeatMs,
     /** Whether a two-valued parameter is set to {@code on}; its default is {@code off}. */
     private static boolean isOn(final Map<String, String> params, final String key,
             final String off, final String on) {
-        return Labels.require(key, params.getOrDefault(key, off), off, on).equals(on);
+        return ParameterLabels.require(key, params.getOrDefault(key, off), off, on).equals(on);
     }
 
     private static int number(final Map<String, String> params, final String key,

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.rig;
 
-import io.quorate.benchmarks.cluster.ObservedGroup;
+import io.quorate.benchmarks.cluster.RaftGroupView;
 import io.quorate.node.NodeCounter;
 import io.quorate.raft.Role;
 import java.util.ArrayList;
@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Observes the members of a cluster in this JVM: who leads, and whether they agree. */
-public abstract class RigMembersView implements ObservedGroup {
+public abstract class RigMembersView implements RaftGroupView {
     final RigConfig config;
     final List<Member> members = new ArrayList<>();
 

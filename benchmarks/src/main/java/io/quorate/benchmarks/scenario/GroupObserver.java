@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.scenario;
 
-import io.quorate.benchmarks.cluster.ObservedGroup;
+import io.quorate.benchmarks.cluster.RaftGroupView;
 import io.quorate.benchmarks.rig.ElectionEvent.Kind;
 import io.quorate.benchmarks.rig.ElectionEvent;
 import io.quorate.node.ClusterHealth;
@@ -34,7 +34,7 @@ final class GroupObserver {
     private record Noticed(long atNs, ElectionEvent event) {
     }
 
-    private final ObservedGroup group;
+    private final RaftGroupView group;
     private final int voters;
     private final Member[] members;                      // by id; 0 stands for nobody
     private final ObjLongConsumer<String> log;
@@ -45,7 +45,7 @@ final class GroupObserver {
     private long commitAtElection;
 
     /** {@code log} gets a sentence for each change of a member, with its time. */
-    GroupObserver(final ObservedGroup group, final Scenario scenario,
+    GroupObserver(final RaftGroupView group, final Scenario scenario,
             final ObjLongConsumer<String> log) {
         this.group = group;
         this.log = log;

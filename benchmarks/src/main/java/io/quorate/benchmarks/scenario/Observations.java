@@ -9,6 +9,6 @@ import java.util.List;
  * @param others  the other shards; null without shards
  * @param lost    a sentence for each acknowledged write that was not read back
  */
-record Observations(ClusterEventLog log, ClientImpact clients, ShardImpact touched,
-        ShardImpact others, List<String> lost) {
+record Observations(ScenarioEventLog log, ClientImpact clients, ClientImpactByShard touched,
+        ClientImpactByShard others, List<String> lost) {
 }

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.scenario;
 
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
-import io.quorate.benchmarks.cluster.ShardClients;
+import io.quorate.benchmarks.cluster.ShardRoutingClient;
 import io.quorate.benchmarks.load.OpenLoop;
 import io.quorate.client.ClientEffort;
 import io.quorate.kv.KeyValue;
@@ -34,7 +34,7 @@ final class OpenLoopWriter implements AutoCloseable {
     private static final long SECOND_NS = 1_000_000_000L;
 
     private final ClusterUnderTest cluster;
-    private final ShardClients clients;
+    private final ShardRoutingClient clients;
     private final int[] shardOf = new int[KEYS];
     private final List<String> firstKeys;                // by shard
     private final long first;                            // of the numbers that are put

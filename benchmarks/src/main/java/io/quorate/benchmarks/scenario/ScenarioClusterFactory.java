@@ -41,7 +41,7 @@ public final class ScenarioClusterFactory {
                 "durability", node.disk().durability().label(),
                 "threading", "thread-per-node",
                 "payload", Integer.toString(Math.min(1 << 20, entryBytes)),
-                "seed", Integer.toString((int) seed))), new KeyValueCustomizer(scenario));
+                "seed", Integer.toString((int) seed))), new ScenarioRigCustomizer(scenario));
     }
 
     /** A simulated cluster in virtual time. */

@@ -35,8 +35,8 @@ public final class ScenarioExpectations {
     ScenarioExpectations(final TomlTable table, final boolean hasShards) {
         written = table.node();
         end = table.word("end", ScenarioExpectations::health);
-        expectHealth(end, ClusterEventLog::health, "health in the end is %s");
-        expectHealth(table.word("worst", ScenarioExpectations::health), ClusterEventLog::worst,
+        expectHealth(end, ScenarioEventLog::health, "health in the end is %s");
+        expectHealth(table.word("worst", ScenarioExpectations::health), ScenarioEventLog::worst,
                 "health was %s at worst");
         expect(table.number("elections-min", 0, ELECTIONS_MAX), (seen, min) ->
                 new Finding(seen.log().elections() >= min,
@@ -90,7 +90,7 @@ public final class ScenarioExpectations {
     }
 
     private void expectHealth(final Optional<ClusterHealth> wanted,
-            final Function<ClusterEventLog, ClusterHealth> found, final String sentence) {
+            final Function<ScenarioEventLog, ClusterHealth> found, final String sentence) {
         expect(wanted, (seen, health) -> new Finding(found.apply(seen.log()) == health,
                 String.format(Locale.ROOT, sentence + ", expected %s", found.apply(seen.log()),
                         health)));

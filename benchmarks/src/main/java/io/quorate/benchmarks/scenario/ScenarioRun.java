@@ -14,18 +14,18 @@ public final class ScenarioRun {
 
     private final Scenario scenario;
     private final ClusterUnderTest cluster;
-    private final ClusterEventLog log;
-    private final ScenarioScript script;
+    private final ScenarioEventLog log;
+    private final ScenarioStepExecutor script;
     private final OpenLoopWriter traffic;
 
     /** Prepares a run; the caller closes the cluster. */
     public ScenarioRun(final Scenario scenario, final ClusterUnderTest cluster) {
         this.scenario = scenario;
         this.cluster = cluster;
-        log = scenario.shards() == 1 ? new ClusterEventLog(cluster, scenario)
+        log = scenario.shards() == 1 ? new ScenarioEventLog(cluster, scenario)
                 : new ShardEventLog(cluster, scenario);
         traffic = new OpenLoopWriter(cluster, scenario);
-        script = new ScenarioScript(scenario, cluster, log, traffic.loop());
+        script = new ScenarioStepExecutor(scenario, cluster, log, traffic.loop());
     }
 
     /**
@@ -85,7 +85,8 @@ public final class ScenarioRun {
             return new Observations(log, clients, null, null, traffic.lost());
         }
         return new Observations(log, clients,
-                new ShardImpact(traffic, shards.touched(), faultNs, endNs),
-                new ShardImpact(traffic, shards.untouched(), faultNs, endNs), traffic.lost());
+                new ClientImpactByShard(traffic, shards.touched(), faultNs, endNs),
+                new ClientImpactByShard(traffic, shards.untouched(), faultNs, endNs),
+                traffic.lost());
     }
 }

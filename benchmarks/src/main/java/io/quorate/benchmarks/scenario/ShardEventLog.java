@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Writes the time line of a cluster with shards, which tells who leads which of them. */
-final class ShardEventLog extends ClusterEventLog {
+final class ShardEventLog extends ScenarioEventLog {
     private final List<Set<Integer>> preferred;          // by shard
     private final int[] leaders;                         // by shard; 0 for none
     private final Set<Integer> touched = new TreeSet<>();

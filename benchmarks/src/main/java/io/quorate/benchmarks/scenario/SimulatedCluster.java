@@ -3,8 +3,8 @@ package io.quorate.benchmarks.scenario;
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.cluster.FaultStrength;
-import io.quorate.benchmarks.cluster.ObservedGroup;
-import io.quorate.benchmarks.cluster.ShardClients;
+import io.quorate.benchmarks.cluster.RaftGroupView;
+import io.quorate.benchmarks.cluster.ShardRoutingClient;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.NodeConfig;
@@ -86,7 +86,7 @@ final class SimulatedCluster implements ClusterUnderTest {
     }
 
     @Override
-    public List<ObservedGroup> groups() {
+    public List<RaftGroupView> groups() {
         return List.copyOf(groups);
     }
 
@@ -165,8 +165,8 @@ final class SimulatedCluster implements ClusterUnderTest {
     }
 
     @Override
-    public ShardClients clients(final UnaryOperator<ClientBuilder> settings) {
-        return ShardClients.inline(groups.stream()
+    public ShardRoutingClient clients(final UnaryOperator<ClientBuilder> settings) {
+        return ShardRoutingClient.inline(groups.stream()
                 .map(group -> connect(settings.apply(client()), group.rehearsal)).toList());
     }
 
@@ -188,7 +188,7 @@ final class SimulatedCluster implements ClusterUnderTest {
     }
 
     /** One shard's simulated cluster. */
-    private final class SimulatedGroup implements ObservedGroup {
+    private final class SimulatedGroup implements RaftGroupView {
         private final Rehearsal rehearsal;
 
         SimulatedGroup(final Rehearsal rehearsal) {

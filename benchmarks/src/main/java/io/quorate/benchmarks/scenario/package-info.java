@@ -4,9 +4,9 @@
  * <pre>
  *   ScenarioFileParser ─► Scenario ─► ScenarioRun ─► ScenarioOutcome
  *                                ├──► ClusterUnderTest      of any kind
- *                                ├──► ScenarioScript        takes the steps
+ *                                ├──► ScenarioStepExecutor        takes the steps
  *                                ├──► OpenLoopWriter        writes at a fixed rate, and reads back
- *                                ├──► ClusterEventLog       changes of role and of health
+ *                                ├──► ScenarioEventLog       changes of role and of health
  *                                └──► ScenarioExpectations  compares both with the file's limits
  * </pre>
  * A file runs unchanged on each kind of cluster.

@@ -2,8 +2,8 @@ package io.quorate.benchmarks.trial;
 
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.ElectionEvent;
-import io.quorate.benchmarks.rig.Labels;
 import io.quorate.benchmarks.rig.Member;
+import io.quorate.benchmarks.rig.ParameterLabels;
 import io.quorate.raft.Role;
 import io.quorate.results.Measure;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class ElectionTrial implements RepeatableTrial {
          * @throws IllegalArgumentException if there is none; the message lists the valid labels
          */
         public static Cause ofLabel(final String label) {
-            return Labels.find("cause", label, values(), Labels::of);
+            return ParameterLabels.find("cause", label, values(), ParameterLabels::of);
         }
     }
 

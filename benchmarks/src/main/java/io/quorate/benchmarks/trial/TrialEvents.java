@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.trial;
 
 import io.quorate.benchmarks.rig.ElectionEvent;
-import io.quorate.benchmarks.rig.Labels;
 import io.quorate.benchmarks.rig.Member;
+import io.quorate.benchmarks.rig.ParameterLabels;
 import io.quorate.results.Timeline;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,8 @@ final class TrialEvents {
     /** Adds the changes of role, term and leader that the members recorded. */
     void elections(final List<ElectionEvent> events) {
         events.forEach(event -> moments.add(new Timeline.Moment(event.atNs() - faultNs,
-                event.member(), Labels.of(event.kind()), event.term(), event.leader(), 0)));
+                event.member(), ParameterLabels.of(event.kind()), event.term(), event.leader(),
+                0)));
     }
 
     /** Adds a request, with the time of its answer; 0 if it was never answered. */

@@ -2,8 +2,8 @@ package io.quorate.benchmarks.trial;
 
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.Labels;
-import io.quorate.benchmarks.rig.MemberTarget;
+import io.quorate.benchmarks.rig.MemberLoadTarget;
+import io.quorate.benchmarks.rig.ParameterLabels;
 
 /** What a JVM has executed before its first trial; cold and warm code give different results. */
 public enum WarmupMode {
@@ -31,7 +31,7 @@ public enum WarmupMode {
      * @throws IllegalArgumentException naming the valid labels
      */
     public static WarmupMode ofLabel(final String label) {
-        return Labels.find("warm", label, values(), Labels::of);
+        return ParameterLabels.find("warm", label, values(), ParameterLabels::of);
     }
 
     /** Warms up a cluster with this mode's commits and trials. */
@@ -47,7 +47,7 @@ public enum WarmupMode {
     }
 
     private static void commit(final ClusterRig rig) {
-        try (MemberTarget target = MemberTarget.commands(rig, WINDOW)) {
+        try (MemberLoadTarget target = MemberLoadTarget.commands(rig, WINDOW)) {
             final ClosedLoop client = new ClosedLoop(target, WINDOW, rig.config().payload());
             client.complete(COMMITTED);
             client.drain();

@@ -42,7 +42,7 @@ public final class CommitCostMeter {
     }
 
     private static void addPuts(final SortedMap<String, Long> counts) {
-        final IntFunction<Map<String, Long>> copies = CopyWatchingLoader.copies();
+        final IntFunction<Map<String, Long>> copies = CopyCountingClassLoader.copies();
         for (final int bytes : new int[] {32, 1 << 10, 16 << 10}) {
             final String name = "puts_1000.bytes_" + bytes;
             counts.put(name + ".allocated_bytes", CommandAllocationMeter.perThousandPuts(bytes));

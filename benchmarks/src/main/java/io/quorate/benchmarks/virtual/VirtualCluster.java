@@ -10,12 +10,12 @@ import io.quorate.raft.Configuration;
 import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Role;
 import io.quorate.sim.Event;
-import io.quorate.sim.clients.RehearsalClientChannel;
+import io.quorate.sim.clients.ScriptedClientChannel;
 import io.quorate.sim.cluster.ExactTiming;
 import io.quorate.sim.cluster.ScriptedCluster;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.faults.FoundingFaults;
+import io.quorate.sim.faults.BootstrapFaults;
 import io.quorate.sim.network.SimulatedNetwork;
 import io.quorate.wire.Message;
 import io.quorate.wire.VoteReply;
@@ -43,7 +43,7 @@ public final class VirtualCluster implements ExactTiming {
     private final SplittableRandom random;
     private final ScriptedCluster cluster;
     private final SimulationContext sim;
-    private final RehearsalClientChannel clients;
+    private final ScriptedClientChannel clients;
     private final boolean[] isBulkCut;
     private Consumer<SimulatedNode> watcher = node -> {};
     private long sent;
@@ -92,7 +92,7 @@ public final class VirtualCluster implements ExactTiming {
             node.clock().drift(driftPpm(node.id()));
             node.start();
         }
-        new FoundingFaults(sim).begin();    // on a bad network all members may never answer in time
+        new BootstrapFaults(sim).begin();   // on a bad network all members may never answer in time
     }
 
     /**
@@ -139,7 +139,7 @@ public final class VirtualCluster implements ExactTiming {
     }
 
     /** The connections of one client to all members. */
-    public RehearsalClientChannel clients() {
+    public ScriptedClientChannel clients() {
         return clients;
     }
 

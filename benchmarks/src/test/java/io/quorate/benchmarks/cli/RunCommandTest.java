@@ -47,13 +47,13 @@ class RunCommandTest {
                 "threading", List.of("inline")));
         final List<Map<String, String>> run = BenchmarkCatalogue.combinations(params);
 
-        final List<String> held = PerformanceBars.ALL.stream()
+        final List<String> held = PerformanceGoals.ALL.stream()
                 .filter(rule -> run.stream().anyMatch(one ->
-                        rule.of().isOf(PerformanceBars.COMMIT, one))
+                        rule.of().isOf(PerformanceGoals.COMMIT, one))
                         && rule.to().stream().allMatch(to -> run.stream().anyMatch(one ->
-                                to.isOf(PerformanceBars.FLOOR, one)
-                                || to.isOf(PerformanceBars.COMMIT, one))))
-                .map(PerformanceBars.Rule::what).toList();
+                                to.isOf(PerformanceGoals.FLOOR, one)
+                                || to.isOf(PerformanceGoals.COMMIT, one))))
+                .map(PerformanceGoals.Rule::what).toList();
 
         assertEquals(6, held.size(), held.toString());
         assertTrue(held.get(0).startsWith("throughput by the floor's"), held.toString());

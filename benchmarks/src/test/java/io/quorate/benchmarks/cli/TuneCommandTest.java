@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.benchmarks.virtual.VirtualClusterSettings;
 import io.quorate.benchmarks.virtual.VirtualElectionRunner;
 import io.quorate.results.ElectionModel;
-import io.quorate.results.PauseSample;
+import io.quorate.results.HostPauseLog;
 import io.quorate.server.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -53,7 +53,7 @@ class TuneCommandTest {
             minute.recordValue(TimeUnit.MILLISECONDS.toNanos(pauseMs));
             minute.setStartTimeStamp(startMs + 60_000L * i);
             minute.setEndTimeStamp(startMs + 60_000L * (i + 1));
-            PauseSample.append(folder.resolve(TuneCommand.QUIET), minute);
+            HostPauseLog.append(folder.resolve(TuneCommand.QUIET), minute);
         }
     }
 
@@ -115,7 +115,7 @@ class TuneCommandTest {
     void whatTheSampleLacksIsSampledFirst() {
         final String answer = tune(ExitCode.OK, "--sample", "1s", "--needless", "1000000");
         assertTrue(answer.contains("sampling this host's pauses for 1"), answer);
-        assertTrue(PauseSample.read(folder.resolve(TuneCommand.QUIET)).hours() > 0.9 / 3600);
+        assertTrue(HostPauseLog.read(folder.resolve(TuneCommand.QUIET)).hours() > 0.9 / 3600);
     }
 
     @Test

@@ -41,7 +41,7 @@ class RemoteTargetsTest {
 
     @Test
     void whatWasPutLastIsReadBack() {
-        try (PutTarget target = new PutTarget(members.known(), 64, PAYLOAD)) {
+        try (PutLoadTarget target = new PutLoadTarget(members.known(), 64, PAYLOAD)) {
             final ClosedLoop loop = new ClosedLoop(target, 64, PAYLOAD);
             loop.complete(COMMANDS);
             loop.drain();
@@ -53,7 +53,7 @@ class RemoteTargetsTest {
 
     @Test
     void aValueThatIsNotThereIsABreachOfSafety() {
-        try (PutTarget target = new PutTarget(members.known(), 64, PAYLOAD)) {
+        try (PutLoadTarget target = new PutLoadTarget(members.known(), 64, PAYLOAD)) {
             // The value ends within its number, so no read finds the command, before or after it.
             assertTrue(target.offer(new UnsafeBuffer(new byte[PAYLOAD]), 0, 1));
 
@@ -65,8 +65,8 @@ class RemoteTargetsTest {
     @Test
     void readsAreAnsweredByTheLeaderAndByEachMemberThatIsNamed() {
         for (int member = 0; member <= 3; member++) {
-            try (GetTarget target =
-                    new GetTarget(members.known(), ReadLevel.LINEARIZABLE, member)) {
+            try (GetLoadTarget target =
+                    new GetLoadTarget(members.known(), ReadLevel.LINEARIZABLE, member)) {
                 final ClosedLoop loop = new ClosedLoop(target, 16, ClosedLoop.PAYLOAD_MIN);
                 loop.complete(COMMANDS);
                 loop.drain();
@@ -79,10 +79,10 @@ class RemoteTargetsTest {
     @Test
     void unknownMembersAndAMissingFileNameAreRefused() {
         assertTrue(assertThrows(IllegalArgumentException.class,
-                () -> new GetTarget(members.known(), ReadLevel.LOCAL, 9)).getMessage()
+                () -> new GetLoadTarget(members.known(), ReadLevel.LOCAL, 9)).getMessage()
                 .startsWith("member 9 is not one of those that "));
         assertThrows(BadInputException.class, () -> ClientBenchmarkBase.cluster(""));
         assertThrows(IllegalArgumentException.class,
-                () -> new PutTarget(members.known(), 1025, PAYLOAD));
+                () -> new PutLoadTarget(members.known(), 1025, PAYLOAD));
     }
 }

@@ -197,7 +197,7 @@ class ClusterRigTest {
 
     /** Commits so many commands or a window more; returns how many were. */
     private long commit(final ClusterRig rig, final int commands) {
-        try (MemberTarget target = MemberTarget.commands(rig, WINDOW)) {
+        try (MemberLoadTarget target = MemberLoadTarget.commands(rig, WINDOW)) {
             final ClosedLoop client = new ClosedLoop(target, WINDOW, rig.config().payload());
             client.complete(commands);
             client.drain();
@@ -209,7 +209,7 @@ class ClusterRigTest {
     @Test
     void aPipeGoesOnWithTheNextLeader() {
         try (ClusterRig rig = Rigs.launch();
-                MemberTarget target = MemberTarget.commands(rig, WINDOW)) {
+                MemberLoadTarget target = MemberLoadTarget.commands(rig, WINDOW)) {
             final Member first = target.member();
             final ClosedLoop client = new ClosedLoop(target, WINDOW, rig.config().payload());
             client.complete(1_000);

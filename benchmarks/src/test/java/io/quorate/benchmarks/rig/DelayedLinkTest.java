@@ -20,7 +20,7 @@ class DelayedLinkTest {
                 "roundTripMs", Integer.toString(ROUND_TRIP_MS),
                 "electionTimeoutMinMs", "1000", "electionTimeoutMaxMs", "2000");
         try (ClusterRig rig = ClusterRig.launch(config);
-                MemberTarget target = MemberTarget.commands(rig, WINDOW)) {
+                MemberLoadTarget target = MemberLoadTarget.commands(rig, WINDOW)) {
             final ClosedLoop client = new ClosedLoop(target, WINDOW, config.payload());
             final long fromNs = System.nanoTime();
             client.complete(10 * WINDOW);

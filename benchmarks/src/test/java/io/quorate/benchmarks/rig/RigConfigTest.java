@@ -74,7 +74,7 @@ class RigConfigTest {
     void aLabelThatIsNotOneOfTheChoicesIsRefused() {
         assertEquals("client must be in-process or network, not 'remote'",
                 assertThrows(IllegalArgumentException.class,
-                        () -> Labels.require("client", "remote", "in-process", "network"))
+                        () -> ParameterLabels.require("client", "remote", "in-process", "network"))
                         .getMessage());
     }
 }

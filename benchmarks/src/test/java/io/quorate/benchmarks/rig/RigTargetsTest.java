@@ -34,7 +34,7 @@ class RigTargetsTest {
                 "durability", "page-cache", "transport", "aeron-udp",
                 "electionTimeoutMinMs", "1000", "electionTimeoutMaxMs", "2000");
         try (ClusterRig rig = ClusterRig.launch(config);
-                LoadTarget target = MemberTarget.commands(rig, 1)) {
+                LoadTarget target = MemberLoadTarget.commands(rig, 1)) {
             final ClosedLoop loop = new ClosedLoop(target, 1, config.payload());
             loop.complete(10);
             loop.drain();
@@ -46,13 +46,13 @@ class RigTargetsTest {
     @Test
     void aWindowBeyondThatOfASessionIsRefused() {
         try (ClusterRig rig = ClusterRig.launch(Rigs.config())) {
-            assertThrows(IllegalArgumentException.class, () -> new NetworkTarget(rig, 1025));
+            assertThrows(IllegalArgumentException.class, () -> new NetworkLoadTarget(rig, 1025));
         }
     }
 
     private static LoadTarget target(final String client, final ClusterRig rig) {
         rig.awaitLeader();
-        return client.equals("network") ? new NetworkTarget(rig, WINDOW)
-                : MemberTarget.commands(rig, WINDOW);
+        return client.equals("network") ? new NetworkLoadTarget(rig, WINDOW)
+                : MemberLoadTarget.commands(rig, WINDOW);
     }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
-import io.quorate.benchmarks.cluster.ShardClients;
+import io.quorate.benchmarks.cluster.ShardRoutingClient;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
 import io.quorate.server.BadInputException;
@@ -63,7 +63,7 @@ class ShardScenarioTest {
                                 (UnaryOperator<ClientBuilder>) args[0];
                         final QuorateClient first =
                                 target.connect(settings.apply(target.client()));
-                        return ShardClients.inline(List.of(first, first));
+                        return ShardRoutingClient.inline(List.of(first, first));
                     }
                     try {
                         return method.invoke(target, args);

@@ -4,7 +4,7 @@ import io.quorate.benchmarks.virtual.VirtualCluster;
 import io.quorate.benchmarks.virtual.VirtualClusterSettings;
 import io.quorate.client.QuorateClient;
 import io.quorate.raft.Role;
-import io.quorate.sim.clients.RehearsalClientChannel;
+import io.quorate.sim.clients.ScriptedClientChannel;
 import io.quorate.sim.cluster.SimulatedNode;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -21,7 +21,7 @@ final class LeaderDiscoverySimulation {
     private static final byte[] COMMAND = new byte[Long.BYTES];
 
     private final VirtualCluster cluster;
-    private final RehearsalClientChannel way;
+    private final ScriptedClientChannel way;
     private final long silenceNs;
     private QuorateClient client;
     private long term;                       // of the leader that is gone

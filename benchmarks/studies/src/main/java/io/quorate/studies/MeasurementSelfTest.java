@@ -1,7 +1,7 @@
 package io.quorate.studies;
 
 import io.quorate.benchmarks.load.ClosedLoop;
-import io.quorate.benchmarks.load.LatencyLoop;
+import io.quorate.benchmarks.load.RecordedOpenLoop;
 import io.quorate.benchmarks.load.StallingTarget;
 import io.quorate.benchmarks.virtual.VirtualClusterSettings;
 import io.quorate.benchmarks.virtual.VirtualElectionResult;
@@ -15,7 +15,7 @@ import io.quorate.results.Measure;
 import io.quorate.results.RunFolder;
 import io.quorate.results.RunPlan;
 import io.quorate.results.Trial;
-import io.quorate.results.Trials;
+import io.quorate.results.TrialsCsvFile;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -104,7 +104,7 @@ public final class MeasurementSelfTest {
     /** Checks that a planted stall shows in the open loop's p99, and not in the closed loop's. */
     public Outcome plantedStall() {
         final long stallNs = STALL_MS * 1_000_000L;
-        final LatencyLoop open = new LatencyLoop(
+        final RecordedOpenLoop open = new RecordedOpenLoop(
                 new StallingTarget(COMMANDS / 2, stallNs), RATE, COMMANDS, 32);
         open.beginInterval();
         open.complete(COMMANDS);
@@ -127,7 +127,8 @@ public final class MeasurementSelfTest {
         final RunFolder folder = RunFolder.create(results,
                 new RunPlan(name, List.of("selftest"), Map.of(), seed, List.of()),
                 new Environment(Map.of()));
-        try (Trials.Writer writer = Trials.append(folder.path().resolve("trials.csv"))) {
+        try (TrialsCsvFile.Writer writer =
+                TrialsCsvFile.append(folder.path().resolve("trials.csv"))) {
             for (int fork = 0; fork < FORKS; fork++) {
                 final VirtualElectionRunner elections =
                         new VirtualElectionRunner(settings.seed(seed * FORKS + fork + 1));

@@ -2,8 +2,8 @@ package io.quorate.node.access;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.quorate.node.health.CountersAndReportCodec;
 import io.quorate.node.health.ExplanationCodec;
-import io.quorate.node.health.ReportCodec;
 import io.quorate.raft.MembershipChange;
 import io.quorate.security.Right;
 import io.quorate.wire.ClientRequest;
@@ -26,7 +26,7 @@ final class RequiredRights {
         return switch (kind) {
             case ClientRequest.READ, ClientRequest.MEMBERS, ClientRequest.CONNECT -> Right.READ;
             case ClientRequest.STATUS -> switch (level) {
-                case 0, ExplanationCodec.LEVEL, ReportCodec.COUNTERS_LEVEL,
+                case 0, ExplanationCodec.LEVEL, CountersAndReportCodec.COUNTERS_LEVEL,
                         SecurityStatusCodec.LEVEL -> Right.READ;
                 default -> Right.ADMIN;
             };

@@ -1,6 +1,6 @@
 package io.quorate.node.access;
 
-import io.quorate.node.health.StatusBodyCodec;
+import io.quorate.node.health.ExtendedStatusCodec;
 import io.quorate.security.ClearText;
 import io.quorate.security.SecurityMode;
 import io.quorate.security.SecurityStatus;
@@ -19,7 +19,7 @@ public final class SecurityStatusCodec {
 
     /** Encodes the status as the body of a reply. */
     public static byte[] encode(final SecurityStatus status) {
-        return StatusBodyCodec.encode(out -> {
+        return ExtendedStatusCodec.encode(out -> {
             out.writeUTF(status.members().name());
             out.writeUTF(status.clients().name());
             out.writeUTF(status.key());
@@ -40,7 +40,7 @@ public final class SecurityStatusCodec {
 
     /** Decodes a reply; returns {@link SecurityStatus#OFF} for the reply of an old build. */
     public static SecurityStatus decode(final byte[] body) {
-        return StatusBodyCodec.decode(body,
+        return ExtendedStatusCodec.decode(body,
                 in -> new SecurityStatus(SecurityMode.valueOf(in.readUTF()),
                         SecurityMode.valueOf(in.readUTF()), in.readUTF(), in.readInt(),
                         readClearText(in), readIds(in), in.readUTF()),

@@ -14,9 +14,9 @@ import io.quorate.node.NodeCounters;
 import io.quorate.node.Outcome;
 import io.quorate.node.OutgoingReply;
 import io.quorate.node.access.SecurityStatusCodec;
+import io.quorate.node.health.CountersAndReportCodec;
 import io.quorate.node.health.ExplanationCodec;
 import io.quorate.node.health.ProcessReportCollector;
-import io.quorate.node.health.ReportCodec;
 import io.quorate.node.membership.AddressChangeDetector;
 import io.quorate.node.membership.AddressChangeGuard;
 import io.quorate.node.membership.PeerAddresses;
@@ -110,7 +110,7 @@ public final class AdminRequestHandler {
 
     /** Any thread: founds the cluster without its silent members. */
     public CompletableFuture<Void> found() {
-        return mailbox.post(new FoundingTask(self, raft));
+        return mailbox.post(new ForcedBootstrapTask(self, raft));
     }
 
     /** Any thread: upgrades the cluster. */
@@ -171,10 +171,10 @@ public final class AdminRequestHandler {
         return switch (request.level) {
             case ExplanationCodec.LEVEL ->
                 whole(request, 0, ExplanationCodec.encode(explanation.get()));
-            case ReportCodec.COUNTERS_LEVEL ->
-                whole(request, 0, ReportCodec.encodeCounters(counters::get));
-            case ReportCodec.REPORT_LEVEL ->
-                whole(request, 0, ReportCodec.encode(ProcessReportCollector.report()));
+            case CountersAndReportCodec.COUNTERS_LEVEL ->
+                whole(request, 0, CountersAndReportCodec.encodeCounters(counters::get));
+            case CountersAndReportCodec.REPORT_LEVEL ->
+                whole(request, 0, CountersAndReportCodec.encode(ProcessReportCollector.report()));
             case SecurityStatusCodec.LEVEL ->
                 whole(request, 0, SecurityStatusCodec.encode(pipeline.guard.status()));
             default -> status();

@@ -32,7 +32,8 @@ final class BackupRequestHandler {
     private final SnapshotManager snapshots;
     private final ResponseRouter router;
     /** By the clients' numbers, the least recently used first. */
-    private final Map<Long, SnapshotExport> exports = new LinkedHashMap<>(EXPORTS_MAX, 1, true);
+    private final Map<Long, BackupSnapshotProvider> exports = new LinkedHashMap<>(EXPORTS_MAX, 1,
+            true);
     private long nowNs;
 
     BackupRequestHandler(final Raft raft, final SnapshotManager snapshots,
@@ -50,7 +51,7 @@ final class BackupRequestHandler {
         }
     }
 
-    private Map.Entry<Long, SnapshotExport> oldest() {
+    private Map.Entry<Long, BackupSnapshotProvider> oldest() {
         return exports.entrySet().iterator().next();
     }
 
@@ -78,8 +79,9 @@ final class BackupRequestHandler {
         if (!exports.containsKey(number) && exports.size() == EXPORTS_MAX) {
             close(oldest().getKey());
         }
-        final SnapshotExport export =
-                exports.computeIfAbsent(number, absent -> new SnapshotExport(raft, snapshots));
+        final BackupSnapshotProvider export =
+                exports.computeIfAbsent(number,
+                        absent -> new BackupSnapshotProvider(raft, snapshots));
         export.usedNs = nowNs;
         export.prepare(snapshots.appliedIndex());
         final Snapshot snapshot = export.snapshot;
@@ -92,7 +94,7 @@ final class BackupRequestHandler {
                         Quorate.version()).encode());
     }
 
-    private OutgoingReply read(final SnapshotExport export, final long position,
+    private OutgoingReply read(final BackupSnapshotProvider export, final long position,
             final int pieceBytes) {
         if (export == null || export.snapshot == null) {
             return OutgoingReply.of(Outcome.ANSWERED);
@@ -112,7 +114,7 @@ final class BackupRequestHandler {
     }
 
     private OutgoingReply close(final long number) {
-        final SnapshotExport export = exports.remove(number);
+        final BackupSnapshotProvider export = exports.remove(number);
         if (export != null) {
             export.close();
         }

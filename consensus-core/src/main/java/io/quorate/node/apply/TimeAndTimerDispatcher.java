@@ -31,8 +31,8 @@ public final class TimeAndTimerDispatcher {
     private final TimedStateMachine timed;               // null if it needs no time
     private final TimerStateMachine machine;             // null if it has no timers
     private final ReplicatedWallClock date = new ReplicatedWallClock();
-    private final MachineTimers timers;
-    private final TimeSnapshotRecords records;
+    private final StateMachineTimers timers;
+    private final ClockAndTimersCodec records;
     private long toldMs = UNKNOWN;
     private long expiredWith;                            // timers have expired with this entry
 
@@ -41,8 +41,8 @@ public final class TimeAndTimerDispatcher {
         this.sessions = sessions;
         timed = stateMachine.ability(TimedStateMachine.class);
         machine = stateMachine.ability(TimerStateMachine.class);
-        timers = new MachineTimers(sessions, date);
-        records = new TimeSnapshotRecords(date, timers, machine != null);
+        timers = new StateMachineTimers(sessions, date);
+        records = new ClockAndTimersCodec(date, timers, machine != null);
         if (machine != null) {
             machine.useTimers(timers);
         }
@@ -59,7 +59,7 @@ public final class TimeAndTimerDispatcher {
     }
 
     /** Returns the part that saves the date and the timers in snapshots, and restores them. */
-    public TimeSnapshotRecords records() {
+    public ClockAndTimersCodec records() {
         return records;
     }
 

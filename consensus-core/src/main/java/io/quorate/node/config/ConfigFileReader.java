@@ -75,11 +75,11 @@ public final class ConfigFileReader {
 
     private static String value(final String where, final SettingLine line) {
         if (line.key().equals(Settings.DIRECTORY.key())) {
-            return DirectoryParser.read(where, line.text());
+            return DirectorySettingParser.read(where, line.text());
         }
         final boolean isPath = SecuritySettings.isPath(line.key())
                 || line.key().startsWith(Settings.TRANSPORT_OPTION) && line.key().endsWith("dir");
-        return isPath ? DirectoryParser.readPath(line.text()) : ValueParser.read(line.text(),
+        return isPath ? DirectorySettingParser.readPath(line.text()) : ValueParser.read(line.text(),
                 false);
     }
 }

@@ -85,7 +85,7 @@ public final class Settings {
                     + " transfers leadership to it, and the shortest time between two attempts."
                     + " Each failed attempt doubles that time, up to 16 times.");
     public static final Setting<String> STORAGE = Setting.text("storage",
-            "memory or mapped or chronicle", DefaultStorage.NAME,
+            "memory or mapped or chronicle", DefaultStorageChooser.NAME,
             "Where the log is stored. Without this key, a directory keeps the storage it has.");
     public static final Setting<Durability> DURABILITY = Setting.choice("durability",
             Durability.values(), Durability::label, "fsync",
@@ -245,7 +245,7 @@ public final class Settings {
                         + " such as 1204 or 1204,1311; with shards 3/1204 is entry 1204 of shard"
                         + " 3");
             }
-            entries.add(HoldEntriesValue.parse(entry.strip()));
+            entries.add(HoldEntriesSettingCodec.parse(entry.strip()));
         }
         return entries;
     }

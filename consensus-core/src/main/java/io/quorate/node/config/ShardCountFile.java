@@ -4,7 +4,6 @@ import io.quorate.DurableFiles;
 import io.quorate.FileErrorMessages;
 import io.quorate.Uninterrupted;
 import io.quorate.node.ConfigException;
-import io.quorate.node.config.DirectoryParser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -74,7 +73,7 @@ public final class ShardCountFile {
     private static int of(final Path directory) {
         final Path file = directory.resolve(FILE);
         if (!Files.exists(file)) {
-            return DirectoryParser.holdsMember(directory) ? 1 : 0;
+            return DirectorySettingParser.holdsMember(directory) ? 1 : 0;
         }
         try {
             return Integer.parseInt(Files.readString(file).strip());

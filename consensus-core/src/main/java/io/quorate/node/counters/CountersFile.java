@@ -29,7 +29,7 @@ import org.agrona.concurrent.status.CountersReader;
  * </pre>
  * Metadata and values have the layout of Agrona's {@link CountersReader}. The file is created anew
  * at each start, and unmapped when it is garbage-collected. On a file system that copies on write
- * the counters are in memory, and a {@link CountersCopier} writes them to the file.
+ * the counters are in memory, and a {@link CountersFileWriter} writes them to the file.
  */
 public final class CountersFile {
     private static final String NAME = "counters.dat";
@@ -39,9 +39,10 @@ public final class CountersFile {
 
     private final UnsafeBuffer file;
     private final int count;
-    private final CountersCopier copier;                 // null if the file is mapped
+    private final CountersFileWriter copier;                 // null if the file is mapped
 
-    private CountersFile(final UnsafeBuffer file, final int count, final CountersCopier copier) {
+    private CountersFile(final UnsafeBuffer file, final int count,
+            final CountersFileWriter copier) {
         this.file = file;
         this.count = count;
         this.copier = copier;
@@ -63,7 +64,7 @@ public final class CountersFile {
         file.putInt(4, VERSION);
         file.putInt(8, count);
         return new CountersFile(file, count,
-                isCopied ? new CountersCopier(path, file, valuesOffset(count)) : null);
+                isCopied ? new CountersFileWriter(path, file, valuesOffset(count)) : null);
     }
 
     private static int valuesOffset(final int count) {
@@ -90,7 +91,7 @@ public final class CountersFile {
     /**
      * Returns the copier that writes the counters to the file; null if the file is memory-mapped.
      */
-    CountersCopier copier() {
+    CountersFileWriter copier() {
         return copier;
     }
 

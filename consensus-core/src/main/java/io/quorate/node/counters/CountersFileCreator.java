@@ -69,7 +69,7 @@ public final class CountersFileCreator implements AutoCloseable {
     private void run() {
         retry();
         if (made != null && made.copier() != null) {
-            try (CountersCopier copier = made.copier()) {
+            try (CountersFileWriter copier = made.copier()) {
                 while (sleep(COPY_NS)) {
                     copier.copy();
                 }

@@ -5,7 +5,7 @@ import io.quorate.node.IngressConfig;
 import io.quorate.node.SnapshotPolicy;
 import io.quorate.node.apply.Applier;
 import io.quorate.node.apply.StateMachineCloser;
-import io.quorate.node.events.DutyCycleLogger;
+import io.quorate.node.events.NodeLoggerFacade;
 import io.quorate.node.membership.LeadershipNotifier;
 import io.quorate.node.metrics.MetricsSampler;
 import io.quorate.node.requests.RequestPipeline;
@@ -31,7 +31,7 @@ import io.quorate.raft.RaftConfig;
 public final class ApplyPipeline {
     private static final int BUDGETS_PER_HEARTBEAT = 4;
 
-    public final DutyCycleLogger notices;
+    public final NodeLoggerFacade notices;
     public final Applier applier;
     public final SnapshotManager snapshots;
     public final MetricsSampler sampler;

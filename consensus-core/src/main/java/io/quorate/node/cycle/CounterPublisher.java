@@ -7,7 +7,7 @@ import io.quorate.node.apply.Applier;
 import io.quorate.node.counters.CounterValues;
 import io.quorate.node.counters.ElectionStepTimes;
 import io.quorate.node.health.HealthMonitor;
-import io.quorate.node.health.HealthPolicy;
+import io.quorate.node.health.HealthyLeaderPolicy;
 import io.quorate.node.requests.RequestPipeline;
 import io.quorate.node.snapshots.SnapshotManager;
 import io.quorate.port.GrowingStateMachine;
@@ -45,7 +45,8 @@ public final class CounterPublisher {
 
     /** Reads all parts of the node, then lets any thread see the values. */
     @SuppressWarnings("EnumOrdinal")
-    public void publish(final HealthPolicy health, final Liveness liveness, final long nowNs) {
+    public void publish(final HealthyLeaderPolicy health, final Liveness liveness,
+            final long nowNs) {
         final TransportCounters lost = transport.counters();
         counters.set(NodeCounter.ROLE, raft.role().ordinal());
         counters.set(NodeCounter.TERM, raft.term());
@@ -90,7 +91,7 @@ public final class CounterPublisher {
     }
 
     @SuppressWarnings("EnumOrdinal")
-    private void publishHealth(final HealthPolicy health) {
+    private void publishHealth(final HealthyLeaderPolicy health) {
         final HealthMonitor monitor = health.monitor();
         counters.set(NodeCounter.HAND_OVERS, health.transfers());
         counters.set(NodeCounter.HEALTH, monitor.health().ordinal());

@@ -9,7 +9,7 @@ import io.quorate.node.NodeCounters;
 import io.quorate.node.SnapshotPolicy;
 import io.quorate.node.admin.AdminRequestHandler;
 import io.quorate.node.health.ExplanationBuilder;
-import io.quorate.node.health.HealthPolicy;
+import io.quorate.node.health.HealthyLeaderPolicy;
 import io.quorate.node.membership.AddressWarnings;
 import io.quorate.node.membership.PeerAddresses;
 import io.quorate.node.requests.RequestPipeline;
@@ -36,13 +36,13 @@ public final class DutyCycle {
     public final AdminRequestHandler admin;
     public final IdleWaitPolicy idleWait;
     public Liveness liveness = Liveness.NONE;
-    public HealthPolicy health;
+    public HealthyLeaderPolicy health;
     private final Storage storage;
     private final Transport transport;
     private final Clocks clocks;
     private final AddressWarnings addressWarnings;
     private final CounterPublisher counterPublisher;
-    private final IdleShortcut idleShortcut = new IdleShortcut();
+    private final IdleCycleSkipper idleShortcut = new IdleCycleSkipper();
     private final Liveness.LostHandler onLost;
     private long nowNs;
     private long seenIndex;
@@ -66,7 +66,7 @@ public final class DutyCycle {
         admin = new AdminRequestHandler(config.self(), raft, storage.log(), pipeline, peerAddresses,
                 apply.snapshots, counters, this::explain);
         pipeline.requests.adminHandler(admin::take);
-        health = new HealthPolicy(HealthLimits.off(), raft, config, nowNs);
+        health = new HealthyLeaderPolicy(HealthLimits.off(), raft, config, nowNs);
         counterPublisher = new CounterPublisher(counters, raft, storage, transport, pipeline,
                 apply.applier, apply.snapshots);
         counterPublisher.publish(health, liveness, nowNs);

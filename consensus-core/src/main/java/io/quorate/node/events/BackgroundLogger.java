@@ -14,7 +14,7 @@ import java.util.concurrent.TimeoutException;
  * logger never delays the node. All nodes share the thread, which ends after a second without
  * messages. If {@value #WAITING_MAX} messages wait, further ones are dropped.
  */
-final class BackgroundLogger implements EventLog {
+final class BackgroundLogger implements LazyLogSink {
     private static final int WAITING_MAX = 1024;
     private static final int WAIT_MS = 250;
     private static final ThreadPoolExecutor WRITER = new ThreadPoolExecutor(1, 1, 1,
@@ -67,7 +67,7 @@ final class BackgroundLogger implements EventLog {
     private record Task(BackgroundLogger to, Level level, List<Object> parts) implements Runnable {
         @Override
         public void run() {
-            System.getLogger(to.logger).log(level, to.name + EventLog.join(parts.toArray()));
+            System.getLogger(to.logger).log(level, to.name + LazyLogSink.join(parts.toArray()));
         }
     }
 }

@@ -18,7 +18,7 @@ final class CounterChangeLogger {
 
     private final ToLongFunction<NodeCounter> counters;
     private final Supplier<?> explanation;
-    private final EventLog log;
+    private final LazyLogSink log;
     private final long[] refused = new long[BREAKERS.length];
     private long refusalsDueNs;
     private long health;
@@ -29,7 +29,7 @@ final class CounterChangeLogger {
     private boolean wasReceiving;
 
     CounterChangeLogger(final ToLongFunction<NodeCounter> counters, final long nowNs,
-            final Supplier<?> explanation, final EventLog log) {
+            final Supplier<?> explanation, final LazyLogSink log) {
         this.counters = counters;
         this.explanation = explanation;
         this.log = log;

@@ -33,7 +33,7 @@ final class LeaderLossReasons implements LeadershipChangeLogger.Reasons {
             return "its process ended";
         }
         if (newRole == Role.PRE_CANDIDATE) {
-            return EventLog.join("it was silent for ",
+            return LazyLogSink.join("it was silent for ",
                     TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - heardNs), " ms");
         }
         // only a leader's request makes a follower a candidate without a pre-vote

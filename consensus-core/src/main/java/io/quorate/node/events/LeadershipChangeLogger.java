@@ -16,7 +16,7 @@ final class LeadershipChangeLogger {
     private final Reasons reasons;
     private final long leaderlessNsMax;
     private final Supplier<?> explanation;
-    private final EventLog log;
+    private final LazyLogSink log;
     private Role role = Role.FOLLOWER;
     private long term;
     private int leaderId;
@@ -45,7 +45,7 @@ final class LeadershipChangeLogger {
      * @param explanation     asked for the reason when that is exceeded
      */
     LeadershipChangeLogger(final int self, final Reasons reasons, final long leaderlessNsMax,
-            final long nowNs, final Supplier<?> explanation, final EventLog log) {
+            final long nowNs, final Supplier<?> explanation, final LazyLogSink log) {
         this.self = self;
         this.reasons = reasons;
         this.leaderlessNsMax = leaderlessNsMax;
@@ -85,7 +85,7 @@ final class LeadershipChangeLogger {
             warnIfLeaderless(nowNs);
         } else if (leaderId != reportedId || term != reportedTerm) {
             log.log(Level.INFO, leaderId == self ? "leads"
-                    : EventLog.join("follows member ", leaderId), " in term ", term, before());
+                    : LazyLogSink.join("follows member ", leaderId), " in term ", term, before());
         }
         reportedRole = role;
         reportedTerm = term;
@@ -102,7 +102,7 @@ final class LeadershipChangeLogger {
     }
 
     private String before() {
-        return lostId == 0 ? "" : EventLog.join("; before, member ", lostId,
+        return lostId == 0 ? "" : LazyLogSink.join("; before, member ", lostId,
                 " led term ", lostTerm, ", until ", reason);
     }
 }

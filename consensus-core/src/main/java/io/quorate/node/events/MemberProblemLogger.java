@@ -27,11 +27,11 @@ final class MemberProblemLogger {
 
     private final int self;
     private final Raft raft;
-    private final EventLog log;
+    private final LazyLogSink log;
     private final Int2ObjectHashMap<Watched> watched = new Int2ObjectHashMap<>();
     private boolean wasTroubled;         // at the report before
 
-    MemberProblemLogger(final int self, final Raft raft, final EventLog log) {
+    MemberProblemLogger(final int self, final Raft raft, final LazyLogSink log) {
         this.self = self;
         this.raft = raft;
         this.log = log;

@@ -10,11 +10,11 @@ import java.util.TreeMap;
 
 /** Logs who joins, leaves, changes its role or moves, once that is committed. */
 final class MembershipChangeLogger {
-    private final EventLog log;
+    private final LazyLogSink log;
     private long seenIndex;
     private Map<Integer, String> members;
 
-    MembershipChangeLogger(final MembershipView atStart, final EventLog log) {
+    MembershipChangeLogger(final MembershipView atStart, final LazyLogSink log) {
         seenIndex = atStart.index();
         members = describe(atStart);
         this.log = log;

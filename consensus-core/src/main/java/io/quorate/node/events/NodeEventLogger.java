@@ -84,7 +84,7 @@ public final class NodeEventLogger {
         return work;
     }
 
-    /** Logs a text of {@link DutyCycleLogger}, without waiting for the logger. */
+    /** Logs a text of {@link NodeLoggerFacade}, without waiting for the logger. */
     public void log(final Level level, final String text) {
         log.log(level, text);
     }

@@ -9,10 +9,10 @@ import org.agrona.collections.IntHashSet;
 /** Logs when the processes of the other members come and go, as the links to them tell. */
 final class PeerConnectionLogger {
     private final Liveness links;
-    private final EventLog log;
+    private final LazyLogSink log;
     private final IntHashSet connected = new IntHashSet();
 
-    PeerConnectionLogger(final Liveness links, final EventLog log) {
+    PeerConnectionLogger(final Liveness links, final LazyLogSink log) {
         this.links = links;
         this.log = log;
     }

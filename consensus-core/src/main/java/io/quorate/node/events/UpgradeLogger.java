@@ -8,11 +8,11 @@ import java.util.List;
 /** Logs the upgrade of a cluster, and the members that it shuts out because they are old builds. */
 final class UpgradeLogger {
     private final Raft raft;
-    private final EventLog log;
+    private final LazyLogSink log;
     private boolean isUpgradeNews;           // this process has seen the cluster without it
     private List<Integer> refused = List.of();
 
-    UpgradeLogger(final Raft raft, final EventLog log) {
+    UpgradeLogger(final Raft raft, final LazyLogSink log) {
         this.raft = raft;
         this.log = log;
     }

@@ -22,7 +22,7 @@ public final class ExplanationCodec {
 
     /** Encodes the explanation as the body of a reply. */
     public static byte[] encode(final Explanation explanation) {
-        return StatusBodyCodec.encode(out -> {
+        return ExtendedStatusCodec.encode(out -> {
             out.writeUTF(explanation.node());
             out.writeUTF(explanation.cluster().name());
             out.writeInt(explanation.findings().size());
@@ -40,7 +40,7 @@ public final class ExplanationCodec {
 
     /** Reads a reply; a status becomes an explanation without findings. */
     public static Explanation decode(final byte[] body) {
-        return StatusBodyCodec.decode(body, ExplanationCodec::explanation, () -> {
+        return ExtendedStatusCodec.decode(body, ExplanationCodec::explanation, () -> {
             final MemberStatus status = MemberStatus.of(body);
             return new Explanation(status.toString(), status.cluster(), List.of());
         }, "a member's explanation is cut short");

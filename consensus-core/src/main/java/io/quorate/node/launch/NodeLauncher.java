@@ -11,7 +11,7 @@ import io.quorate.node.NodeCounters;
 import io.quorate.node.NodeParts;
 import io.quorate.node.Threading;
 import io.quorate.node.access.MemberSecurity;
-import io.quorate.node.config.HoldEntriesValue;
+import io.quorate.node.config.HoldEntriesSettingCodec;
 import io.quorate.node.config.SecuritySettings;
 import io.quorate.node.config.ShardCountFile;
 import io.quorate.node.config.TransportNameFile;
@@ -87,7 +87,7 @@ public final class NodeLauncher {
             throw new ConfigException("shards = " + config.shards() + " asks for as many groups;"
                     + " launch them by ShardedNode, or remove the line");
         }
-        HoldEntriesValue.requireWithoutShard(config.limits().held());
+        HoldEntriesSettingCodec.requireWithoutShard(config.limits().held());
         ShardCountFile.require(config.disk().directory(), 1);
     }
 

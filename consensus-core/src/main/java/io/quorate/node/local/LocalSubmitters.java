@@ -3,7 +3,7 @@ package io.quorate.node.local;
 import io.quorate.node.IngressConfig;
 import io.quorate.node.Outcome;
 import io.quorate.node.OutgoingReply;
-import io.quorate.node.requests.RequestRecord;
+import io.quorate.node.requests.RequestRingLayout;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
@@ -67,7 +67,7 @@ public final class LocalSubmitters {
         return config.maxCommandLength();
     }
 
-    /** The ring of {@link RequestRecord}s; null until the first submitter is added. */
+    /** The ring of {@link RequestRingLayout}s; null until the first submitter is added. */
     public ManyToOneRingBuffer requests() {
         return requests;
     }
@@ -87,7 +87,7 @@ public final class LocalSubmitters {
         final int number = freeNumber();
         final ReplyRing[] next = Arrays.copyOf(rings, Math.max(rings.length, number + 1));
         next[number] = new ReplyRing(number, window, config.replyCapacity(),
-                new LongReplies(unreadBytes), isAbandoned);
+                new ReplyOverflowQueue(unreadBytes), isAbandoned);
         rings = next;
         return next[number];
     }

@@ -20,7 +20,7 @@ import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
  *  |  slot  | leaderId | outcome | replyLength |     index      | the state machine's reply  |
  *  +--------+----------+---------+-------------+----------------+----------------------------+
  * </pre>
- * A negative {@code replyLength} stands for a reply of as many bytes in {@link LongReplies}.
+ * A negative {@code replyLength} stands for a reply of as many bytes in {@link ReplyOverflowQueue}.
  */
 public final class ReplyRing {
     public static final int SLOT = 0;
@@ -41,11 +41,11 @@ public final class ReplyRing {
     /** Read by the submitter. */
     public final OneToOneRingBuffer records;
     final int ringReplyLength;                   // longer replies are in longReplies
-    final LongReplies longReplies;
+    final ReplyOverflowQueue longReplies;
     final BooleanSupplier isAbandoned;
 
     ReplyRing(final int number, final int window, final int replyCapacity,
-            final LongReplies longReplies, final BooleanSupplier isAbandoned) {
+            final ReplyOverflowQueue longReplies, final BooleanSupplier isAbandoned) {
         this.number = number;
         this.longReplies = longReplies;
         this.isAbandoned = isAbandoned;

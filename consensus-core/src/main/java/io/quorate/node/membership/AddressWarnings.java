@@ -1,7 +1,7 @@
 package io.quorate.node.membership;
 
 import io.quorate.node.Explanation;
-import io.quorate.node.events.DutyCycleLogger;
+import io.quorate.node.events.NodeLoggerFacade;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.Raft;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ public final class AddressWarnings {
     }
 
     /** Logs new warnings. Checks once a tick, and allocates only while something is wrong. */
-    public void logNew(final DutyCycleLogger log) {
+    public void logNew(final NodeLoggerFacade log) {
         if (seenTicks == addresses.ticks()) {
             return;
         }

@@ -21,7 +21,7 @@ final class PeerAddressChooser {
     static final int TICKS_PER_TRY = 4;
 
     final int id;
-    final PeerProcesses processes = new PeerProcesses();
+    final PeerProcessTracker processes = new PeerProcessTracker();
     private final int ticksPerTry;
     private String inFile = "";
     private byte[] inFileAsBytes = {};

@@ -63,7 +63,7 @@ public final class PendingReads {
         return true;
     };
     private final ExpandableArrayBuffer record = new ExpandableArrayBuffer();
-    private final HeldQueries held;
+    private final LongPollQueries held;
     private final ReadGate gate = new ReadGate();
     private final int maxReplyLength;
     private ReplyBuffer reply;                           // null until a query needs it
@@ -84,7 +84,7 @@ public final class PendingReads {
         this.stateMachine = stateMachine;
         this.router = router;
         this.counters = counters;
-        held = new HeldQueries(stateMachine, clocks.monotonic());
+        held = new LongPollQueries(stateMachine, clocks.monotonic());
         stalenessNs = limits.stalenessNs();
         reads = raft.reads();
         watch = new SuspendDetector(clocks, reads, gate, spanNs);
@@ -178,7 +178,7 @@ public final class PendingReads {
 
     private int answerHeld(final int limit) {
         for (int count = 0; count < limit; count++) {
-            final HeldQueries.Query query = held.poll();
+            final LongPollQueries.Query query = held.poll();
             if (query == null) {
                 return count;
             }
@@ -253,7 +253,7 @@ public final class PendingReads {
         } catch (final InternalError e) {                // a page of a mapped file that is gone
             throw e;
         } catch (final Throwable reason) {        // a read changes nothing, so only this read fails
-            fail(QueryFailure.thrown(reason));
+            fail(QueryFailureText.thrown(reason));
             return;
         }
         if (replied >= 0 && replied <= maxReplyLength) {
@@ -261,7 +261,7 @@ public final class PendingReads {
         } else if (replied == StateMachine.NO_QUERIES) {
             refuse(Outcome.UNSUPPORTED);
         } else {
-            fail(QueryFailure.length(replied, maxReplyLength));
+            fail(QueryFailureText.length(replied, maxReplyLength));
         }
     }
 

@@ -11,8 +11,8 @@
  *
  * <p>The ring takes replies of up to 1 KiB, and of down to 128 bytes where the window is very
  * large. Longer ones go to a chain of chunks on the heap that grows as they come
- * ({@code LongReplies}), up to a quarter of the heap for one submitter. Beyond that the answer says
- * in words that there was no room.
+ * ({@code ReplyOverflowQueue}), up to a quarter of the heap for one submitter. Beyond that the
+ * answer says in words that there was no room.
  */
 @Internal
 package io.quorate.node.replies;

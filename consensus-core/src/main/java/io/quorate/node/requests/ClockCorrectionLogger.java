@@ -3,7 +3,7 @@ package io.quorate.node.requests;
 import static io.quorate.raft.VoterWallClocks.TOLERANCE_MS;
 import static io.quorate.raft.VoterWallClocks.UNKNOWN;
 
-import io.quorate.node.events.DutyCycleLogger;
+import io.quorate.node.events.NodeLoggerFacade;
 import io.quorate.raft.Raft;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -16,13 +16,13 @@ final class ClockCorrectionLogger {
 
     private final Raft raft;
     private final int self;
-    private final DutyCycleLogger notices;
+    private final NodeLoggerFacade notices;
     private boolean isAlone;                             // as last logged
     private boolean hasWarned;                           // in this term
     private long warnedNs;
     private boolean hasAdvisedUpgrade;
 
-    ClockCorrectionLogger(final Raft raft, final int self, final DutyCycleLogger notices) {
+    ClockCorrectionLogger(final Raft raft, final int self, final NodeLoggerFacade notices) {
         this.raft = raft;
         this.self = self;
         this.notices = notices;

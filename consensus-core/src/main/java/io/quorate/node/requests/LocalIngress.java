@@ -55,7 +55,7 @@ public final class LocalIngress {
 
     private void onRecord(final int type, final MutableDirectBuffer ring, final int at,
             final int length) {
-        RequestRecord.read(type, ring, at, length, request);
+        RequestRingLayout.read(type, ring, at, length, request);
         if (request.kind == ClientRequest.READ) {          // has no place among the commands
             requests.take(request);
             return;

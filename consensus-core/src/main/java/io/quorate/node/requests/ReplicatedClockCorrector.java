@@ -6,7 +6,7 @@ import static io.quorate.raft.VoterWallClocks.UNKNOWN;
 import io.quorate.node.Clocks;
 import io.quorate.node.apply.ReplicatedWallClock;
 import io.quorate.node.apply.TimeAndTimerDispatcher;
-import io.quorate.node.events.DutyCycleLogger;
+import io.quorate.node.events.NodeLoggerFacade;
 import io.quorate.raft.Raft;
 import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Role;
@@ -46,7 +46,7 @@ public final class ReplicatedClockCorrector {
 
     public ReplicatedClockCorrector(final Raft raft, final RaftConfig config, final Clocks clocks,
             final LogClock clock, final TimeAndTimerDispatcher time,
-            final DutyCycleLogger notices) {
+            final NodeLoggerFacade notices) {
         this.raft = raft;
         this.clocks = clocks;
         this.clock = clock;

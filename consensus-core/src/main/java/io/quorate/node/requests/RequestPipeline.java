@@ -8,7 +8,7 @@ import io.quorate.node.admission.UnappliedBytes;
 import io.quorate.node.apply.Applier;
 import io.quorate.node.apply.TimeAndTimerDispatcher;
 import io.quorate.node.counters.CounterValues;
-import io.quorate.node.events.DutyCycleLogger;
+import io.quorate.node.events.NodeLoggerFacade;
 import io.quorate.node.local.LocalSubmitters;
 import io.quorate.node.reads.PendingReads;
 import io.quorate.node.replies.PendingCommands;
@@ -54,7 +54,7 @@ public final class RequestPipeline {
     public final TimeAndTimerDispatcher time;
     public final ReplicatedClockCorrector date;
     public final TimeEntryProposer timeEntries;
-    public final DutyCycleLogger notices = new DutyCycleLogger();
+    public final NodeLoggerFacade notices = new NodeLoggerFacade();
     public final RequestAuthorizer guard;
     public final RequestDispatcher requests;
     public final MessageReceiver receiver;

@@ -1,6 +1,6 @@
 package io.quorate.node.snapshots;
 
-import io.quorate.node.apply.TimeSnapshotRecords;
+import io.quorate.node.apply.ClockAndTimersCodec;
 import io.quorate.port.SnapshotPart;
 import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotView;
@@ -13,10 +13,10 @@ import org.agrona.DirectBuffer;
 /** Everything that a snapshot contains: the sessions, date and timers, and the state machine. */
 public final class SnapshotContents {
     private final SessionTable sessions;
-    private final TimeSnapshotRecords time;
+    private final ClockAndTimersCodec time;
     private final StateMachine stateMachine;
 
-    public SnapshotContents(final SessionTable sessions, final TimeSnapshotRecords time,
+    public SnapshotContents(final SessionTable sessions, final ClockAndTimersCodec time,
             final StateMachine stateMachine) {
         this.sessions = sessions;
         this.time = time;
@@ -69,7 +69,7 @@ public final class SnapshotContents {
             final int length) {
         if (section == SnapshotBlock.MACHINE) {
             stateMachine.restore(record, offset, length);
-        } else if (TimeSnapshotRecords.isOne(record, offset)) {
+        } else if (ClockAndTimersCodec.isOne(record, offset)) {
             time.restore(record, offset, length);
         } else {
             sessions.restore(record, offset, length);

@@ -2,7 +2,7 @@ package io.quorate.node.snapshots;
 
 import io.quorate.node.NodeCounter;
 import io.quorate.node.counters.CounterValues;
-import io.quorate.node.events.DutyCycleLogger;
+import io.quorate.node.events.NodeLoggerFacade;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -13,13 +13,13 @@ public final class SnapshotLoadProgress {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long MIB = 1 << 20;
 
-    private final DutyCycleLogger notices;
+    private final NodeLoggerFacade notices;
     private long length;                                 // 0 while there is no such snapshot
     private long received;
     private long restored;
     private long dueNs;
 
-    SnapshotLoadProgress(final DutyCycleLogger notices) {
+    SnapshotLoadProgress(final NodeLoggerFacade notices) {
         this.notices = notices;
     }
 

@@ -2,7 +2,7 @@ package io.quorate.node.snapshots;
 
 import io.quorate.node.SnapshotPolicy;
 import io.quorate.node.apply.Applier;
-import io.quorate.node.events.DutyCycleLogger;
+import io.quorate.node.events.NodeLoggerFacade;
 import io.quorate.port.Snapshot;
 import io.quorate.port.Storage;
 import io.quorate.raft.Compaction;
@@ -37,7 +37,7 @@ public final class SnapshotManager {
 
     public SnapshotManager(final SnapshotPolicy policy, final long clusterId, final Storage storage,
             final Raft raft, final Applier applier, final SnapshotContents contents,
-            final NanoClock clock, final DutyCycleLogger notices) {
+            final NanoClock clock, final NodeLoggerFacade notices) {
         this.clusterId = clusterId;
         this.storage = storage;
         this.raft = raft;

@@ -1,6 +1,6 @@
 package io.quorate.node.snapshots;
 
-import io.quorate.node.events.DutyCycleLogger;
+import io.quorate.node.events.NodeLoggerFacade;
 import io.quorate.port.SnapshotStore;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.SnapshotWriter.State;
@@ -27,7 +27,7 @@ public final class SnapshotTaker {
     private final long clusterId;
     private final SnapshotStore store;
     private final SnapshotContents contents;
-    private final DutyCycleLogger notices;
+    private final NodeLoggerFacade notices;
     private final SnapshotBuilder builder = new SnapshotBuilder();
     private final RecordSplitter records = new RecordSplitter(builder);
     private SnapshotView view;              // null once all of it is written
@@ -38,7 +38,7 @@ public final class SnapshotTaker {
     private long retryNs;
 
     SnapshotTaker(final long clusterId, final SnapshotStore store,
-            final SnapshotContents contents, final DutyCycleLogger notices) {
+            final SnapshotContents contents, final NodeLoggerFacade notices) {
         this.notices = notices;
         this.clusterId = clusterId;
         this.store = store;

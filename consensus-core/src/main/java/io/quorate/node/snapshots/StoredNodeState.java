@@ -3,7 +3,7 @@ package io.quorate.node.snapshots;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.node.apply.Applier;
-import io.quorate.node.apply.TimeSnapshotRecords;
+import io.quorate.node.apply.ClockAndTimersCodec;
 import io.quorate.port.LogStorage;
 import io.quorate.port.NodeState;
 import io.quorate.port.PersistentStateMachine;
@@ -25,7 +25,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *  +--------+--------+------------+------------+------------+----------+--------+---------+
  * </pre>
  * The last three are the lengths of what follows in that order: the sessions, the
- * {@link TimeSnapshotRecords}, and the configuration as of that entry. The format is 2 once the log
+ * {@link ClockAndTimersCodec}, and the configuration as of that entry. The format is 2 once the log
  * has a date, which takes an upgraded cluster, and 1 before.
  */
 public final class StoredNodeState implements NodeState {
@@ -44,7 +44,7 @@ public final class StoredNodeState implements NodeState {
     private final long clusterId;
     private final LogStorage log;
     private final SessionTable sessions;
-    private final TimeSnapshotRecords time;
+    private final ClockAndTimersCodec time;
     private final Applier applier;
     private final PersistentStateMachine machine;        // null if it has no store of its own
     private final UnsafeBuffer entry = new UnsafeBuffer(0, 0);
@@ -52,7 +52,7 @@ public final class StoredNodeState implements NodeState {
     private long index;                                  // the last one that was offered
 
     public StoredNodeState(final long clusterId, final LogStorage log, final SessionTable sessions,
-            final TimeSnapshotRecords time, final Applier applier,
+            final ClockAndTimersCodec time, final Applier applier,
             final StateMachine stateMachine) {
         this.applier = applier;
         this.clusterId = clusterId;

@@ -15,11 +15,11 @@ import io.quorate.wire.Message;
 public final class InvariantChecker {
     /** The checkers whose memory ends with a process. */
     private record OfProcess(MonotonicityChecker positions, CheckQuorumChecker contact,
-            HandoverChecker handOvers, LeadershipTransferChecker transfers) {
+            UnhealthyLeaderHandoverChecker handOvers, LeadershipTransferChecker transfers) {
     }
 
-    public final CommittedHistory commitment;
-    public final CommandDateChecker dates;
+    public final CommittedLogChecker commitment;
+    public final ReplicatedClockChecker dates;
     final StateMachineSafetyChecker states;
     private final SimulationContext sim;
     private final ElectionSafetyChecker elections = new ElectionSafetyChecker();
@@ -31,8 +31,8 @@ public final class InvariantChecker {
 
     public InvariantChecker(final SimulationContext sim) {
         this.sim = sim;
-        commitment = new CommittedHistory(sim);
-        dates = new CommandDateChecker(sim);
+        commitment = new CommittedLogChecker(sim);
+        dates = new ReplicatedClockChecker(sim);
         states = new StateMachineSafetyChecker(sim);
         hardStates = new HardStateChecker(sim);
         preVotes = new PreVoteChecker(sim);
@@ -44,7 +44,7 @@ public final class InvariantChecker {
     public void onStart(final SimulatedNode node) {
         hardStates.onStart(node);
         processes[node.id()] = new OfProcess(new MonotonicityChecker(),
-                new CheckQuorumChecker(sim.cluster.nodes()), new HandoverChecker(),
+                new CheckQuorumChecker(sim.cluster.nodes()), new UnhealthyLeaderHandoverChecker(),
                 new LeadershipTransferChecker());
         states.onStart(node);
         commitment.onStart(node);

@@ -29,7 +29,7 @@ final class UpgradeChecker {
      * the cycle.
      */
     void afterCycle(final SimulatedNode node) {
-        final CommittedHistory history = sim.checks.commitment;
+        final CommittedLogChecker history = sim.checks.commitment;
         while (upgradeIndex == Long.MAX_VALUE && seenIndex < history.lastIndex()) {
             upgradeIndex = history.get(++seenIndex).isUpgrade() ? seenIndex : upgradeIndex;
         }

@@ -16,7 +16,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Clients that submit commands now and then, to the leader as far as they know it. */
-public final class CommandClients implements Clients {
+public final class CommandClients implements SimulatedClientGroup {
     private static final DirectBuffer NO_REPLY = new UnsafeBuffer(0, 0);
 
     private final SimulationContext sim;

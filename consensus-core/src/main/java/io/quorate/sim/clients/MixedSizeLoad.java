@@ -4,14 +4,14 @@ import io.quorate.sim.Fault;
 import io.quorate.sim.cluster.ObservedStateMachine;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.faults.SwitchedFault;
+import io.quorate.sim.faults.OptionalFaultInjector;
 import java.util.SplittableRandom;
 
 /**
  * Has clients with and without sessions submit to one member at one moment, in any order, commands
  * of all sizes: short ones, some about as long as what a leader writes as one entry, and long ones.
  */
-public final class MixedSizeLoad extends SwitchedFault {
+public final class MixedSizeLoad extends OptionalFaultInjector {
     /** The longest command of such a run, its number included, in bytes. */
     public static final int LONGEST = 4_000;
     private static final int[] BOUNDS = {8, 200, 1_000, 2_200, LONGEST

@@ -5,7 +5,7 @@ import io.quorate.sim.Fault;
 import io.quorate.sim.checks.RuleViolation;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.faults.SwitchedFault;
+import io.quorate.sim.faults.OptionalFaultInjector;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -14,7 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Gives some commands and queries an answer above the limit. Such a command counts as executed and
  * every attempt gets {@code ANSWER_TOO_LONG}; such a query is refused; no member stops.
  */
-public final class OversizedReplies extends SwitchedFault {
+public final class OversizedReplies extends OptionalFaultInjector {
     private static final int ONE_IN = 61;
     /** The whole of such a query; no workload has one as short. */
     private static final DirectBuffer QUERY = new UnsafeBuffer(new byte[1]);

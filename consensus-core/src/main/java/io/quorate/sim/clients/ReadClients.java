@@ -20,7 +20,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * linearizable read, by lease or not, sees all that was answered or read before it began; a bounded
  * one all that was answered longer ago than its bound; a local one never less than the one before.
  */
-public final class ReadClients implements Clients {
+public final class ReadClients implements SimulatedClientGroup {
     private static final DirectBuffer NO_QUERY = new UnsafeBuffer(0, 0);
     private static final ReadLevel[] LEVELS = ReadLevel.values();
     private static final double CLOCKS_DIFFER = 1.05;    // by less, in their rates

@@ -27,7 +27,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * it: each command is executed at most once and in the order of its session, and all answers to it
  * are one (I12).
  */
-public final class SessionClients implements Clients {
+public final class SessionClients implements SimulatedClientGroup {
     /** One more client than there may be sessions, which end after seconds. */
     public static final SessionLimits LIMITS = new SessionLimits(3, 4, 5_000);
     private static final int CLIENTS = 4;

@@ -11,7 +11,7 @@ import java.util.Deque;
 import org.agrona.DirectBuffer;
 
 /** The channel between a client and simulated members; subclasses add the network's faults. */
-abstract class SimulatedClientChannel implements Channel, Clients {
+abstract class SimulatedClientChannel implements Channel, SimulatedClientGroup {
     final SimulationContext sim;
     private final Deque<LocalReply> arrived = new ArrayDeque<>();
 

@@ -6,7 +6,7 @@ import io.quorate.node.SnapshotPolicy;
 import io.quorate.port.Durability;
 import io.quorate.port.StateMachine;
 import io.quorate.raft.RaftConfig;
-import io.quorate.sim.clients.RehearsalClientChannel;
+import io.quorate.sim.clients.ScriptedClientChannel;
 import io.quorate.sim.faults.MembershipChurn;
 import io.quorate.sim.network.SimulatedLiveness;
 import io.quorate.sim.settings.FaultSwitches;
@@ -68,9 +68,9 @@ public final class ScriptedCluster {
     }
 
     /** Creates the members without starting them, and returns one client's channel to them. */
-    public RehearsalClientChannel create(final Supplier<StateMachine> machines) {
-        final RehearsalClientChannel channel =
-                new RehearsalClientChannel(sim, sim.conditions.network().delayNs());
+    public ScriptedClientChannel create(final Supplier<StateMachine> machines) {
+        final ScriptedClientChannel channel =
+                new ScriptedClientChannel(sim, sim.conditions.network().delayNs());
         sim.clients.add(channel);
         sim.machines = database -> machines.get();
         random.fork();                                   // skipped, so that seeds keep their runs

@@ -13,7 +13,7 @@ import io.quorate.raft.Role;
 import io.quorate.sim.Event;
 import io.quorate.sim.Fault;
 import io.quorate.sim.checks.RuleViolation;
-import io.quorate.sim.clients.Clients;
+import io.quorate.sim.clients.SimulatedClientGroup;
 import io.quorate.sim.disk.DiskContent;
 import io.quorate.sim.disk.SimulatedDisk;
 import io.quorate.sim.network.SimulatedTransport;
@@ -69,7 +69,7 @@ public final class SimulatedNode {
         counters = NodeCounters.inMemory();
         sim.checks.onStart(this);
         try {
-            agent = AgentFactory.create(this, config, storage, wire, counters);
+            agent = NodeAgentFactory.create(this, config, storage, wire, counters);
         } catch (final SimulatedCrash e) {               // while it puts its storage in order
             sim.coverage.count(Fault.CRASH_WITHIN_CYCLE);
             disk.crash(random.chance(0.7));
@@ -309,7 +309,7 @@ public final class SimulatedNode {
     }
 
     /** The submitter through which those clients reach the running process. */
-    public Submitter submitter(final Clients clients) {
+    public Submitter submitter(final SimulatedClientGroup clients) {
         return submitters.get(sim.clients.indexOf(clients));
     }
 
@@ -317,7 +317,7 @@ public final class SimulatedNode {
     int pollAnswers() {
         int count = 0;
         for (int i = 0; i < submitters.size(); i++) {
-            final Clients clients = sim.clients.get(i);
+            final SimulatedClientGroup clients = sim.clients.get(i);
             count += submitters.get(i).poll(answer -> clients.onAnswer(this, answer),
                     Integer.MAX_VALUE);
         }

@@ -14,20 +14,20 @@ import io.quorate.sim.Part;
 import io.quorate.sim.SimulatedDatabase;
 import io.quorate.sim.checks.InvariantChecker;
 import io.quorate.sim.checks.ReplyChecker;
-import io.quorate.sim.clients.Clients;
 import io.quorate.sim.clients.OversizedReplies;
-import io.quorate.sim.faults.JointConfigTrigger;
+import io.quorate.sim.clients.SimulatedClientGroup;
+import io.quorate.sim.faults.JointConfigFaultTrigger;
 import io.quorate.sim.faults.LongOutages;
 import io.quorate.sim.faults.MembershipChurn;
 import io.quorate.sim.faults.MixedSecurityFault;
 import io.quorate.sim.faults.ReplyCacheOverflowFault;
 import io.quorate.sim.faults.SlowRestores;
-import io.quorate.sim.faults.StateLimitFault;
+import io.quorate.sim.faults.StateSizeLimitFault;
 import io.quorate.sim.network.SimulatedLiveness;
 import io.quorate.sim.network.SimulatedNetwork;
 import io.quorate.sim.settings.FaultSwitches;
-import io.quorate.sim.settings.MemberLimits;
 import io.quorate.sim.settings.MemberSettings;
+import io.quorate.sim.settings.RandomMemberLimits;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
 import java.util.ArrayList;
@@ -54,11 +54,11 @@ public final class SimulationContext {
     /** By slot: the member with id 1 is the first. */
     public final List<SimulatedNode> nodes = new ArrayList<>();
     /** In the order in which each process polls their answers. */
-    public final List<Clients> clients = new ArrayList<>();
+    public final List<SimulatedClientGroup> clients = new ArrayList<>();
     /** What is answered at more length than it may be. */
     public final OversizedReplies longAnswers;
     /** The size of the state, and its limit. */
-    public final StateLimitFault fullState;
+    public final StateSizeLimitFault fullState;
     /** Replies that sessions have no room for. */
     public final ReplyCacheOverflowFault unkeptReplies;
     /** Which members have keys, and who sent each command. */
@@ -70,7 +70,7 @@ public final class SimulationContext {
     /** What each member is started with. */
     public final MemberSettings settings;
     /** The limits in each member's file. */
-    public final MemberLimits limits;
+    public final RandomMemberLimits limits;
     /** Which processes are old builds. */
     public final OldBuildSimulator builds = new OldBuildSimulator();
     /** What a test puts between the nodes and their parts. */
@@ -84,7 +84,7 @@ public final class SimulationContext {
     /** Who comes and goes. */
     public MembershipChurn churn;
     /** What waits for members to change; null where nothing does. */
-    public JointConfigTrigger jointConfigTrigger;
+    public JointConfigFaultTrigger jointConfigTrigger;
     /** Who the members are when the cluster begins. */
     public Configuration founders;
     /** What members take in. */
@@ -109,13 +109,13 @@ public final class SimulationContext {
         trace = new Trace(time, traceListener);
         checks = new InvariantChecker(this);
         longAnswers = new OversizedReplies(this);
-        fullState = new StateLimitFault(this);
+        fullState = new StateSizeLimitFault(this);
         unkeptReplies = new ReplyCacheOverflowFault(this);
         owners = new MixedSecurityFault(this);
         slowRestores = new SlowRestores(this);
         outages = new LongOutages(this);
         settings = new MemberSettings(this);
-        limits = new MemberLimits(this);
+        limits = new RandomMemberLimits(this);
         network = new SimulatedNetwork(this, random.fork());
     }
 

@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
  * Files may keep old addresses or get wrong ones, and members may be
  * {@linkplain MachineClones cloned}.
  */
-public final class AddressChanges extends SwitchedFault {
+public final class AddressChanges extends OptionalFaultInjector {
     private enum Move {
         NONE,
         ONE,

@@ -25,7 +25,7 @@ import java.util.function.UnaryOperator;
  *
  * <p>Never is more than one disk lost whose member is still counted.
  */
-public final class DiskReplacements extends SwitchedFault {
+public final class DiskReplacements extends OptionalFaultInjector {
     private static final int LATE_MESSAGES = 10;
 
     /** One member on its way out and back in. */

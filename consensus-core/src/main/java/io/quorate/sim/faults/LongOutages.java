@@ -9,7 +9,7 @@ import io.quorate.sim.settings.RunParameters;
  * Lets hours pass, while all members are down or no command comes. All clocks skip those hours, as
  * simulating their heartbeats would take longer than all the rest of a run.
  */
-public final class LongOutages extends SwitchedFault {
+public final class LongOutages extends OptionalFaultInjector {
     private static final long HOUR_NS = 3_600 * RunParameters.SECONDS;
 
     private long skippedNs;

@@ -12,7 +12,7 @@ import io.quorate.sim.settings.RunParameters;
  * Clones a member's machine now and then, and runs the clone beside the original. Each clone ends
  * the one before. The last runs on when all other trouble is over: the cluster must not mind it.
  */
-final class MachineClones extends SwitchedFault {
+final class MachineClones extends OptionalFaultInjector {
     private ClonedProcess clone;                         // null before the first
 
     MachineClones(final SimulationContext sim) {

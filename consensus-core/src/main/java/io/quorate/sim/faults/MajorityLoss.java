@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * a cluster as {@code quorate recover} does. All had the same log, so nothing is lost, and the
  * survivors go on by themselves.
  */
-public final class MajorityLoss extends SwitchedFault {
+public final class MajorityLoss extends OptionalFaultInjector {
     public MajorityLoss(final SimulationContext sim) {
         super(sim, Fault.RECOVERY);
     }

@@ -22,7 +22,7 @@ import java.util.Map;
  * session may exist through one member and not through another. Each command must have the same
  * sender on all members, after each replay and each snapshot.
  */
-public final class MixedSecurityFault extends SwitchedFault {
+public final class MixedSecurityFault extends OptionalFaultInjector {
     private static final OwnKey KEY = OwnKey.of(new byte[32]);           // no handshake uses it
     private static final double SHARE_WITH_KEYS = 0.8;
 

@@ -14,7 +14,7 @@ import org.agrona.MutableDirectBuffer;
  * repetition may then go without its reply, but is never executed again, and all members must keep
  * the same replies, also those that began with a snapshot.
  */
-public final class ReplyCacheOverflowFault extends SwitchedFault {
+public final class ReplyCacheOverflowFault extends OptionalFaultInjector {
     private static final int LENGTH_MIN = 33;            // shorter ones are always kept
     private static final int LENGTHS = 24;
     private static final int KEPT_BYTES = 100;

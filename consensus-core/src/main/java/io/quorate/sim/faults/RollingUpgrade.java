@@ -10,7 +10,7 @@ import io.quorate.sim.settings.RunParameters;
  * in any order, and asks for the upgrade whether it is time or not. At times a member goes back
  * while the leader is about to append the upgrade.
  */
-public final class RollingUpgrade extends SwitchedFault {
+public final class RollingUpgrade extends OptionalFaultInjector {
     /** Installs the old build on all members, if the run has that; none may have started yet. */
     public RollingUpgrade(final SimulationContext sim) {
         super(sim, Fault.UPGRADE);

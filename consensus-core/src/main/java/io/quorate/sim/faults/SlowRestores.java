@@ -9,7 +9,7 @@ import io.quorate.sim.settings.RunParameters;
  * Lets state machines take seconds to restore a snapshot, as one that fills a database does. Some
  * records take longer than an election timeout, and the process does nothing else meanwhile.
  */
-public final class SlowRestores extends SwitchedFault {
+public final class SlowRestores extends OptionalFaultInjector {
     /** The longest that a restore takes. */
     public static final long RESTORE_NS_MAX = 6 * RunParameters.SECONDS;
 

@@ -6,7 +6,7 @@ import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.settings.RunParameters;
 
 /** Sets wall clocks forward and back, by a second up to a day, and often puts them right again. */
-public final class WallClockSteps extends SwitchedFault {
+public final class WallClockSteps extends OptionalFaultInjector {
     private static final long DAY_MS = 24 * 60 * 60 * 1000L;
 
     public WallClockSteps(final SimulationContext sim) {

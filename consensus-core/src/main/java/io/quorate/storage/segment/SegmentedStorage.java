@@ -161,7 +161,7 @@ public final class SegmentedStorage {
         FileSnapshotStore files = null;
         try {
             checkOwner(votes.state());
-            FileNameDigitMigration.rename(directory.log(), directory.snapshots());
+            LocalizedFileNameMigration.rename(directory.log(), directory.snapshots());
             snapshots.scan();
             recovery = new LogRecovery(segments, votes.identity(), advice,
                     lastRun(votes.state(), snapshots.lastIndex()));

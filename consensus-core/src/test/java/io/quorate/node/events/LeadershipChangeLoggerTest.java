@@ -14,9 +14,9 @@ class LeadershipChangeLoggerTest {
 
     private final List<String> logged = new ArrayList<>();
     private final LeadershipChangeLogger events = new LeadershipChangeLogger(SELF,
-            (role, leaderId, newRole, isNewerTerm) -> EventLog.join(role, " became ", newRole),
+            (role, leaderId, newRole, isNewerTerm) -> LazyLogSink.join(role, " became ", newRole),
             3 * SECOND, 0, () -> "explained",
-            (level, parts) -> logged.add(level + " " + EventLog.join(parts)));
+            (level, parts) -> logged.add(level + " " + LazyLogSink.join(parts)));
 
     @Test
     void aNewLeaderIsLoggedOnceWithItsTerm() {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class MembershipChangeLoggerTest {
     private final List<String> logged = new ArrayList<>();
     private final MembershipChangeLogger events = new MembershipChangeLogger(voters(0, 1, 2),
-            (level, parts) -> logged.add(level + " " + EventLog.join(parts)));
+            (level, parts) -> logged.add(level + " " + LazyLogSink.join(parts)));
 
     @Test
     void membersThatComeAndGoAreLoggedOnceThatIsCommitted() {

@@ -21,13 +21,13 @@ final class MemberMetrics {
     private final List<RaftNode> groups;
     private final String version = Quorate.version();
     private final Map<String, String> ofProcess = new LinkedHashMap<>();
-    private final DiskWatch disk;
+    private final DiskUseSampler disk;
 
     MemberMetrics(final NodeConfig config, final List<RaftNode> groups, final Executor threads) {
         this.groups = groups;
         ofProcess.put("group", "cluster " + config.clusterId());
         ofProcess.put("member", Integer.toString(config.memberId()));
-        disk = new DiskWatch(() -> DiskUse.of(config), threads);
+        disk = new DiskUseSampler(() -> DiskUse.of(config), threads);
     }
 
     /** All metrics as they are now. */

@@ -63,7 +63,7 @@ final class AeronDirectory {
         if (!Files.isDirectory(memory)) {
             return false;                    // as on systems without shared memory
         }
-        final long freeBytes = SharedMemorySpace.free(memory);
+        final long freeBytes = SharedMemorySpaceCheck.free(memory);
         if (Files.isWritable(memory) && freeBytes >= ENOUGH_BYTES) {
             return true;
         }

@@ -36,17 +36,17 @@ public final class AeronDriver implements AutoCloseable {
     private final MediaDriver mediaDriver;
     private final DriverRunner runner;
     private final Thread thread;
-    private final DriverSelector selector;
+    private final DriverSocketWaiter selector;
     private final Closeable lock;                        // locks an embedded driver's directory
     private final ClientFlowControl clientFlowControl;   // null if external
     private final LogBufferAllocator streamMemory;       // null if external
-    private final SendSockets sendSockets = new SendSockets();
+    private final SendSocketChooser sendSockets = new SendSocketChooser();
     private final Set<String> members = ConcurrentHashMap.newKeySet();
     private volatile boolean isClosed;
 
     private AeronDriver(final String directory, final MediaDriver mediaDriver,
             final Thread thread, final ClientFlowControl clientFlowControl,
-            final DriverSelector selector) {
+            final DriverSocketWaiter selector) {
         this.clientFlowControl = clientFlowControl;
         this.selector = selector;
         this.directory = directory;
@@ -108,7 +108,7 @@ public final class AeronDriver implements AutoCloseable {
         final ClientFlowControl windows = new ClientFlowControl();
         final IncomingStreams streams = new IncomingStreams();
         streams.attachTo(context, windows);
-        final DriverSelector selector = new DriverSelector(streams);
+        final DriverSocketWaiter selector = new DriverSocketWaiter(streams);
         selector.attachTo(context, context.threadingMode() == ThreadingMode.INVOKER);
         return Uninterrupted.get(() -> new AeronDriver(context.aeronDirectoryName(),
                 launch(context), thread.get(), windows, selector));
@@ -126,15 +126,16 @@ public final class AeronDriver implements AutoCloseable {
                     + " one");
         }
         return new AeronDriver(directory, null, null, null,
-                new DriverSelector(new IncomingStreams()));
+                new DriverSocketWaiter(new IncomingStreams()));
     }
 
     private static MediaDriver launch(final MediaDriver.Context context) {
-        SharedMemorySpace.requireForDriver(context.aeronDirectoryName());
+        SharedMemorySpaceCheck.requireForDriver(context.aeronDirectoryName());
         MediaDriver driver = null;
         try {
             driver = MediaDriver.launch(context);
-            SharedMemorySpace.allocate(LossReportUtil.file(context.aeronDirectoryName()).toPath());
+            SharedMemorySpaceCheck.allocate(LossReportUtil.file(context.aeronDirectoryName())
+                    .toPath());
             return driver;
         } catch (final IOException | RuntimeException failure) {
             CloseHelper.quietClose(driver);
@@ -202,7 +203,7 @@ public final class AeronDriver implements AutoCloseable {
         if (mediaDriver == null) {
             return context;
         }
-        final SteadyClock clock = (SteadyClock) mediaDriver.context().epochClock();
+        final MonotonicEpochClock clock = (MonotonicEpochClock) mediaDriver.context().epochClock();
         return context.epochClock(clock).nanoClock(clock)
                 .driverTimeoutMs(TimeUnit.NANOSECONDS.toMillis(DriverSettings.EMBEDDED_TIMEOUT_NS));
     }
@@ -215,12 +216,12 @@ public final class AeronDriver implements AutoCloseable {
     /**
      * Returns the selector with which the thread that runs an invoked driver waits for its sockets.
      */
-    DriverSelector selector() {
+    DriverSocketWaiter selector() {
         return selector;
     }
 
     /** Returns the object that chooses the sockets from which this driver's transports send. */
-    SendSockets sendSockets() {
+    SendSocketChooser sendSockets() {
         return sendSockets;
     }
 

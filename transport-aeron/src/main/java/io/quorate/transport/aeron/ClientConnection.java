@@ -41,14 +41,14 @@ final class ClientConnection {
     private final Aeron aeron;
     private final RequestAddress target;
     private final ErrorHandler errors;
-    private final SendSockets sockets;
-    private final ReplyPorts ports;
+    private final SendSocketChooser sockets;
+    private final ReplySubscriptions ports;
     private final FragmentHandler reader;
     private final ClientConnectionEncryption sealing;   // null without keys
     private final ClientRequest connect = ClientRequest.allocated();
     private final UnsafeBuffer endpoint = new UnsafeBuffer(0, 0);
     private final ConnectRetryTimer retry = new ConnectRetryTimer();
-    private ReplyPorts.Replies port;
+    private ReplySubscriptions.Replies port;
     private Subscription replies;
     private ExclusivePublication publication;
     private ExclusivePublication former;   // replaced by a longer one, open for late replies
@@ -74,7 +74,7 @@ final class ClientConnection {
      * @param sealing null without keys
      */
     ClientConnection(final DriverConnection driver, final RequestAddress target,
-            final ReplyPorts ports, final long clusterId, final FragmentHandler onFrame,
+            final ReplySubscriptions ports, final long clusterId, final FragmentHandler onFrame,
             final ClientConnectionEncryption sealing) {
         aeron = driver.aeron();
         errors = driver.errors();
@@ -82,7 +82,7 @@ final class ClientConnection {
         this.target = target;
         this.ports = ports;
         this.sealing = sealing;
-        reader = sealing == null ? new FragmentAssembler(new MessagePieces.Assembler(onFrame))
+        reader = sealing == null ? new FragmentAssembler(new ChunkedMessage.Assembler(onFrame))
                 : sealing;
         connect.speaker(clusterId, 0, 0);
         listen();

@@ -28,9 +28,9 @@ final class ClientConnectionEncryption implements FragmentHandler {
     private final int member;
     private final FragmentHandler replies;
     private final FragmentAssembler assembler =
-            new FragmentAssembler(new MessagePieces.Assembler(this::onFrame));
-    private SealedPublication keys;              // null before the publication is connected
-    private SealedPublication formerKeys;
+            new FragmentAssembler(new ChunkedMessage.Assembler(this::onFrame));
+    private EncryptedPublication keys;              // null before the publication is connected
+    private EncryptedPublication formerKeys;
     private Image image;                         // on which the member replies; null if unknown
     private Image formerImage;
     private long imageSeenNs;
@@ -48,7 +48,7 @@ final class ClientConnectionEncryption implements FragmentHandler {
     }
 
     /** The keys of the present publication; null before {@link #tend} has seen it. */
-    SealedPublication keys() {
+    EncryptedPublication keys() {
         return keys;
     }
 
@@ -71,10 +71,10 @@ final class ClientConnectionEncryption implements FragmentHandler {
     void tend(final ExclusivePublication publication, final Subscription subscription,
             final String endpoint, final long nowNs) {
         if (keys == null) {
-            keys = new SealedPublication(sealing, runner, publication,
+            keys = new EncryptedPublication(sealing, runner, publication,
                     new HandshakeParties(clusterId, HandshakeParties.CLIENT, member,
                             StreamIds.CLIENTS, publication.sessionId()),
-                    new ReturnAddress(endpoint, subscription.streamId()), nowNs);
+                    new HandshakeReturnAddress(endpoint, subscription.streamId()), nowNs);
         }
         if (image == null && sealing.acceptsClear()) {
             findImage(subscription, nowNs);
@@ -156,7 +156,7 @@ final class ClientConnectionEncryption implements FragmentHandler {
     private void onFrame(final DirectBuffer frame, final int offset, final int length,
             final Header header) {
         final boolean isPresent = header.context() == image;
-        final SealedPublication named = isPresent ? keys : formerKeys;
+        final EncryptedPublication named = isPresent ? keys : formerKeys;
         final int opened = named.initiator.open(frame, offset, length);
         if (opened >= 0) {
             takesClear &= !isPresent;

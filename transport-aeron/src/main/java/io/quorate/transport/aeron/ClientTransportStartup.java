@@ -39,9 +39,9 @@ final class ClientTransportStartup {
             throw failure;
         }
         try {
-            SharedMemorySpace.require(lease.driver().directory(), name(settings),
+            SharedMemorySpaceCheck.require(lease.driver().directory(), name(settings),
                     settings.members().size(),
-                    2 * SharedMemorySpace.ofStream(StreamIds.CLIENT_TERM), 0);
+                    2 * SharedMemorySpaceCheck.ofStream(StreamIds.CLIENT_TERM), 0);
             if (settings.keyring().isOn()) {
                 sealing = new SealingContext(settings.keyring(), new TransportCounters(),
                         lease.driver().selector()::wake,
@@ -49,7 +49,7 @@ final class ClientTransportStartup {
             }
             final ClientConnections opened =
                     new ClientConnections(connection, options.mtu(), sealing);
-            final ReplyPorts ports = new ReplyPorts(connection, endpoints);
+            final ReplySubscriptions ports = new ReplySubscriptions(connection, endpoints);
             opened.members(settings.members(),
                     new PeerAddressLookups(endpoints::lookUp, endpoints::isNumber,
                             connection.errors()),
@@ -62,7 +62,7 @@ final class ClientTransportStartup {
     }
 
     private ClientConnection link(final Peer member, final String memberEndpoint,
-            final ReplyPorts ports, final FragmentHandler onFrame) {
+            final ReplySubscriptions ports, final FragmentHandler onFrame) {
         endpoints.put(member, memberEndpoint);
         return new ClientConnection(connection, target(member, memberEndpoint), ports,
                 settings.clusterId(), onFrame, sealing == null ? null

@@ -16,7 +16,7 @@ final class DriverRunner {
     private static final int RECEIVERS = 16;
 
     private final AgentInvoker invoker;                 // null if the driver runs by itself
-    private final DriverSelector selector;
+    private final DriverSocketWaiter selector;
     private final int[] pending = new int[RECEIVERS];   // datagrams not yet received, by receiver
     // Held by the thread that runs the driver. Threads may race on pending and hasToSend, which are
     // hints: a lost update only delays a run, as each poll runs a driver that nobody else has run.
@@ -26,7 +26,7 @@ final class DriverRunner {
     private boolean isSettled;
     private boolean isBusy;
 
-    DriverRunner(final AgentInvoker invoker, final DriverSelector selector) {
+    DriverRunner(final AgentInvoker invoker, final DriverSocketWaiter selector) {
         this.invoker = invoker;
         this.selector = selector;
     }

@@ -22,7 +22,7 @@ final class DriverSettings {
     // After this silence the other end is taken for gone. Heartbeats come every 100 ms.
     static final long SILENCE_NS = TimeUnit.MILLISECONDS.toNanos(1_000);
     // How long a thread may be busy with something else before its driver takes it for dead. Time
-    // in which the whole process is suspended does not count: see SteadyClock.
+    // in which the whole process is suspended does not count: see MonotonicEpochClock.
     static final long EMBEDDED_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     // Long enough to announce the end of a stream once, with a heartbeat.
     private static final long LINGER_NS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -41,8 +41,8 @@ final class DriverSettings {
                 .aeronDirectoryName(directory)
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)
-                .performStorageChecks(SharedMemorySpace.isVisibleToAeron(directory))
-                .epochClock(new SteadyClock())   // its clients use the same one
+                .performStorageChecks(SharedMemorySpaceCheck.isVisibleToAeron(directory))
+                .epochClock(new MonotonicEpochClock())   // its clients use the same one
                 .errorHandler(new AeronErrors("the media driver in " + directory))
                 .socketSndbufLength(window)
                 .socketRcvbufLength(window)

@@ -16,12 +16,12 @@ final class ForeignAeronClientDetector {
 
     private final CountersReader counters;
     private final RingBuffer commands;
-    private final DriverSelector selector;
+    private final DriverSocketWaiter selector;
     private long countedAtPosition;
     private long countedAtNs;
 
     /** Looks at the driver through that client. */
-    ForeignAeronClientDetector(final Aeron aeron, final DriverSelector selector) {
+    ForeignAeronClientDetector(final Aeron aeron, final DriverSocketWaiter selector) {
         counters = aeron.countersReader();
         commands = aeron.context().toDriverBuffer();
         this.selector = selector;

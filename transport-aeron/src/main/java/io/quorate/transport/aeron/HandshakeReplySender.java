@@ -58,7 +58,7 @@ final class HandshakeReplySender {
             final long nowNs) {
         final ChannelUriStringBuilder known = addresses.channel(peer);
         add(known, answer, nowNs);
-        final ReturnAddress named = ReturnAddress.decode(hello, addresses);
+        final HandshakeReturnAddress named = HandshakeReturnAddress.decode(hello, addresses);
         if (isRepeated && addresses.isUdp() && named != null
                 && !named.endpoint().equals(known.endpoint())) {
             add(addresses.channelToClient(named.endpoint()), answer, nowNs);

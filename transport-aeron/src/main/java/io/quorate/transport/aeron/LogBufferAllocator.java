@@ -128,7 +128,7 @@ final class LogBufferAllocator implements AutoCloseable {
         try (LogBuffers buffers = open(stream)) {
             for (final UnsafeBuffer term : buffers.duplicateTermBuffers()) {
                 for (int step = 0; step < term.capacity() && !isClosed; step += STEP) {
-                    if (SharedMemorySpace.free(driver) < STEP) {
+                    if (SharedMemorySpaceCheck.free(driver) < STEP) {
                         errors.onError(new TransportException("no room is left in " + driver
                                 + " for a stream that was just made; make room there at once: a"
                                 + " store to it may end this process"));

@@ -44,7 +44,7 @@ final class MemberConnections implements AeronResources {
     private BiFunction<Peer, String, PeerConnection> newLink;
     private BiConsumer<PeerConnection, String> publishAt;
     private PeerAddressLookups lookups;
-    private ClientEndpoint clients;
+    private ClientFacingEndpoint clients;
     private ListenAddressWatch listenWatch;
     private FrameHandler handler;
     private Throwable thrown;
@@ -150,11 +150,11 @@ final class MemberConnections implements AeronResources {
     }
 
     /** Sets the endpoint for clients. */
-    void clients(final ClientEndpoint endpoint) {
+    void clients(final ClientFacingEndpoint endpoint) {
         clients = endpoint;
     }
 
-    ClientEndpoint clients() {
+    ClientFacingEndpoint clients() {
         return clients;
     }
 

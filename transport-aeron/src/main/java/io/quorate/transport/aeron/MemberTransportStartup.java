@@ -105,10 +105,10 @@ final class MemberTransportStartup {
         final List<Peer> others = settings.members().stream()
                 .filter(member -> member.id() != settings.self()).toList();
         final int ends = endpoints.isUdp() ? 2 : 1;
-        SharedMemorySpace.require(lease.driver().directory(), name, others.size(),
-                ends * (SharedMemorySpace.ofStream(controlTerm())
-                        + SharedMemorySpace.ofStream(bulkTerm(settings))),
-                2 * SharedMemorySpace.ofStream(StreamIds.CLIENT_TERM));
+        SharedMemorySpaceCheck.require(lease.driver().directory(), name, others.size(),
+                ends * (SharedMemorySpaceCheck.ofStream(controlTerm())
+                        + SharedMemorySpaceCheck.ofStream(bulkTerm(settings))),
+                2 * SharedMemorySpaceCheck.ofStream(StreamIds.CLIENT_TERM));
         final PeerAddressLookups lookups =
                 new PeerAddressLookups(endpoints::lookUp, endpoints::isNumber, connection.errors());
         final long nowNs = System.nanoTime();
@@ -150,14 +150,14 @@ final class MemberTransportStartup {
                 publication(link, StreamIds.BULK, bulkTerm(settings)), System.nanoTime());
     }
 
-    private ClientEndpoint clientEndpoint(final MemberConnections opened) {
+    private ClientFacingEndpoint clientEndpoint(final MemberConnections opened) {
         lease.driver().shareAmongClients(StreamIds.streamId(settings.clusterId(), 0,
                 settings.self(), StreamIds.CLIENTS));
         final ReplyPublications replies = new ReplyPublications(connection.aeron(), endpoints,
                 options.mtu(), counters, connection.errors());
-        final ClientEndpoint clients = sealing == null
+        final ClientFacingEndpoint clients = sealing == null
                 ? new UnencryptedClients(endpoints, replies, settings.clusterId())
-                : new SealedClients(endpoints, replies, settings.clusterId(), sealing,
+                : new EncryptedClients(endpoints, replies, settings.clusterId(), sealing,
                         lease.driver().runner(), opened::hurry);
         try {
             return clients.listen(connection.aeron(), settings.self());

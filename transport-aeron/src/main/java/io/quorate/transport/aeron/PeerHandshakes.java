@@ -35,14 +35,14 @@ final class PeerHandshakes {
     private final FragmentHandler onResponse = this::onResponse;
     private final HandshakeFrameSender notices = this::sendNotice;
     private final Lane[] lanes = {new Lane(StreamIds.CONTROL), new Lane(StreamIds.BULK)};
-    private final SealedImages[] images = new SealedImages[2];
+    private final EncryptedImages[] images = new EncryptedImages[2];
     private Subscription answersIn;
     private TrustedKey proved;
 
     /** The sending side of one lane. */
     final class Lane {
         private final int id;
-        private SealedPublication keys;          // null while no publication is connected
+        private EncryptedPublication keys;          // null while no publication is connected
         private long connectedNs;
         private boolean isWaiting;
 
@@ -51,7 +51,7 @@ final class PeerHandshakes {
         }
 
         /** The keys of the publication; null before {@link #tend} has seen it connected. */
-        SealedPublication keys() {
+        EncryptedPublication keys() {
             return keys;
         }
 
@@ -72,7 +72,7 @@ final class PeerHandshakes {
         boolean tend(final ExclusivePublication publication, final long nowNs) {
             if (keys == null) {
                 connectedNs = nowNs;
-                keys = new SealedPublication(sealing, connection.driver().runner(), publication,
+                keys = new EncryptedPublication(sealing, connection.driver().runner(), publication,
                         new HandshakeParties(clusterId, self, peer, id, publication.sessionId()),
                         ownAddress(), nowNs);
             }
@@ -109,8 +109,9 @@ final class PeerHandshakes {
                 StreamIds.ofAnswers(clusterId, peer, self));
     }
 
-    private ReturnAddress ownAddress() {
-        return new ReturnAddress(addresses.isUdp() ? addresses.channel(self).endpoint() : "",
+    private HandshakeReturnAddress ownAddress() {
+        return new HandshakeReturnAddress(addresses.isUdp() ? addresses.channel(self).endpoint()
+                : "",
                 answersIn.streamId());
     }
 
@@ -119,8 +120,8 @@ final class PeerHandshakes {
     }
 
     /** Creates the receiver of one lane, which decrypts the peer's messages for {@code frames}. */
-    SealedImages receiving(final int lane, final FragmentHandler frames) {
-        images[lane] = new SealedImages(this, sealing, lane, frames);
+    EncryptedImages receiving(final int lane, final FragmentHandler frames) {
+        images[lane] = new EncryptedImages(this, sealing, lane, frames);
         return images[lane];
     }
 
@@ -167,7 +168,7 @@ final class PeerHandshakes {
     }
 
     private boolean sendNotice(final DirectBuffer frame, final int length) {
-        final SealedPublication control = lanes[StreamIds.CONTROL].keys;
+        final EncryptedPublication control = lanes[StreamIds.CONTROL].keys;
         return control != null && control.offer(frame, length);
     }
 

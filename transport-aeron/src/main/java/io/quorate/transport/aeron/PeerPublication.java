@@ -42,7 +42,7 @@ final class PeerPublication {
     private final IntSupplier sessions;
     private final TransportCounters counters;
     private final ErrorHandler errors;
-    private final SendSockets sockets;
+    private final SendSocketChooser sockets;
     private final PeerHandshakes.Lane sealing;     // null without keys
     private ExclusivePublication publication;
     private long registrationId = NO_REQUEST;
@@ -275,7 +275,7 @@ final class PeerPublication {
 
     private boolean offerSealed(final Message message, final DirectBuffer body, final int offset,
             final int length) {
-        final SealedPublication keys = sealing.keys();
+        final EncryptedPublication keys = sealing.keys();
         if (keys == null || !keys.isSealed()) {
             return (keys == null ? isConnected() : sealing.isWaiting()) ? refused() : lost();
         }

@@ -16,12 +16,12 @@ import org.agrona.DirectBuffer;
  * <p>An older process that goes on sending beside a newer one is passed on, too. One of them is a
  * clone, and only the node can tell which.
  *
- * <p>With keys, {@link SealedImages} reads the fragments, and tells which images count at all.
+ * <p>With keys, {@link EncryptedImages} reads the fragments, and tells which images count at all.
  */
 final class PeerSubscription {
     private final FragmentAssembler assembler;
     private final FragmentHandler reader;
-    private final SealedImages sealed;           // null without keys
+    private final EncryptedImages sealed;           // null without keys
     private final Runnable onNewest;
     private final Subscription subscription;
     private Image image;
@@ -36,7 +36,7 @@ final class PeerSubscription {
      * @param sealed   null without keys
      */
     PeerSubscription(final Aeron aeron, final String channel, final int streamId,
-            final FragmentHandler frames, final Runnable onNewest, final SealedImages sealed) {
+            final FragmentHandler frames, final Runnable onNewest, final EncryptedImages sealed) {
         this.assembler = new FragmentAssembler(frames);
         this.onNewest = onNewest;
         this.sealed = sealed;

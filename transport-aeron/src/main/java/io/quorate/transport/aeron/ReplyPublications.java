@@ -36,7 +36,7 @@ final class ReplyPublications {
         private ExclusivePublication publication;          // null until the driver has added it
         private boolean isOpen;                            // connected, or no longer waited for
         private boolean isRefused;                         // by the driver: to be added again
-        private MessagePieces pieces;                      // of a long reply; null if there is none
+        private ChunkedMessage pieces;                     // of a long reply; null if there is none
 
         private ToClient(final long registrationId) {
             this.registrationId = registrationId;
@@ -89,7 +89,7 @@ final class ReplyPublications {
                 return false;
             }
             if (headLength + length > publication.maxMessageLength()) {
-                pieces = new MessagePieces(head, headLength, body, offset, length);
+                pieces = new ChunkedMessage(head, headLength, body, offset, length);
                 sendingPieces.add(this);
                 sendPieces();
                 return true;
@@ -128,7 +128,7 @@ final class ReplyPublications {
     }
 
     /** Adds a publication without waiting; null if the driver lacks a resource. */
-    ToClient open(final ReturnAddress client) {
+    ToClient open(final HandshakeReturnAddress client) {
         try {
             return new ToClient(aeron.asyncAddExclusivePublication(
                     endpoints.channelToClient(client.endpoint()).mtu(mtu)
@@ -145,12 +145,13 @@ final class ReplyPublications {
      * not.
      */
     boolean hasRoomBeside(final int clients) {
-        if (clients >= ClientEndpoint.CLIENTS_MAX) {
+        if (clients >= ClientFacingEndpoint.CLIENTS_MAX) {
             errors.onError(new TransportException("a client is not served, as "
-                    + ClientEndpoint.CLIENTS_MAX + " are connected; let some share a connection, or"
+                    + ClientFacingEndpoint.CLIENTS_MAX
+                    + " are connected; let some share a connection, or"
                     + " leave"));
         }
-        return clients < ClientEndpoint.CLIENTS_MAX;
+        return clients < ClientFacingEndpoint.CLIENTS_MAX;
     }
 
     /** Counts a reply to an absent client as lost; returns true, so that it is treated as sent. */

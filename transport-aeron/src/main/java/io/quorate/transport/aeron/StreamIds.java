@@ -24,7 +24,7 @@ final class StreamIds {
     static final int CLIENTS = 0;   // the sender's id is 0
     /**
      * The term length in bytes of the streams from and to a client. A message is at most an eighth
-     * of it: long requests get a longer one, long replies are sent as {@link MessagePieces}.
+     * of it: long requests get a longer one, long replies are sent as {@link ChunkedMessage}.
      */
     static final int CLIENT_TERM = 1 << 20;
     /** Stands for an unknown incarnation. */

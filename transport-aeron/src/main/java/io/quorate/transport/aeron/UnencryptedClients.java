@@ -15,7 +15,7 @@ import org.agrona.collections.Int2ObjectHashMap;
  * {@link io.quorate.wire.ClientRequest#CONNECT}. The member accepts its further requests only when
  * the publication for the replies is connected. A client's number is its Aeron session id.
  */
-final class UnencryptedClients extends ClientEndpoint {
+final class UnencryptedClients extends ClientFacingEndpoint {
     private final ControlledFragmentAssembler assembler =
             new ControlledFragmentAssembler(this::onFrame);
     private final Int2ObjectHashMap<ToClient> bySession = new Int2ObjectHashMap<>();
@@ -58,7 +58,7 @@ final class UnencryptedClients extends ClientEndpoint {
     }
 
     private void connect(final int sessionId, final boolean hasPlace) {
-        final ReturnAddress address = addressOfConnect();
+        final HandshakeReturnAddress address = addressOfConnect();
         if (address != null && (hasPlace || replies.hasRoomBeside(bySession.size()))) {
             final ToClient opened = replies.open(address);
             if (opened != null) {

@@ -29,7 +29,8 @@
  *
  * <p><b>What does not connect gets a new socket.</b> Aeron shares one socket among all publications
  * to an endpoint, so a new publication would keep a source address or a translated flow that no
- * longer works ({@code SendSockets}). Only the small control stream tries this with a silent peer.
+ * longer works ({@code SendSocketChooser}). Only the small control stream tries this with a silent
+ * peer.
  *
  * <p><b>A receiver's window follows losses and the queue's delay</b>
  * ({@code AdaptiveReceiverWindow}). Aeron's static window overruns slow links, and its CUBIC reacts
@@ -72,7 +73,7 @@
  *
  * <p><b>Waiting.</b> Where one thread runs a member (or a client) and its media driver
  * ({@code transport.aeron.threading = invoker}, the default on fewer than four processors), it
- * waits in a {@code Selector} for the driver's sockets. {@code DriverSelector} registers each
+ * waits in a {@code Selector} for the driver's sockets. {@code DriverSocketWaiter} registers each
  * socket when the driver opens it. {@code WaitingIdleStrategy} sets a flag before it looks at the
  * request queue, and a submitter reads the flag after it has written to the queue, so no wake-up is
  * lost. A wait lasts until the next deadline, 20 ms at most, because the driver has timers of its

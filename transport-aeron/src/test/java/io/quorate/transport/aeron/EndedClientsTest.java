@@ -34,7 +34,7 @@ class EndedClientsTest {
             new Settings(AeronTransportFactory.IPC, CLUSTER, 1, FreePorts.members(1), Map.of()));
     private final List<Integer> removedSessions = new ArrayList<>();
 
-    private final class Recording extends ClientEndpoint {
+    private final class Recording extends ClientFacingEndpoint {
         Recording() {
             super(addresses, new ReplyPublications(aeron, addresses, 1408, new TransportCounters(),
                     new AeronErrors("the test")), CLUSTER);
@@ -72,7 +72,7 @@ class EndedClientsTest {
 
     @Test
     void aClientIsRemovedByThePollAndNeverFromWithinACallOfAeron() {
-        final ClientEndpoint clients = new Recording().listen(aeron, 1);
+        final ClientFacingEndpoint clients = new Recording().listen(aeron, 1);
         final String channel = addresses.channel(1).termLength(64 << 10).build();
         final int streamId = StreamIds.streamId(CLUSTER, 0, 1, StreamIds.CLIENTS);
         final Subscription witness = aeron.addSubscription(channel, streamId);

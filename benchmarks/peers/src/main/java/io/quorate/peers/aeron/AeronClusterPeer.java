@@ -2,7 +2,7 @@ package io.quorate.peers.aeron;
 
 import io.aeron.driver.MediaDriver;
 import io.quorate.node.FreePorts;
-import io.quorate.peers.EmbeddedPeer;
+import io.quorate.peers.LocallyStartedPeer;
 import io.quorate.peers.PeerConfig;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -13,7 +13,7 @@ import org.agrona.DirectBuffer;
  * Aeron Cluster with its own client over UDP: four network legs a command. All members share one
  * media driver.
  */
-public final class AeronClusterPeer extends EmbeddedPeer<AeronMember> {
+public final class AeronClusterPeer extends LocallyStartedPeer<AeronMember> {
     /** The names of its layouts. */
     public static final List<String> LAYOUTS = AeronThreadingLayout.labels(
             AeronThreadingLayout.THREADS, AeronThreadingLayout.ONE_THREAD,
@@ -32,7 +32,7 @@ public final class AeronClusterPeer extends EmbeddedPeer<AeronMember> {
                 : null;
         final List<Integer> ports = FreePorts.find(AeronMember.ports(NODES));
         for (int node = 0; node < NODES; node++) {
-            start(new AeronMember(config, node, driver, ports, SharedServiceStatus.inMemory(),
+            start(new AeronMember(config, node, driver, ports, ServiceStatusCounters.inMemory(),
                     cycle));
         }
         awaitLeader("Aeron Cluster");

@@ -11,7 +11,7 @@ import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.status.SystemCounterDescriptor;
-import io.quorate.peers.Deadline;
+import io.quorate.peers.ConditionWaiter;
 import io.quorate.peers.PeerConfig;
 import io.quorate.peers.PeerNode;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ final class AeronMember implements PeerNode {
     private final List<Integer> ports;
     private final AtomicCounter errors;
     private final Path directory;
-    private final SharedServiceStatus state;
+    private final ServiceStatusCounters state;
     private final SharedAgentThread cycle;                       // null: each agent has a thread
     private Archive archive;
     private ConsensusModule module;
@@ -60,7 +60,7 @@ final class AeronMember implements PeerNode {
      * @param cycle runs driver, archive and consensus module on one thread; null if each has one
      */
     AeronMember(final PeerConfig config, final int node, final MediaDriver driver,
-            final List<Integer> ports, final SharedServiceStatus state,
+            final List<Integer> ports, final ServiceStatusCounters state,
             final SharedAgentThread cycle) {
         this.state = state;
         this.cycle = cycle;
@@ -103,9 +103,9 @@ final class AeronMember implements PeerNode {
     /** Starts the member on its stored data, once the driver has dropped its previous run. */
     @Override
     public void start() {
-        Deadline.await("the end of member " + node + "'s last life", () -> ClusterCounters.find(
-                counters, ConsensusModule.Configuration.CONSENSUS_MODULE_STATE_TYPE_ID, node)
-                == CountersReader.NULL_COUNTER_ID);
+        final int type = ConsensusModule.Configuration.CONSENSUS_MODULE_STATE_TYPE_ID;
+        ConditionWaiter.await("the end of member " + node + "'s last life",
+                () -> ClusterCounters.find(counters, type, node) == CountersReader.NULL_COUNTER_ID);
         state.reset();
         if (cycle == null) {
             archive = Archive.launch(archive());
@@ -203,7 +203,8 @@ final class AeronMember implements PeerNode {
     }
 
     private ClusteredServiceContainer.Context container() {
-        final RoleAwareIdle idle = new RoleAwareIdle(cycle == null ? NAP_NS : LONG_NAP_NS);
+        final RoleAwareIdleStrategy idle = new RoleAwareIdleStrategy(
+                cycle == null ? NAP_NS : LONG_NAP_NS);
         return new ClusteredServiceContainer.Context()
                 .aeronDirectoryName(driverDirectory)
                 .clusterDir(directory.resolve("cluster").toFile())

@@ -3,14 +3,14 @@ package io.quorate.peers.aeron;
 import io.aeron.CommonContext;
 import io.quorate.benchmarks.process.ChildProcess;
 import io.quorate.peers.PeerConfig;
-import io.quorate.peers.ProcessNode;
+import io.quorate.peers.PeerNodeProcess;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import org.agrona.IoUtil;
 
 /** A member of Aeron Cluster that is a process. */
-final class AeronProcess extends ChildProcess implements ProcessNode {
+final class AeronProcess extends ChildProcess implements PeerNodeProcess {
     private static final List<String> FLAGS = List.of("-Xms512m", "-Xmx512m",
             "-XX:+UseParallelGC", "-XX:-UsePerfData", "-Dagrona.disable.bounds.checks=true");
     private static final List<String> MARKS = List.of("archive/archive-mark.dat",
@@ -18,7 +18,7 @@ final class AeronProcess extends ChildProcess implements ProcessNode {
 
     private final Path directory;
     private final String driverDirectory;
-    private final SharedServiceStatus state;
+    private final ServiceStatusCounters state;
 
     /** A member that does not run yet; {@code ports} are those of all members. */
     AeronProcess(final PeerConfig config, final AeronThreadingLayout layout, final int node,

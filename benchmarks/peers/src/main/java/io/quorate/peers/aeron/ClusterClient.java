@@ -5,7 +5,7 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import io.quorate.peers.Deadline;
+import io.quorate.peers.ConditionWaiter;
 import io.quorate.peers.Peer;
 import io.quorate.peers.PeerConfig;
 import java.util.List;
@@ -59,8 +59,8 @@ final class ClusterClient implements AutoCloseable {
                 .ingressChannel("aeron:udp?term-length=1m")
                 .ingressEndpoints(endpoints)
                 .egressChannel("aeron:udp?endpoint=localhost:0|term-length=1m")
-                .messageTimeoutNs(TimeUnit.SECONDS.toNanos(Deadline.SECONDS))
-                .newLeaderTimeoutNs(TimeUnit.SECONDS.toNanos(Deadline.SECONDS))
+                .messageTimeoutNs(TimeUnit.SECONDS.toNanos(ConditionWaiter.SECONDS))
+                .newLeaderTimeoutNs(TimeUnit.SECONDS.toNanos(ConditionWaiter.SECONDS))
                 .egressListener(listener));
     }
 

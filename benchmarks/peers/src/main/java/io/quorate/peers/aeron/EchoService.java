@@ -12,12 +12,12 @@ import org.agrona.DirectBuffer;
 
 /** A service that counts commands, and answers each with its number. */
 final class EchoService implements ClusteredService {
-    private final RoleAwareIdle idle;
-    private final SharedServiceStatus state;
+    private final RoleAwareIdleStrategy idle;
+    private final ServiceStatusCounters state;
     private Cluster cluster;
 
     /** A service that counts in {@code state}, those replayed from the log included. */
-    EchoService(final RoleAwareIdle idle, final SharedServiceStatus state) {
+    EchoService(final RoleAwareIdleStrategy idle, final ServiceStatusCounters state) {
         this.idle = idle;
         this.state = state;
     }

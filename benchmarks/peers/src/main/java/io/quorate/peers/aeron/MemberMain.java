@@ -25,8 +25,8 @@ final class MemberMain {
     }
 
     /** The file in which a member's process publishes the state of its service. */
-    static SharedServiceStatus state(final PeerConfig config, final int node) {
-        return SharedServiceStatus.in(config.directory().resolve("node-" + node + ".state"));
+    static ServiceStatusCounters state(final PeerConfig config, final int node) {
+        return ServiceStatusCounters.in(config.directory().resolve("node-" + node + ".state"));
     }
 
     /** Runs the member until the process is killed. */

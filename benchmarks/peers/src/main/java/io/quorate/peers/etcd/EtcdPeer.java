@@ -7,11 +7,11 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
-import io.quorate.benchmarks.deployed.ProcessorTime;
+import io.quorate.benchmarks.deployed.ProcessCpuTime;
 import io.quorate.node.FreePorts;
-import io.quorate.peers.AnswerOrder;
-import io.quorate.peers.Deadline;
-import io.quorate.peers.Inbox;
+import io.quorate.peers.AnswerReorderBuffer;
+import io.quorate.peers.AnsweredCommandQueue;
+import io.quorate.peers.ConditionWaiter;
 import io.quorate.peers.Peer;
 import io.quorate.peers.PeerConfig;
 import java.nio.charset.StandardCharsets;
@@ -34,8 +34,8 @@ public final class EtcdPeer implements Peer {
     private final List<ManagedChannel> channels = new ArrayList<>();
     private final List<Integer> ports = FreePorts.find(EtcdProcess.ports(NODES));
     private final long[] ids = new long[NODES];
-    private final Inbox inbox = new Inbox();
-    private final AnswerOrder order = new AnswerOrder();
+    private final AnsweredCommandQueue inbox = new AnsweredCommandQueue();
+    private final AnswerReorderBuffer order = new AnswerReorderBuffer();
     private volatile int leader = -1;
 
     /** Starts the processes, and waits for a leader. */
@@ -47,7 +47,7 @@ public final class EtcdPeer implements Peer {
                     .forAddress("127.0.0.1", EtcdProcess.clientPort(ports, node))
                     .usePlaintext().directExecutor().build());
         }
-        Deadline.await("a leader of etcd", () -> leader() >= 0);
+        ConditionWaiter.await("a leader of etcd", () -> leader() >= 0);
     }
 
     /** Returns whether etcd is on the PATH. */
@@ -66,7 +66,7 @@ public final class EtcdPeer implements Peer {
         final long number = command.getLong(offset);
         order.onSend(number);
         ClientCalls.asyncUnaryCall(channels.get(target).newCall(EtcdMessages.PUT,
-                CallOptions.DEFAULT.withDeadlineAfter(Deadline.SECONDS, TimeUnit.SECONDS)),
+                CallOptions.DEFAULT.withDeadlineAfter(ConditionWaiter.SECONDS, TimeUnit.SECONDS)),
                 EtcdMessages.put(KEY, value), new Answer(number, target));
         return true;
     }
@@ -140,7 +140,7 @@ public final class EtcdPeer implements Peer {
 
     @Override
     public long outsideCpuNs() {
-        return processes().stream().mapToLong(ProcessorTime::cpuNs).sum();
+        return processes().stream().mapToLong(ProcessCpuTime::cpuNs).sum();
     }
 
     @Override

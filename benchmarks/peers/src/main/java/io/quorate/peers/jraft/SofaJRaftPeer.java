@@ -6,8 +6,8 @@ import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
 import io.quorate.node.FreePorts;
-import io.quorate.peers.EmbeddedPeer;
-import io.quorate.peers.Inbox;
+import io.quorate.peers.AnsweredCommandQueue;
+import io.quorate.peers.LocallyStartedPeer;
 import io.quorate.peers.PeerConfig;
 import java.nio.ByteBuffer;
 import java.util.function.LongConsumer;
@@ -17,8 +17,8 @@ import org.agrona.DirectBuffer;
  * SOFAJRaft, submitted to by {@code Node.apply} in the leader's process. Its members reach each
  * other over its own RPC; the log is in RocksDB.
  */
-public final class SofaJRaftPeer extends EmbeddedPeer<JRaftMember> {
-    private final Inbox inbox = new Inbox();
+public final class SofaJRaftPeer extends LocallyStartedPeer<JRaftMember> {
+    private final AnsweredCommandQueue inbox = new AnsweredCommandQueue();
 
     /** Starts the members, and waits for a leader. */
     public SofaJRaftPeer(final PeerConfig config) {
@@ -41,7 +41,7 @@ public final class SofaJRaftPeer extends EmbeddedPeer<JRaftMember> {
 
     /** Creates a task whose answer goes to that inbox. */
     static Task task(final DirectBuffer command, final int offset, final int length,
-            final Inbox inbox) {
+            final AnsweredCommandQueue inbox) {
         return new Task(ByteBuffer.wrap(bytes(command, offset, length)),
                 new Answer(command.getLong(offset), inbox));
     }
@@ -52,7 +52,7 @@ public final class SofaJRaftPeer extends EmbeddedPeer<JRaftMember> {
     }
 
     /** What is told when a command is done. */
-    private record Answer(long number, Inbox inbox) implements Closure {
+    private record Answer(long number, AnsweredCommandQueue inbox) implements Closure {
         @Override
         public void run(final Status status) {
             if (status.isOk()) {

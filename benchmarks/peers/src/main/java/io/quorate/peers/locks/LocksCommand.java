@@ -91,7 +91,8 @@ public final class LocksCommand extends Verb {
                 "locks");
                 LockService service = system.start(directory.path());
                 LockClient client = system.connect(service.address())) {
-            final LockRun run = new LockRun(system, service, client, directory.path());
+            final LockMeasurementRun run = new LockMeasurementRun(system, service, client,
+                    directory.path());
             say(system + ": handovers");
             final double unlockMs = medianMs(run.handoversNs(seconds, ownJdk));
             final double commitMs = medianMs(run.commitsNs());
@@ -106,7 +107,8 @@ public final class LocksCommand extends Verb {
         }
     }
 
-    private String takeoverMs(final LockServiceKind system, final LockRun run, final Path jdk)
+    private String takeoverMs(final LockServiceKind system, final LockMeasurementRun run,
+            final Path jdk)
             throws Exception {
         final int count = system == LockServiceKind.QUORATE ? kills
                 : Math.min(kills, KILLS_BY_TIMEOUT);

@@ -25,7 +25,7 @@ final class MicroRaftMember implements PeerNode, Transport, StateMachine, AutoCl
         }
     }
 
-    private final RaftThread thread;
+    private final PausableNodeExecutor thread;
     private final Map<RaftEndpoint, MicroRaftMember> all;
     private final Name name;
     private final RaftNode node;
@@ -39,7 +39,7 @@ final class MicroRaftMember implements PeerNode, Transport, StateMachine, AutoCl
             final int speed) {
         this.name = name;
         this.all = all;
-        thread = new RaftThread("microraft-" + name.number(), speed);
+        thread = new PausableNodeExecutor("microraft-" + name.number(), speed);
         node = RaftNode.newBuilder().setGroupId("quorate").setLocalEndpoint(name)
                 .setInitialGroupMembers(names).setConfig(config).setExecutor(thread)
                 .setTransport(this).setStateMachine(this).setClock(new AcceleratedClock(speed))

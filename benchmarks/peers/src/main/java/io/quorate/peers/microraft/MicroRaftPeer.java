@@ -2,9 +2,9 @@ package io.quorate.peers.microraft;
 
 import io.microraft.RaftConfig;
 import io.microraft.RaftEndpoint;
-import io.quorate.peers.Deadline;
-import io.quorate.peers.EmbeddedPeer;
-import io.quorate.peers.Inbox;
+import io.quorate.peers.AnsweredCommandQueue;
+import io.quorate.peers.ConditionWaiter;
+import io.quorate.peers.LocallyStartedPeer;
 import io.quorate.peers.PeerConfig;
 import java.util.HashMap;
 import java.util.List;
@@ -18,11 +18,11 @@ import org.agrona.DirectBuffer;
  * MicroRaft in memory, submitted to by {@code RaftNode.replicate} in the leader's process. It has
  * no network of its own: messages are handed over as objects.
  */
-public final class MicroRaftPeer extends EmbeddedPeer<MicroRaftMember> {
+public final class MicroRaftPeer extends LocallyStartedPeer<MicroRaftMember> {
     private static final int PATIENT_SECONDS = 10;
     private static final int MS_PER_SECOND = 1_000;
 
-    private final Inbox inbox = new Inbox();
+    private final AnsweredCommandQueue inbox = new AnsweredCommandQueue();
 
     /** Starts the nodes, and waits for a leader. */
     public MicroRaftPeer(final PeerConfig config) {
@@ -35,7 +35,7 @@ public final class MicroRaftPeer extends EmbeddedPeer<MicroRaftMember> {
         }
         names.forEach(name -> start(all.get(name)));
         awaitLeader("MicroRaft");
-        Deadline.await("a leader of MicroRaft that takes commands", this::isReady);
+        ConditionWaiter.await("a leader of MicroRaft that takes commands", this::isReady);
     }
 
     /** Whether the leader accepts commands, which it does once its first entry is committed. */

@@ -2,10 +2,10 @@ package io.quorate.peers.quorate;
 
 import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.node.NodeCounter;
-import io.quorate.peers.ProcessNode;
+import io.quorate.peers.PeerNodeProcess;
 
 /** A member of a cluster of processes, as the counters that it publishes show it. */
-record DeployedNode(MemberProcess process) implements ProcessNode {
+record DeployedNode(MemberProcess process) implements PeerNodeProcess {
     @Override
     public boolean isLeader() {
         return isAlive() && process.leads();

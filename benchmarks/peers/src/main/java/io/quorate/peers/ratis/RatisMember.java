@@ -1,6 +1,6 @@
 package io.quorate.peers.ratis;
 
-import io.quorate.peers.Deadline;
+import io.quorate.peers.ConditionWaiter;
 import io.quorate.peers.PeerConfig;
 import io.quorate.peers.PeerNode;
 import java.io.IOException;
@@ -151,7 +151,7 @@ final class RatisMember implements PeerNode {
     private void awaitEnd() {
         if (end != null) {
             final Thread ending = end;
-            Deadline.await("the end of a server of Ratis", () -> !ending.isAlive());
+            ConditionWaiter.await("the end of a server of Ratis", () -> !ending.isAlive());
         }
     }
 

@@ -1,8 +1,8 @@
 package io.quorate.peers.ratis;
 
 import io.quorate.node.FreePorts;
-import io.quorate.peers.EmbeddedPeer;
-import io.quorate.peers.Inbox;
+import io.quorate.peers.AnsweredCommandQueue;
+import io.quorate.peers.LocallyStartedPeer;
 import io.quorate.peers.PeerConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,11 +23,11 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.TimeDuration;
 
 /** Ratis over gRPC, with its own client's ordered asynchronous calls. */
-public final class RatisPeer extends EmbeddedPeer<RatisMember> {
+public final class RatisPeer extends LocallyStartedPeer<RatisMember> {
     private static final int OUTSTANDING = 8_192;
     private static final int RETRY_MS = 10;
 
-    private final Inbox inbox = new Inbox();
+    private final AnsweredCommandQueue inbox = new AnsweredCommandQueue();
     private final RaftClient client;
 
     /** Starts the servers and makes the client. */

@@ -2,7 +2,7 @@ package io.quorate.peers.zookeeper;
 
 import io.quorate.benchmarks.process.ChildProcess;
 import io.quorate.node.FreePorts;
-import io.quorate.peers.Deadline;
+import io.quorate.peers.ConditionWaiter;
 import io.quorate.peers.locks.LockClient;
 import io.quorate.peers.locks.LockService;
 import java.io.IOException;
@@ -49,7 +49,7 @@ public final class CuratorLockService implements LockService {
                     directory.resolve("server-" + server + ".log")));
             servers.get(server).start();
         }
-        Deadline.await("a leader of ZooKeeper", () -> {
+        ConditionWaiter.await("a leader of ZooKeeper", () -> {
             servers.forEach(ChildProcess::checkFailure);
             for (int server = 0; server < SERVERS && leadersPort == 0; server++) {
                 leadersPort = leads(ports.get(server * PORTS)) ? ports.get(server * PORTS) : 0;
@@ -91,7 +91,7 @@ public final class CuratorLockService implements LockService {
                 .ensembleTracker(false).sessionTimeoutMs(sessionMs).connectionTimeoutMs(sessionMs)
                 .retryPolicy(new RetryOneTime(100)).build();
         client.start();
-        if (!client.blockUntilConnected(Deadline.SECONDS, TimeUnit.SECONDS)) {
+        if (!client.blockUntilConnected(ConditionWaiter.SECONDS, TimeUnit.SECONDS)) {
             throw new IllegalStateException("Curator has not connected to " + address);
         }
         return client;

@@ -1,9 +1,9 @@
 package io.quorate.peers.zookeeper;
 
 import io.quorate.node.FreePorts;
-import io.quorate.peers.Deadline;
-import io.quorate.peers.EmbeddedPeer;
-import io.quorate.peers.Inbox;
+import io.quorate.peers.AnsweredCommandQueue;
+import io.quorate.peers.ConditionWaiter;
+import io.quorate.peers.LocallyStartedPeer;
 import io.quorate.peers.PeerConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,11 +21,11 @@ import org.apache.zookeeper.ZooKeeper;
  * ZooKeeper with its own client over TCP, whose session is on the leader under load. A command sets
  * the data of one node, so that the node's version counts commands.
  */
-public final class ZooKeeperPeer extends EmbeddedPeer<EnsembleMember> {
+public final class ZooKeeperPeer extends LocallyStartedPeer<EnsembleMember> {
     private static final int SESSION_MS = 30_000;
     private static final int OK = KeeperException.Code.OK.intValue();
 
-    private final Inbox inbox = new Inbox();
+    private final AnsweredCommandQueue inbox = new AnsweredCommandQueue();
     private final StatCallback onSet = (code, path, number, stat) -> {
         if (code == OK) {
             inbox.put((Long) number);
@@ -50,7 +50,7 @@ public final class ZooKeeperPeer extends EmbeddedPeer<EnsembleMember> {
         } catch (final IOException e) {
             throw new UncheckedIOException("ZooKeeper's client has no way to its servers", e);
         }
-        Deadline.await("ZooKeeper's client", () -> client.getState().isConnected());
+        ConditionWaiter.await("ZooKeeper's client", () -> client.getState().isConnected());
         create();
     }
 

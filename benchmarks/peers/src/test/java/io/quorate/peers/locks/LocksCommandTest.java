@@ -16,7 +16,7 @@ import picocli.CommandLine;
 class LocksCommandTest {
     @Test
     void aHandoverIsFromOneOwnersUnlockToTheOthersLock() {
-        assertEquals(List.of(3L, 5L), LockRun.handoversNs(
+        assertEquals(List.of(3L, 5L), LockMeasurementRun.handoversNs(
                 List.of(new Turn(0, 10), new Turn(45, 50)),
                 List.of(new Turn(13, 20), new Turn(22, 40))));
     }
@@ -24,7 +24,8 @@ class LocksCommandTest {
     @Test
     void twoOwnersAtOnceGiveNoFigure() {
         assertThrows(IllegalStateException.class,
-                () -> LockRun.handoversNs(List.of(new Turn(0, 10)), List.of(new Turn(9, 20))));
+                () -> LockMeasurementRun.handoversNs(List.of(new Turn(0, 10)),
+                        List.of(new Turn(9, 20))));
     }
 
     @Test

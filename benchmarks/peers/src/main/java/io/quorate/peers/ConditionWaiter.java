@@ -1,0 +1,39 @@
+package io.quorate.peers;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/** Waits for conditions, each with a deadline that suits a machine with other work to do. */
+public final class ConditionWaiter {
+    /**
+     * What starting, electing and catching up may take: on a busy host three processes need more
+     * than a minute to elect a leader.
+     */
+    public static final int SECONDS = 180;
+    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private ConditionWaiter() {
+    }
+
+    /**
+     * Waits until {@code condition} holds; throws on timeout, naming {@code what}.
+     *
+     * @param what describes the condition, for the exception
+     * @throws IllegalStateException if it does not hold within {@value #SECONDS} seconds
+     */
+    public static void await(final String what, final BooleanSupplier condition) {
+        final long startNs = System.nanoTime();
+        while (!condition.getAsBoolean()) {
+            requireInTime(startNs, what);
+            LockSupport.parkNanos(LOOK_NS);
+        }
+    }
+
+    /** Throws, naming {@code what}, if a wait that began at {@code startNs} has lasted too long. */
+    static void requireInTime(final long startNs, final String what) {
+        if (System.nanoTime() - startNs > TimeUnit.SECONDS.toNanos(SECONDS)) {
+            throw new IllegalStateException("waited " + SECONDS + " s in vain for " + what);
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package io.quorate.peers;
+
+import io.quorate.benchmarks.process.ChildProcess;
+
+/** A node that is a process of its own. */
+public interface PeerNodeProcess extends PeerNode {
+    /** Returns the node's process, which is the same object across restarts. */
+    ChildProcess process();
+
+    /** Returns whether the process runs; throws, with the end of its log, if it ended by itself. */
+    @Override
+    default boolean isAlive() {
+        process().checkFailure();
+        return process().runs();
+    }
+
+    @Override
+    default void start() {
+        process().start();
+    }
+
+    @Override
+    default void kill() {
+        process().kill();
+    }
+}

@@ -1,0 +1,96 @@
+package io.quorate.peers.jraft;
+
+import com.alipay.sofa.jraft.JRaftUtils;
+import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.option.NodeOptions;
+import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
+import com.alipay.sofa.jraft.rpc.RpcServer;
+import io.quorate.node.FreePorts;
+import io.quorate.peers.AnsweredCommandQueue;
+import io.quorate.peers.ConditionWaiter;
+import io.quorate.peers.MultiGroupPeer;
+import io.quorate.peers.PeerConfig;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongConsumer;
+import org.agrona.DirectBuffer;
+
+/**
+ * Several groups of SOFAJRaft on the same nodes, as its own store RheaKV runs them: the groups of a
+ * node share its RPC server, its connections and its timers. Each has a log of its own in RocksDB.
+ */
+public final class JRaftMultiGroupPeer extends MultiGroupPeer {
+    private final AnsweredCommandQueue inbox = new AnsweredCommandQueue();
+    private final List<RpcServer> servers = new ArrayList<>();
+    private final List<List<JRaftMember>> members = new ArrayList<>();       // by group
+
+    /** Starts the members, and gives each group the leader that it is to have. */
+    public JRaftMultiGroupPeer(final PeerConfig config, final int groups) {
+        super(groups);
+        final Configuration nodes = new Configuration();
+        FreePorts.find(NODES).forEach(port -> nodes.addPeer(new PeerId("127.0.0.1", port)));
+        nodes.listPeers().forEach(node -> servers.add(serve(node)));
+        for (int group = 0; group < groups; group++) {
+            members.add(start(config, group, nodes));
+        }
+        for (int group = 0; group < groups; group++) {
+            final int of = group;
+            ConditionWaiter.await("the leader of group " + group, () -> isLedAsPlanned(of));
+        }
+    }
+
+    /** Starts a node's RPC server, with as many threads as the server of a single group has. */
+    private static RpcServer serve(final PeerId node) {
+        final NodeOptions usual = new NodeOptions();
+        return RaftRpcServerFactory.createAndStartRaftRpcServer(node.getEndpoint(),
+                JRaftUtils.createExecutor("RAFT-RPC-executor-", usual.getRaftRpcThreadPoolSize()),
+                JRaftUtils.createExecutor("CLI-RPC-executor-", usual.getCliRpcThreadPoolSize()));
+    }
+
+    private List<JRaftMember> start(final PeerConfig config, final int group,
+            final Configuration nodes) {
+        final List<JRaftMember> started = new ArrayList<>();
+        for (int node = 0; node < NODES; node++) {
+            final PeerConfig own = new PeerConfig(config.durability(), config.payload(),
+                    config.window(), config.heartbeatMs(), ELECTION_TIMEOUT_MS, config.keepsLog(),
+                    config.directory(node));
+            final JRaftMember member =
+                    new JRaftMember(own, "group-" + group, node, nodes, servers.get(node));
+            started.add(member);
+            member.start();
+        }
+        return started;
+    }
+
+    private boolean isLedAsPlanned(final int group) {
+        final JRaftMember planned = members.get(group).get(leaderOf(group));
+        members.get(group).stream().filter(member -> !member.equals(planned))
+                .filter(JRaftMember::isLeader).forEach(member -> member.transferTo(planned));
+        return planned.isLeader();
+    }
+
+    @Override
+    protected boolean send(final int group, final DirectBuffer command, final int offset,
+            final int length) {
+        members.get(group).get(leaderOf(group))
+                .apply(SofaJRaftPeer.task(command, offset, length, inbox));
+        return true;
+    }
+
+    @Override
+    public void poll(final LongConsumer onAnswer) {
+        inbox.poll(onAnswer);
+    }
+
+    @Override
+    protected long applied(final int group) {
+        return members.get(group).get(leaderOf(group)).applied();
+    }
+
+    @Override
+    public void close() {
+        servers.forEach(RpcServer::shutdown);
+        members.forEach(group -> group.forEach(JRaftMember::kill));
+    }
+}

@@ -1,0 +1,87 @@
+package io.quorate.peers.quorate;
+
+import io.quorate.benchmarks.process.ProcessCluster;
+import io.quorate.benchmarks.process.ProcessClusterPlan;
+import io.quorate.benchmarks.rig.SafetyViolation;
+import io.quorate.client.ClientBuilder;
+import io.quorate.client.QuorateClient;
+import io.quorate.kv.KeyValue;
+import io.quorate.node.Outcome;
+import io.quorate.peers.MultiProcessPeer;
+import io.quorate.peers.PeerConfig;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.function.LongConsumer;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Quorate as users deploy it: three {@code quorate node} processes with the settings of the
+ * examples, and a client that runs its own media driver. A command is the value that is put for one
+ * key; a put that the store refuses is an error.
+ */
+public final class QuorateMultiProcessPeer extends MultiProcessPeer<DeployedNode> {
+    private static final Duration LOAD_TIMEOUT = Duration.ofSeconds(5);
+
+    private final ProcessCluster cluster;
+    private final QuorateClient client;
+    private final PendingCommandCounter commands;
+    private final UnsafeBuffer key = new UnsafeBuffer("q".getBytes(StandardCharsets.US_ASCII));
+    private final UnsafeBuffer value = new UnsafeBuffer();
+    private final byte[] status = new byte[1];
+    private final UnsafeBuffer put;
+
+    /** Starts the processes, waits for a leader, and connects the client. */
+    public QuorateMultiProcessPeer(final PeerConfig config) {
+        cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(NODES).defaultHeap()
+                .in(config.directory()).set("durability", config.durability().label())
+                .set("heartbeat", config.heartbeatMs() + "ms").set("election-timeout",
+                        config.electionTimeoutMs() + "ms.." + 2 * config.electionTimeoutMs()
+                                + "ms"));
+        cluster.members().forEach(member -> nodes.add(new DeployedNode(member)));
+        awaitLeader("Quorate's processes");
+        commands = new PendingCommandCounter(config.window());
+        put = new UnsafeBuffer(ByteBuffer.allocateDirect(
+                KeyValue.HEAD_LENGTH + key.capacity() + config.payload()));
+        final ClientBuilder builder = cluster.client().window(commands.window())
+                .inline(this::onAnswer);
+        client = cluster.connect(
+                config.keepsLog() ? builder : builder.responseTimeout(LOAD_TIMEOUT));
+    }
+
+    private void onAnswer(final long number, final Outcome outcome, final long index,
+            final DirectBuffer reply, final int offset, final int length) {
+        if (outcome == Outcome.COMMITTED) {
+            reply.getBytes(offset, status);
+            if (KeyValue.status(status) != KeyValue.Status.OK) {
+                throw new SafetyViolation("command " + number + " was committed, and the store"
+                        + " answered " + KeyValue.status(status) + " instead of executing it");
+            }
+        }
+        commands.onAnswer(number, outcome, index, reply, offset, length);
+    }
+
+    @Override
+    public boolean send(final DirectBuffer command, final int offset, final int length) {
+        if (commands.isFull()) {
+            return false;
+        }
+        value.wrap(command, offset, length);
+        final int putLength = KeyValue.writePut(put, 0, key, value);
+        return commands.offered(client.offer(command.getLong(offset), put, 0, putLength));
+    }
+
+    @Override
+    public void poll(final LongConsumer listener) {
+        commands.reportTo(listener);
+        client.idle(client.doWork());
+    }
+
+    @Override
+    public void close() {
+        commands.reportTo(number -> {});
+        client.close();
+        cluster.close();
+    }
+}

@@ -1,0 +1,83 @@
+package io.quorate.benchmarks.cli;
+
+import io.quorate.benchmarks.deployed.DeployedCostMeter;
+import io.quorate.results.TextTable;
+import io.quorate.server.BadInputException;
+import io.quorate.server.ExitCode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Compares the system calls, wake-ups and bytes written of a commit in a deployed cluster with
+ * upper limits. A busy host only lowers these counts, as members find more to do at each wake-up;
+ * so this needs no quiet host.
+ */
+final class SyscallAndDiskGate {
+    private static final int REGRESSED = 1;
+
+    private final PrintWriter out;
+    private final Path file;
+
+    /** Prints to {@code out}; the limits are in {@code file}. */
+    SyscallAndDiskGate(final PrintWriter out, final Path file) {
+        this.out = out;
+        this.file = file;
+    }
+
+    int run(final boolean isUpdate) {
+        try {
+            final SortedMap<String, Long> limits =
+                    isUpdate ? new TreeMap<>() : BaselineCountsFile.read(file);
+            out.println("three members start, and commit some 40,000 commands one at a time ...");
+            out.flush();
+            final SortedMap<String, Long> counts = DeployedCostMeter.systemCalls();
+            out.println("three members with fsync start, and commit 48 MiB ...");
+            out.flush();
+            counts.putAll(DeployedCostMeter.writtenBytes());
+            if (isUpdate) {
+                counts.replaceAll((name, count) -> count + count / (isWritten(name) ? 5 : 2));
+                BaselineCountsFile.write(file,
+                        "At most so much may a thousand commits cost deployed"
+                                + " members: quorate gate --deployed", counts);
+                out.println(counts.size() + " limits kept in " + file);
+                return ExitCode.OK;
+            }
+            return judge(limits, counts);
+        } catch (final IOException e) {
+            throw new BadInputException("cannot use the limits in " + file + ": " + e
+                    + "; \"quorate gate --deployed --update\" makes them", e);
+        } finally {
+            out.flush();
+        }
+    }
+
+    int judge(final SortedMap<String, Long> limits, final SortedMap<String, Long> counts) {
+        final TextTable table =
+                new TextTable().left("count").right("at most").right("now").left("");
+        boolean isWithin = true;
+        for (final var limit : limits.entrySet()) {
+            final Long count = counts.get(limit.getKey());
+            final boolean isMore = count != null && count > limit.getValue();
+            isWithin &= !isMore;
+            table.row(limit.getKey(), limit.getValue(), count == null ? "-" : count,
+                    count == null ? whyNotCounted(limit.getKey()) : isMore ? "MORE" : "");
+        }
+        out.println(table);
+        out.println(isWithin ? "passed" : "more than " + file + " allows; if that is meant,"
+                + " \"quorate gate --deployed --update\" raises the limits, and the commit says"
+                + " why");
+        return isWithin ? ExitCode.OK : REGRESSED;
+    }
+
+    private static String whyNotCounted(final String name) {
+        return isWritten(name) ? "not counted: the kernel counts no writes here"
+                : "not counted: strace is missing or may not trace";
+    }
+
+    private static boolean isWritten(final String name) {
+        return name.endsWith("written_bytes");
+    }
+}

@@ -1,0 +1,139 @@
+package io.quorate.benchmarks.deployed;
+
+import io.quorate.CompilerThreads;
+import io.quorate.benchmarks.load.ClientTarget;
+import io.quorate.benchmarks.process.MemberProcess;
+import io.quorate.benchmarks.process.ProcessCluster;
+import io.quorate.benchmarks.trial.RepeatableTrial;
+import io.quorate.client.QuorateClient;
+import io.quorate.kv.KeyValue;
+import io.quorate.node.NodeCounter;
+import io.quorate.node.Outcome;
+import io.quorate.node.Reply;
+import io.quorate.results.Measure;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Kills the leader's process with {@code kill -9}, and measures until a command that was sent after
+ * that is committed by another leader. The phases are from the counters that members publish; all
+ * processes of a host have one monotonic clock.
+ */
+final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
+    private static final byte[] WRITE = KeyValue.put("key", "value");
+    private static final int HEARTBEAT_MS = 50;
+    private static final int WRITES = 250;
+    private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(2);
+
+    private final ProcessCluster cluster;
+    private final Random random;
+    private final QuorateClient client;
+    private MemberProcess victim;
+    private MemberProcess successor;
+    private long killedNs;
+    private long answeredNs;
+
+    /** Trials on a cluster; {@code seed} decides when within a heartbeat each kill happens. */
+    LeaderKillTrial(final ProcessCluster cluster, final long seed) {
+        this.cluster = cluster;
+        random = new Random(seed);
+        client = cluster.connect(cluster.client().inline());
+        CompilerThreads.yieldToOthers();                 // the members' processors are these, too
+    }
+
+    /** Waits until all members are back, then writes every two milliseconds for a while. */
+    @Override
+    public void prepare() {
+        awaitRest();
+        for (int i = 0; i < WRITES; i++) {
+            write();
+            LockSupport.parkNanos(INTERVAL_NS);
+        }
+        LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(random.nextInt(1000 * HEARTBEAT_MS)));
+        victim = cluster.awaitLeader();
+    }
+
+    /**
+     * Waits until all members follow the leader, have applied what it had committed, and use less
+     * than 5 % of a processor each. A member that has just started still compiles its code, which
+     * slows the others.
+     */
+    void awaitRest() {
+        final long committed = cluster.awaitLeader().counter(NodeCounter.COMMIT_INDEX);
+        cluster.await("all members have applied what was committed",
+                () -> cluster.members().stream().allMatch(member -> member.runs()
+                        && member.counter(NodeCounter.LEADER) != 0
+                        && member.counter(NodeCounter.APPLIED_INDEX) >= committed));
+        cluster.await("all members are idle",
+                () -> ProcessCpuTime.ofBusiest(cluster, SECOND_NS).allNs() < SECOND_NS / 20);
+    }
+
+    private Reply write() {
+        final Reply reply = ClientTarget.await(client, client.submit(WRITE));
+        if (reply.outcome() != Outcome.COMMITTED) {
+            throw new IllegalStateException("a write ended as " + reply.outcome());
+        }
+        return reply;
+    }
+
+    @Override
+    public void perform() {
+        killedNs = System.nanoTime();
+        victim.kill();
+        Reply reply = write();
+        while (cluster.members().get(reply.leaderId() - 1) == victim) {
+            reply = write();                             // it answered while it was dying
+        }
+        answeredNs = System.nanoTime();
+        successor = cluster.members().get(reply.leaderId() - 1);
+    }
+
+    /** Starts the killed member again, once the new leader has published its timestamps. */
+    @Override
+    public Result recover() {
+        cluster.await("the new leader tells when it was established",
+                () -> successor.counter(NodeCounter.ESTABLISHED_NS) - killedNs > 0);
+        victim.start();
+        return new Result(times(), List.of());
+    }
+
+    /** Returns the durations of the failover's phases, from the members' counters. */
+    private Map<Measure, Long> times() {
+        final long stoodNs = successor.counter(NodeCounter.STOOD_NS);
+        final long electedNs = successor.counter(NodeCounter.ELECTED_NS);
+        final long establishedNs =
+                Math.min(answeredNs, successor.counter(NodeCounter.ESTABLISHED_NS));
+        final long suspectedNs = first(NodeCounter.SUSPECTED_NS).orElse(stoodNs);
+        final Map<Measure, Long> times = new EnumMap<>(Map.of(
+                Measure.FAILOVER_NS, answeredNs - killedNs,
+                Measure.DETECT_NS, suspectedNs - killedNs,
+                Measure.STAND_NS, stoodNs - suspectedNs,
+                Measure.VOTE_NS, electedNs - stoodNs,
+                Measure.ESTABLISH_NS, establishedNs - electedNs,
+                Measure.CLIENT_NS, answeredNs - establishedNs));
+        first(NodeCounter.LINK_ENDED_NS)
+                .ifPresent(ns -> times.put(Measure.STREAM_END_NS, ns - killedNs));
+        return times;
+    }
+
+    /**
+     * Returns the earliest timestamp in the surviving members' counter {@code time}, ignoring those
+     * from before the kill.
+     */
+    private OptionalLong first(final NodeCounter time) {
+        final List<MemberProcess> members = cluster.members();
+        return members.stream().filter(member -> member != victim)
+                .mapToLong(member -> member.counter(time)).filter(ns -> ns - killedNs >= 0).min();
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

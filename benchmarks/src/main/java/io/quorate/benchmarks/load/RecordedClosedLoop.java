@@ -1,0 +1,62 @@
+package io.quorate.benchmarks.load;
+
+import io.quorate.benchmarks.noise.NoiseProfiler;
+import io.quorate.results.RunPart;
+import org.openjdk.jmh.infra.BenchmarkParams;
+import org.openjdk.jmh.infra.IterationParams;
+import org.openjdk.jmh.runner.IterationType;
+
+/**
+ * Runs a loop for JMH. Writes the latencies of each measured iteration into the run's folder, and
+ * passes those of every iteration to {@link LatencyProfiler}.
+ */
+public final class RecordedClosedLoop implements AutoCloseable {
+    private final RunPart part = RunPart.ofThisJvm();
+    private final String name;
+    private final TimedLoadLoop loop;
+
+    /** Records latencies under the name {@code histogram}, followed by the parameters. */
+    public RecordedClosedLoop(final String histogram, final BenchmarkParams params,
+            final TimedLoadLoop loop) {
+        name = JmhParamsConverter.name(histogram, JmhParamsConverter.of(params));
+        this.loop = loop;
+    }
+
+    /** Records the latencies of a new {@link ClosedLoop}. */
+    public RecordedClosedLoop(final String histogram, final BenchmarkParams params,
+            final LoadTarget target, final int window, final int payload) {
+        this(histogram, params, new ClosedLoop(target, window, payload));
+    }
+
+    /** Begins an iteration. */
+    public void begin() {
+        loop.beginInterval();
+    }
+
+    /** Runs until that many more commands are completed. */
+    public void complete(final long commands) {
+        loop.complete(commands);
+    }
+
+    /** Records the iteration, then completes what is outstanding. */
+    public void end(final IterationParams iteration) {
+        loop.endInterval();
+        LatencyProfiler.show(loop.latencyNs(),
+                loop instanceof RecordedOpenLoop open ? open.achievedPerSecond() : 0);
+        NoiseProfiler.show(name);
+        if (iteration.getType() == IterationType.MEASUREMENT) {
+            part.record(name, "", loop.latencyNs());
+        }
+        loop.drain();
+    }
+
+    /** How many commands the target has accepted. */
+    public long offered() {
+        return loop.offered();
+    }
+
+    @Override
+    public void close() {
+        part.close();
+    }
+}

@@ -1,0 +1,138 @@
+package io.quorate.benchmarks.load;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs an {@link OpenLoop} against a target, and records each command's latency from the moment at
+ * which it was due.
+ */
+public final class RecordedOpenLoop extends TimedLoadLoop {
+    private final OpenLoop loop = new OpenLoop(this::offer);
+    private final int ratePerSecond;
+    private final int outstanding;
+    private long startNs;
+    private long completedAtStart;
+    private long next;                           // commands until the one that is waited for
+    private long elapsedNs;
+
+    /**
+     * A loop with nothing outstanding.
+     *
+     * @param ratePerSecond commands due in a second, 1 to 10 million
+     * @param outstanding   how many commands may be due and not completed; any beyond that are
+     *                      offered late, and their lateness counts
+     * @param payload       bytes of each command, {@value #PAYLOAD_MIN} or more
+     * @throws IllegalArgumentException if the rate is out of range
+     */
+    public RecordedOpenLoop(final LoadTarget target, final int ratePerSecond, final int outstanding,
+            final int payload) {
+        super(target, payload);
+        if (ratePerSecond < 1 || ratePerSecond > 10_000_000) {
+            throw new IllegalArgumentException(
+                    "rate must be 1 to 10000000 commands per second, not " + ratePerSecond);
+        }
+        this.ratePerSecond = ratePerSecond;
+        this.outstanding = outstanding;
+    }
+
+    /** Restarts the schedule now and discards the latencies; nothing may be outstanding. */
+    @Override
+    public void beginInterval() {
+        super.beginInterval();
+        startNs = System.nanoTime();
+        completedAtStart = completed;
+        loop.start(startNs, ratePerSecond);
+    }
+
+    /** Ends the interval, after completing all commands that were due in it. */
+    @Override
+    public void endInterval() {
+        drain();
+        super.endInterval();
+    }
+
+    @Override
+    public void complete(final long commands) {
+        final long end = completed + commands;
+        long progressNs = System.nanoTime();
+        while (completed < end) {
+            schedule(System.nanoTime());
+            progressNs = turn(progressNs);
+        }
+    }
+
+    /**
+     * Stops issuing new commands, and waits until all commands due so far are completed and
+     * recorded. That takes a while if the cluster has fallen behind.
+     */
+    @Override
+    public void drain() {
+        final long endNs = System.nanoTime();
+        long progressNs = endNs;
+        schedule(endNs);
+        while (completed < loop.issued()) {
+            progressNs = turn(progressNs);
+            schedule(endNs);
+        }
+        elapsedNs = System.nanoTime() - startNs;
+        loop.stop();
+    }
+
+    /** Issues the commands that are due by {@code untilNs}, as far as there is room. */
+    private void schedule(final long untilNs) {
+        loop.issue(untilNs, completed + outstanding);
+    }
+
+    /**
+     * Runs until the next command is due; {@link #completeNext} then waits for that one.
+     */
+    public void awaitNext() {
+        final long before = loop.issued();
+        long progressNs = System.nanoTime();
+        schedule(progressNs);
+        while (loop.issued() == before) {
+            progressNs = turn(progressNs);
+            schedule(System.nanoTime());
+        }
+        next = loop.issued();
+    }
+
+    /** Runs until the command that {@link #awaitNext} waited for is completed. */
+    public void completeNext() {
+        long progressNs = System.nanoTime();
+        while (completed < next) {
+            progressNs = turn(progressNs);
+            schedule(System.nanoTime());
+        }
+    }
+
+    /**
+     * Returns the commands per second from the start of the interval to the end of {@link #drain}.
+     */
+    public double achievedPerSecond() {
+        return (completed - completedAtStart) * (double) TimeUnit.SECONDS.toNanos(1) / elapsedNs;
+    }
+
+    private long turn(final long progressNs) {
+        loop.offer();
+        target.turn();
+        final long total = target.completed();
+        final long nowNs = System.nanoTime();
+        if (total == completed && completed < loop.issued() && nowNs - progressNs > STALLED_NS) {
+            throw stalled(loop.issued() - completed);
+        }
+        final boolean isIdle = completed == loop.issued();
+        final long progress = total > completed || isIdle ? nowNs : progressNs;
+        while (completed < total) {
+            latencyNs.recordValue(Math.min(nowNs - loop.dueNs(completed),
+                    latencyNs.getHighestTrackableValue()));
+            completed++;
+        }
+        return progress;
+    }
+
+    @Override
+    public long offered() {
+        return loop.offered();
+    }
+}

@@ -1,0 +1,53 @@
+package io.quorate.benchmarks.remote;
+
+import io.quorate.benchmarks.load.ClientTarget;
+import io.quorate.kv.KeyValue;
+import io.quorate.node.ReadLevel;
+import io.quorate.node.Reply;
+import io.quorate.port.TransportFactory.Peer;
+import io.quorate.server.RemoteCluster;
+import java.util.List;
+import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
+
+/** Reads a key that does not exist, whatever the command is. */
+final class GetLoadTarget extends ClientTarget {
+    private static final byte[] QUERY = KeyValue.get("bench");
+
+    private final ReadLevel level;
+    private final Consumer<Reply> onReply = this::onReply;
+
+    /** Reads at the member of that id; 0 is the leader. */
+    GetLoadTarget(final RemoteCluster cluster, final ReadLevel level, final int member) {
+        super(cluster.client().onlyListedMembers(), asked(cluster, member), WINDOW_MAX);
+        this.level = level;
+        if (member == 0) {                               // a write takes the client to the leader
+            await(client, client.submit(KeyValue.delete("bench")));
+        }
+    }
+
+    private static List<Peer> asked(final RemoteCluster cluster, final int member) {
+        final List<Peer> asked = cluster.members().stream()
+                .filter(peer -> member == 0 || peer.id() == member).toList();
+        if (asked.isEmpty()) {
+            throw new IllegalArgumentException("member " + member + " is not one of those that "
+                    + cluster.file() + " names; 0 is the leader");
+        }
+        return asked;
+    }
+
+    @Override
+    public boolean offer(final DirectBuffer command, final int offset, final int length) {
+        client.read(level, QUERY, onReply);
+        return true;
+    }
+
+    private void onReply(final Reply reply) {
+        onAnswer(reply.outcome());
+    }
+
+    @Override
+    public String toString() {
+        return "reads of a cluster elsewhere";
+    }
+}

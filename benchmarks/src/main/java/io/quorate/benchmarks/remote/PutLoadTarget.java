@@ -1,0 +1,70 @@
+package io.quorate.benchmarks.remote;
+
+import io.quorate.benchmarks.load.ClientTarget;
+import io.quorate.benchmarks.rig.SafetyViolation;
+import io.quorate.kv.KeyValue;
+import io.quorate.node.ReadLevel;
+import io.quorate.node.Reply;
+import io.quorate.server.RemoteCluster;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.ThreadLocalRandom;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Writes each command as the value of one key that no other client uses. */
+public final class PutLoadTarget extends ClientTarget {
+    private final byte[] name =
+            ("bench-" + Long.toHexString(ThreadLocalRandom.current().nextLong()))
+                    .getBytes(StandardCharsets.US_ASCII);
+    private final UnsafeBuffer key = new UnsafeBuffer(name);
+    private final UnsafeBuffer value = new UnsafeBuffer();
+    private final UnsafeBuffer put;
+    private long last = -1;                                  // the number that was put last
+
+    /** A target to the leader of that cluster. */
+    public PutLoadTarget(final RemoteCluster cluster, final int window, final int payload) {
+        super(cluster.client(), cluster.members(), window);
+        put = new UnsafeBuffer(ByteBuffer.allocateDirect(
+                KeyValue.HEAD_LENGTH + key.capacity() + payload));
+    }
+
+    @Override
+    public boolean offer(final DirectBuffer command, final int offset, final int length) {
+        final long number = command.getLong(offset);
+        value.wrap(command, offset, length);
+        final boolean isTaken =
+                client.offer(number, put, 0, KeyValue.writePut(put, 0, key, value));
+        last = isTaken ? number : last;
+        return isTaken;
+    }
+
+    /**
+     * Reads the key back, when all commands are completed.
+     *
+     * @throws SafetyViolation if another value is there than the one that was put last
+     */
+    public void verify() {
+        final Reply reply =
+                await(client, client.read(ReadLevel.LINEARIZABLE, KeyValue.get(name)));
+        final long found = reply.bytes().length < 2 + Long.BYTES ? -1
+                : new UnsafeBuffer(reply.bytes()).getLong(2);
+        if (found != last) {
+            throw new SafetyViolation("command " + last + " was answered as committed, and what is"
+                    + " read after it is command " + found + " (-1 is none)");
+        }
+    }
+
+    /** Tries to remove the key. */
+    @Override
+    public void close() {
+        try (client) {
+            await(client, client.submit(KeyValue.delete(name)));
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "puts to a cluster elsewhere";
+    }
+}

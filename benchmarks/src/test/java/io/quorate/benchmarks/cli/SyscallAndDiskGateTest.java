@@ -1,0 +1,40 @@
+package io.quorate.benchmarks.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class SyscallAndDiskGateTest {
+    private static final SortedMap<String, Long> LIMITS =
+            new TreeMap<>(Map.of("leader.system_calls", 12_000L, "leader.waits", 2_000L));
+
+    private final StringWriter out = new StringWriter();
+
+    private int judge(final Map<String, Long> counts) {
+        final PrintWriter writer = new PrintWriter(out);
+        final int code = new SyscallAndDiskGate(writer, Path.of("limits"))
+                .judge(LIMITS, new TreeMap<>(counts));
+        writer.flush();
+        return code;
+    }
+
+    @Test
+    void aCountMayReachItsLimitAndNotPassIt() {
+        assertEquals(0, judge(Map.of("leader.system_calls", 3L, "leader.waits", 2_000L)));
+        assertEquals(1, judge(Map.of("leader.system_calls", 3L, "leader.waits", 2_001L)));
+        assertTrue(out.toString().contains("MORE"), out.toString());
+    }
+
+    @Test
+    void whatAHostCannotCountIsSaidAndDoesNotFail() {
+        assertEquals(0, judge(Map.of("leader.waits", 1L)));
+        assertTrue(out.toString().contains("strace is missing"), out.toString());
+    }
+}

@@ -1,0 +1,87 @@
+package io.quorate.benchmarks.load;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+
+class RecordedOpenLoopTest {
+    private static final long STALL_NS = 200_000_000;
+
+    @Test
+    void commandsComeAtTheirRate() {
+        final RecordedOpenLoop loop =
+                new RecordedOpenLoop(new StallingTarget(Long.MAX_VALUE, 0), 100_000, 1024, 32);
+        final long startNs = System.nanoTime();          // before the schedule begins, not after
+        loop.beginInterval();
+        loop.complete(5000);
+        final long passedNs = System.nanoTime() - startNs;
+        assertTrue(passedNs >= 49_990_000, passedNs + " ns for what takes 50 ms");
+        assertTrue(loop.latencyNs().getTotalCount() >= 5000);
+    }
+
+    @Test
+    void aStallHasAllItsVictims() {
+        final RecordedOpenLoop open =
+                new RecordedOpenLoop(new StallingTarget(1000, STALL_NS), 10_000, 1024, 32);
+        open.beginInterval();
+        open.complete(4000);
+        open.drain();
+        // 2000 commands were due in those 200 ms, and the first of them waited all the time
+        assertTrue(open.latencyNs().getMaxValue() > 0.95 * STALL_NS);
+        assertTrue(open.latencyNs().getCountBetweenValues(STALL_NS / 2, Long.MAX_VALUE) > 900);
+    }
+
+    @Test
+    void whatIsDueBeyondItsRoomIsLateAndSaysSo() {
+        final RecordedOpenLoop open =
+                new RecordedOpenLoop(new StallingTarget(1000, STALL_NS), 10_000, 16, 32);
+        open.beginInterval();
+        open.complete(4000);
+        open.drain();
+        assertTrue(open.latencyNs().getCountBetweenValues(STALL_NS / 2, Long.MAX_VALUE) > 900);
+    }
+
+    @Test
+    void whatWasDueUntilTheEndIsWaitedForEvenIfAStallKeptItFromBeingScheduled() {
+        final RecordedOpenLoop open =
+                new RecordedOpenLoop(new StallingTarget(1000, STALL_NS), 10_000, 16, 32);
+        open.beginInterval();
+        open.complete(1001);                             // which ends with the stall
+        open.drain();
+
+        assertTrue(open.latencyNs().getTotalCount() >= 1000 + 0.95 * STALL_NS / 100_000,
+                "one was due each 100 us: " + open.latencyNs().getTotalCount());
+        assertEquals(open.offered(), open.latencyNs().getTotalCount());
+    }
+
+    @Test
+    void theNextCommandIsWaitedForWhileOthersGoOn() {
+        final RecordedOpenLoop open =
+                new RecordedOpenLoop(new StallingTarget(Long.MAX_VALUE, 0), 10_000, 16, 32);
+        final long beforeNs = System.nanoTime();
+        open.beginInterval();
+        final long begunNs = System.nanoTime();
+        for (int i = 0; i < 100; i++) {
+            open.awaitNext();
+            open.completeNext();
+        }
+        final long leastNs = System.nanoTime() - begunNs;
+        open.drain();
+        final long mostNs = System.nanoTime() - beforeNs;
+
+        final long completed = open.offered();
+        assertTrue(completed >= 100 && completed >= leastNs / 100_000
+                && completed <= mostNs / 100_000 + 1, completed + " in " + mostNs + " ns");
+        final double perSecond = open.achievedPerSecond();
+        assertTrue(perSecond >= completed * 1e9 / mostNs && perSecond <= completed * 1e9 / leastNs,
+                perSecond + " for " + completed + " in " + leastNs + " to " + mostNs + " ns");
+    }
+
+    @Test
+    void aRateOfNothingIsRefused() {
+        assertThrows(IllegalArgumentException.class,
+                () -> new RecordedOpenLoop(new StallingTarget(1, 1), 0, 16, 32));
+    }
+}

@@ -1,0 +1,80 @@
+package io.quorate.client;
+
+import io.quorate.node.Outcome;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.concurrent.ConcurrentHashMap;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * The members that a client asks, with their addresses and what they last said: the errors of
+ * failed calls name them. Written by the client's thread; another one that reads it may see values
+ * of a moment ago.
+ */
+final class LastAnswerByMember {
+    private final ClientSettings settings;
+    private final Channel channel;
+    private final NanoClock clock;
+    private final Map<Integer, String> said = new ConcurrentHashMap<>();
+    private long answeredNs;
+
+    LastAnswerByMember(final ClientSettings settings, final Channel channel,
+            final NanoClock clock) {
+        this.settings = settings;
+        this.channel = channel;
+        this.clock = clock;
+        answeredNs = clock.nanoTime() - settings.callNs();
+    }
+
+    /** Records the time at which any member last answered a request. */
+    void answered(final long nowNs) {
+        answeredNs = nowNs;
+    }
+
+    /** Records that a member has refused a request for now. */
+    void refused(final int member, final Outcome refusal) {
+        said.put(member, switch (refusal) {
+            case NOT_LEADER -> "does not lead";
+            case OVERLOADED, BACK_PRESSURED -> "is overloaded";
+            case STOPPED -> "is stopping";
+            default -> refusal.toString();
+        });
+    }
+
+    /** Records that a member has not answered in time, or that its process has ended. */
+    void silent(final int member) {
+        said.put(member, "does not answer");
+    }
+
+    /** Whether any member has answered within the time that a call may take. */
+    boolean hasAnyAnswered() {
+        return clock.nanoTime() - answeredNs < settings.callNs();
+    }
+
+    long clusterId() {
+        return settings.clusterId();
+    }
+
+    private Map<Integer, String> members() {
+        return channel.members().isEmpty() ? settings.members() : channel.members();
+    }
+
+    /** Returns the member's id and address as text for error messages. */
+    String name(final int member) {
+        final String address = members().getOrDefault(member, "");
+        return "member " + member + (address.isEmpty() ? "" : " at " + address);
+    }
+
+    /** Lists each member with its address and its last answer. */
+    @Override
+    public String toString() {
+        final StringJoiner all = new StringJoiner(", ", "asked: ", "");
+        members().keySet().forEach(id -> {
+            final String last = id == channel.foreignMember()
+                    ? "is not asked, as it belongs to another cluster with the same cluster.id:"
+                            + " look at its address" : said.getOrDefault(id, "");
+            all.add(name(id) + (last.isEmpty() ? "" : ", which " + last));
+        });
+        return all.toString();
+    }
+}

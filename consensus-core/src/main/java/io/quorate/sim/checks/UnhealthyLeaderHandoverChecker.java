@@ -1,0 +1,35 @@
+package io.quorate.sim.checks;
+
+import io.quorate.node.Health;
+import io.quorate.node.NodeCounter;
+import io.quorate.sim.Event;
+import io.quorate.sim.cluster.SimulatedNode;
+
+/**
+ * A leader hands over for the sake of its health only while it is unhealthy, and not again before
+ * the quiet time has passed by its own clock.
+ */
+final class UnhealthyLeaderHandoverChecker {
+    private long counted;                                // hand-overs so far
+    private long newestNs;                               // when the last began, by its own clock
+
+    public void afterCycle(final SimulatedNode node) {
+        final long count = node.counters().get(NodeCounter.HAND_OVERS);
+        if (count == counted) {
+            return;
+        }
+        final Health health = node.counters().health();
+        node.sim().note(Event.HAND_OVER, node, health.name(), 0);
+        if (health == Health.HEALTHY) {
+            throw new RuleViolation("health gate: node {} hands over and is healthy", node.id());
+        }
+        final long quietNs = node.sim().health.quietNs();
+        final long sinceNs = node.clock().nanoTime() - newestNs;
+        if (count > 1 && sinceNs < quietNs) {
+            throw new RuleViolation("health gate: node {} hands over again after {} us, with {} us"
+                    + " as the bound", node.id(), sinceNs / 1000, quietNs / 1000);
+        }
+        counted = count;
+        newestNs = node.cycleBeganNs();
+    }
+}

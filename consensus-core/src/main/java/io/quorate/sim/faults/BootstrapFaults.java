@@ -1,0 +1,90 @@
+package io.quorate.sim.faults;
+
+import io.quorate.sim.Fault;
+import io.quorate.sim.cluster.SimulatedNode;
+import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.sim.settings.SeededRandom;
+import java.util.List;
+
+/**
+ * What happens while members are empty. An operator founds the cluster by command when listed
+ * members are missing or it takes too long. Where a standalone member is grown, it pauses or stops
+ * while a majority of the members that the others list is still empty.
+ */
+public final class BootstrapFaults extends OptionalFaultInjector {
+    /** After so many election timeouts the operator founds the cluster though nobody is away. */
+    private static final int TIMEOUTS_MAX = 8;
+    private static final int OLD_MEMBER = 1;
+
+    private final SeededRandom operator;
+    private final long timeoutNs;
+
+    public BootstrapFaults(final SimulationContext sim) {
+        super(sim, Fault.EMPTY_BESIDE_OLD);
+        operator = sim.faults.random(Fault.LATE_FOUNDER).fork();
+        timeoutNs = sim.cluster.electionNsMax();
+    }
+
+    public void begin() {
+        if (sim.churn.growsStandalone()) {
+            planSilence();
+        } else {
+            planOrder();
+        }
+    }
+
+    private boolean isFounded() {
+        return sim.checks.commitment.lastIndex() > 0;
+    }
+
+    // ---- the operator's command -----------------------------------------------------------------
+
+    private void planOrder() {
+        sim.time.after(operator.between(timeoutNs, 2 * timeoutNs), this::order);
+    }
+
+    /** Forces the cluster's bootstrap as an operator would, if it has not happened by itself. */
+    private void order() {
+        if (isFounded()) {
+            return;
+        }
+        final List<SimulatedNode> voters = sim.nodes.stream()
+                .filter(node -> node.isUp() && sim.founders.member(node.id()) != null).toList();
+        if (!voters.isEmpty() && (sim.time.nowNs() > TIMEOUTS_MAX * timeoutNs
+                || sim.nodes.stream().anyMatch(SimulatedNode::isAway))) {
+            final SimulatedNode asked = voters.get(operator.below(voters.size()));
+            sim.announce(asked.id(), "is ordered to found the cluster", 0);
+            final var unused = asked.agent().found();    // a refusal is followed by the next order
+            asked.wakeSoon();
+        }
+        planOrder();
+    }
+
+    // ---- the old member -------------------------------------------------------------------------
+
+    private void planSilence() {
+        sim.time.after(random.exponential(timeoutNs), this::silence);
+    }
+
+    private void silence() {
+        final long empty = sim.nodes.stream()
+                .filter(node -> node.stored().log.lastIndex() == 0).count();
+        if (sim.isHealed || empty <= sim.nodes.size() / 2) {
+            return;
+        }
+        final SimulatedNode old = sim.node(OLD_MEMBER);
+        if (!isFounded() || !old.isUp() || old.isPaused()) {
+            planSilence();
+            return;
+        }
+        final long durationNs = random.between(timeoutNs, 6 * timeoutNs);
+        struck(old);
+        if (random.chance(0.6)) {
+            old.stand(durationNs, false);
+        } else {
+            old.stop();
+            sim.time.after(durationNs, old::startIfDown);
+        }
+        sim.time.after(durationNs + random.exponential(8 * timeoutNs), this::silence);
+    }
+}

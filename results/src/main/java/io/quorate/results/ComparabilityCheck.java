@@ -1,0 +1,90 @@
+package io.quorate.results;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Finds what makes two runs incomparable: another machine, another durability, another class of
+ * storage. A log in memory is not a faster log on disk.
+ */
+final class ComparabilityCheck {
+    private static final List<String> OF_PROCESSORS = List.of("model", "logical_count",
+            "available_to_jvm", "cgroup_quota_cpus", "governor", "turbo", "smt");
+
+    private final RecordedRun a;
+    private final RecordedRun b;
+
+    ComparabilityCheck(final RecordedRun a, final RecordedRun b) {
+        this.a = a;
+        this.b = b;
+    }
+
+    /**
+     * Returns the reasons why the runs cannot be compared, each the beginning of a sentence; empty
+     * if they can.
+     */
+    List<String> obstacles(final List<SeriesMatcher.Pair> pairs) {
+        final Set<String> obstacles = new LinkedHashSet<>(host());
+        for (final SeriesMatcher.Pair pair : pairs) {
+            final String title = pair.a().title();
+            unequal(title + " has durability",
+                    durability(a, pair.a()), durability(b, pair.b()), obstacles);
+            unequal(title + " has storage class",
+                    storage(a, pair.a()), storage(b, pair.b()), obstacles);
+        }
+        return List.copyOf(obstacles);
+    }
+
+    /**
+     * Returns the reasons why the runs' hosts are not comparable. Hosts are compared by boot id, as
+     * a container's name may change with every start.
+     */
+    private List<String> host() {
+        final List<String> obstacles = new ArrayList<>();
+        final boolean sameName = a.info().host().equals(b.info().host());
+        final boolean sameBoot = !fact(a, "host", "boot_id").equals(Environment.UNKNOWN)
+                && fact(a, "host", "boot_id").equals(fact(b, "host", "boot_id"));
+        if (!sameName && !sameBoot) {
+            obstacles.add("A ran on host " + a.info().host() + " and B on host " + b.info().host());
+        }
+        for (final String name : OF_PROCESSORS) {
+            if (!fact(a, "cpu", name).equals(fact(b, "cpu", name))) {
+                obstacles.add("A had cpu " + name + " '" + fact(a, "cpu", name) + "' and B '"
+                        + fact(b, "cpu", name) + "'");
+            }
+        }
+        return obstacles;
+    }
+
+    private static void unequal(
+            final String what,
+            final String ofA,
+            final String ofB,
+            final Set<String> obstacles) {
+        if (!ofA.equals(ofB)) {
+            obstacles.add(what + " '" + ofA + "' in A and '" + ofB + "' in B");
+        }
+    }
+
+    private static String durability(final RecordedRun run, final Series series) {
+        return setting("durability", run, series);
+    }
+
+    /** Returns where the log was stored: {@code memory}, or a file system such as tmpfs or ext4. */
+    private static String storage(final RecordedRun run, final Series series) {
+        final boolean inMemory = setting("durability", run, series).equals("memory")
+                || setting("storage", run, series).equals("memory");
+        return inMemory ? "memory" : fact(run, "log_directory", "file_system");
+    }
+
+    private static String setting(final String name, final RecordedRun run, final Series series) {
+        final String general = run.info().settings().getOrDefault(name, "not stated");
+        return series.params().getOrDefault(name, general);
+    }
+
+    private static String fact(final RecordedRun run, final String section, final String name) {
+        return run.environment().fact(section, name);
+    }
+}

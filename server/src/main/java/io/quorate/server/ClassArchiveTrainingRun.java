@@ -1,0 +1,66 @@
+package io.quorate.server;
+
+import io.quorate.node.FreePorts;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Does what members and clients do after their start, so that the JVM can record the classes for an
+ * archive; {@code lib/class-archive} runs it. Three members on free loopback ports elect a leader,
+ * answer the usual verbs, and stop.
+ */
+public final class ClassArchiveTrainingRun {
+    private static final int MEMBERS = 3;
+    private static final List<String> VERBS =
+            List.of("put key value", "get key", "list", "status", "status --json", "members");
+
+    private ClassArchiveTrainingRun() {
+    }
+
+    /**
+     * Runs the training in the empty directory that the only argument names; the caller removes it.
+     */
+    public static void main(final String[] arguments) throws IOException, InterruptedException {
+        final List<String> files = writeFiles(Path.of(arguments[0]));
+        final List<Thread> members =
+                files.stream().map(file -> new Thread(() -> run("node", file))).toList();
+        members.forEach(Thread::start);
+        final boolean isDone = VERBS.stream().allMatch(verb -> run(Stream.concat(
+                Stream.of("client", files.get(0)), Stream.of(verb.split(" ")))
+                .toArray(String[]::new)) == ExitCode.OK);
+        for (final Thread member : members) {
+            member.interrupt();
+            member.join();
+        }
+        System.exit(isDone ? ExitCode.OK : ExitCode.FAILED);
+    }
+
+    private static int run(final String... words) {
+        return Main.run(new PrintWriter(Writer.nullWriter()),
+                new PrintWriter(System.err, true, StandardCharsets.UTF_8), words);
+    }
+
+    private static List<String> writeFiles(final Path directory) throws IOException {
+        final StringBuilder common = new StringBuilder("bootstrap = true\nsegment = 4MiB\n");
+        common.append("cluster.id = " + ProcessHandle.current().pid() + "\n");
+        final List<Integer> ports = FreePorts.find(MEMBERS);
+        for (int id = 1; id <= MEMBERS; id++) {
+            common.append("member." + id + " = localhost:" + ports.get(id - 1) + "\n");
+        }
+        final List<String> files = new ArrayList<>();
+        for (int id = 1; id <= MEMBERS; id++) {
+            final Path member = directory.resolve("member-" + id);
+            files.add(Files.writeString(Path.of(member + ".properties"),
+                    common + "member.id = " + id + "\ndirectory = \"" + member + "\"\n")
+                    .toString());
+        }
+        return files;
+    }
+}

@@ -1,0 +1,46 @@
+package io.quorate.server;
+
+import io.quorate.locks.Session;
+import io.quorate.locks.Term;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import picocli.CommandLine.Command;
+
+/** {@code quorate client FILE lead}: runs a command whenever this process leads. */
+@Command(name = "lead", header = "Runs a command while this process leads.",
+        customSynopsis = "quorate client FILE lead NAME [OPTION...] -- COMMAND...",
+        description = """
+
+        As lock, but it outlasts the loss of its session: the command is ended, and started again
+        when this process leads again. It exits with the command's code once that ends by itself.
+        """)
+final class RunWhileLeaderCommand extends LockHoldingVerb {
+    @Override
+    int hold(final Session session, final LockGuardedProcess child, final CommandOutput out)
+            throws InterruptedException {
+        final CompletableFuture<Integer> exitCode = new CompletableFuture<>();
+        out.note("waiting to lead '" + name + "'");
+        session.lead(name, term -> {
+            if (!exitCode.isDone()) {
+                lead(term, child, out, exitCode);
+            }
+        });
+        try {
+            return exitCode.get();
+        } catch (final ExecutionException e) {
+            throw (RuntimeException) e.getCause();
+        }
+    }
+
+    private void lead(final Term term, final LockGuardedProcess child, final CommandOutput out,
+            final CompletableFuture<Integer> exitCode) {
+        out.note("leading '" + name + "' with token " + term.token());
+        try {
+            exitCode.complete(child.run(term.token(), new CompletableFuture<>()));
+        } catch (final InterruptedException e) {
+            out.note("no longer leading '" + name + "'; the command was ended");
+        } catch (final RuntimeException e) {
+            exitCode.completeExceptionally(e);
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.quorate.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.quorate.client.QuorateClient;
+import io.quorate.kv.KeyValue;
+import io.quorate.kv.KeyValueStore;
+import io.quorate.node.ReadLevel;
+import io.quorate.node.Reply;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The actions of {@code quorate client} on one key. A value is printed alone, for scripts. */
+abstract class SingleKeyCommand extends ClientVerb {
+    @Parameters(index = "0", paramLabel = "KEY", description = "Any text.")
+    String key;
+
+    /** Sends the request to the shard of the key. */
+    abstract CompletableFuture<Reply> send(QuorateClient client);
+
+    @Override
+    final void run(final ClusterAccess cluster, final CommandOutput out) {
+        final byte[] reply = cluster.ofKey(key).ask(this::send).bytes();
+        final String value = KeyValue.text(reply);
+        out.set("key", key);
+        if (value != null) {
+            out.set("value", value);
+            if (!Arrays.equals(value.getBytes(UTF_8), KeyValue.value(reply))) {
+                out.set("valueBase64", Base64.getEncoder().encodeToString(KeyValue.value(reply)));
+            }
+        }
+        switch (KeyValue.status(reply)) {
+            case OK -> out.print(value == null ? "ok" : value);
+            case NOT_FOUND ->
+                throw new CommandFailedException(CommandFailureCode.NO_SUCH_KEY,
+                        "there is no such key");
+            case MISMATCH -> throw new CommandFailedException(CommandFailureCode.MISMATCH,
+                    value == null
+                            ? "the value is another, or there is none" : "the value is " + value);
+            case FULL -> throw new IllegalStateException("the store is FULL: until the cluster is"
+                    + " upgraded it holds " + KeyValueStore.OLD_KEYS_MAX + " keys, each with its"
+                    + " value in " + KeyValueStore.OLD_BYTES_MAX + " bytes; run \"quorate client"
+                    + " FILE upgrade\" once all members have this build");
+            case TOO_LONG -> throw new IllegalStateException("the value is longer than a reply may"
+                    + " be; raise max-reply in the members' files");
+            case MALFORMED -> throw new IllegalStateException("the store takes no empty key, and"
+                    + " none of 32 KiB or more until the cluster is upgraded");
+        }
+    }
+
+    /** {@code get}. */
+    @Command(name = "get", header = "Prints the value of a key.")
+    static final class Get extends SingleKeyCommand {
+        @Option(names = "--level", paramLabel = "LEVEL", defaultValue = "linearizable",
+                description = "How fresh: linearizable (unless given), lease, bounded, local.")
+        private String level;
+
+        @Override
+        CompletableFuture<Reply> send(final QuorateClient client) {
+            for (final ReadLevel wanted : ReadLevel.values()) {
+                if (wanted.name().toLowerCase(Locale.ROOT).equals(level)) {
+                    return client.read(wanted, KeyValue.get(key));
+                }
+            }
+            throw new BadInputException("--level " + level
+                    + " is no level; say linearizable, lease, bounded or local");
+        }
+    }
+
+    /** {@code put}. */
+    @Command(name = "put", header = "Sets the value of a key.")
+    static final class Put extends SingleKeyCommand {
+        @Parameters(index = "1", paramLabel = "VALUE", description = "Any text.")
+        private String value;
+
+        @Override
+        CompletableFuture<Reply> send(final QuorateClient client) {
+            return client.submit(KeyValue.put(key, value));
+        }
+    }
+
+    /** {@code cas}. */
+    @Command(name = "cas", header = "Sets the value of a key if its value is the expected one.")
+    static final class Cas extends SingleKeyCommand {
+        @Parameters(index = "1..2", paramLabel = "[EXPECTED] VALUE", arity = "1..2",
+                hideParamSyntax = true,
+                description = "With VALUE alone, the key is expected not to be there.")
+        private List<String> values;
+
+        @Override
+        CompletableFuture<Reply> send(final QuorateClient client) {
+            return client.submit(KeyValue.cas(key, values.size() == 1 ? null : values.get(0),
+                    values.get(values.size() - 1)));
+        }
+    }
+
+    /** {@code delete}. */
+    @Command(name = "delete", header = "Removes a key.")
+    static final class Delete extends SingleKeyCommand {
+        @Override
+        CompletableFuture<Reply> send(final QuorateClient client) {
+            return client.submit(KeyValue.delete(key));
+        }
+    }
+}

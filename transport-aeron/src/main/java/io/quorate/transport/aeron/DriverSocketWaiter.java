@@ -1,0 +1,329 @@
+package io.quorate.transport.aeron;
+
+import io.aeron.driver.DataPacketDispatcher;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.media.ImageConnection;
+import io.aeron.driver.media.UdpChannel;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.ClosedSelectorException;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.status.AtomicCounter;
+
+/**
+ * Lets the thread that runs a media driver wait in the kernel until one of its sockets can be read.
+ * The driver creates its endpoints through this class, which registers each socket.
+ *
+ * <p>The driver tries to read all of its sockets in each run, which costs a system call each. Those
+ * that have no datagram, as their {@link SocketReadPredictor} knows, are left out. A run that only
+ * sends reads none.
+ */
+final class DriverSocketWaiter implements AutoCloseable {
+    private final Map<DatagramChannel, SocketReadPredictor> open = new ConcurrentHashMap<>();
+    private final Map<SocketAddress, SocketReadPredictor> receivers = new ConcurrentHashMap<>();
+    private final Consumer<SelectionKey> onReadable = this::noteReadable;
+    private final BooleanSupplier hasNews = this::hasNews;
+    private final PollBeforeSleep polling = new PollBeforeSleep(System::nanoTime, Thread::yield);
+    private final AtomicInteger clients = new AtomicInteger();
+    private final IncomingStreams streams;
+    private volatile boolean hasApplicationClients;
+    private volatile boolean isOpen;                     // a thread that runs the driver may wait
+    private volatile boolean isWoken;
+    private volatile Selector selector;                  // created by the first wait
+    private String directory;                            // of the driver, for errors
+    private long waits;
+    private long waitedNs;                               // when the last wait ended
+    private int datagrams;
+    private boolean isSending;                           // the current run reads no socket
+
+    /** For the driver that receives these streams. */
+    DriverSocketWaiter(final IncomingStreams streams) {
+        this.streams = streams;
+    }
+
+    /**
+     * Makes the driver create its UDP endpoints through this object. Call it before the driver
+     * starts.
+     *
+     * @param isInvoked whether the driver has no thread of its own, so that its sockets are waited
+     *                  for here
+     */
+    void attachTo(final MediaDriver.Context context, final boolean isInvoked) {
+        isOpen = isInvoked;
+        directory = context.aeronDirectoryName();
+        context.receiveChannelEndpointSupplier(Receiving::new)
+                .sendChannelEndpointSupplier(Sending::new);
+    }
+
+    /** Adds {@code more}, 1 or -1, to the count of Aeron clients that belong to transports. */
+    void count(final int more) {
+        clients.addAndGet(more);
+    }
+
+    /** Records the number of all the driver's Aeron clients, to detect those of an application. */
+    void onAllClients(final int all) {
+        hasApplicationClients = all > clients.get();
+    }
+
+    boolean hasApplicationClients() {
+        return hasApplicationClients;
+    }
+
+    /** Whether one Aeron client alone uses the driver. */
+    boolean hasOneClient() {
+        return clients.get() == 1 && !hasApplicationClients;
+    }
+
+    /**
+     * Blocks until one of the driver's sockets is readable, {@link #wake} is called, or the timeout
+     * expires. The wait is shortened while a lost datagram is being requested.
+     *
+     * @return false, without waiting, unless the driver is invoked and has a single client
+     */
+    boolean await(final long timeoutNs) {
+        if (!isOpen || !hasOneClient()) {
+            return false;
+        }
+        final long timeoutMs = TimeUnit.NANOSECONDS.toMillis(hasGap()
+                ? Math.min(timeoutNs, IncomingStreams.REPAIR_CHECK_NS) : timeoutNs);
+        if (timeoutMs > 0) {                             // 0 would wait for ever
+            select(timeoutMs);
+        }
+        return true;
+    }
+
+    /** Whether a stream waits for a lost datagram. */
+    boolean hasGap() {
+        return streams.hasGap();
+    }
+
+    private void select(final long timeoutMs) {
+        try {
+            if (selector == null) {
+                open();
+            }
+            waits++;
+            if (!polling.poll(hasNews)) {
+                selector.select(onReadable, timeoutMs);
+            }
+            isWoken = false;                             // the caller now looks for its work
+            waitedNs = System.nanoTime();
+            polling.onWaitEnded(waitedNs);
+        } catch (final ClosedSelectorException driverIsClosed) {
+            isOpen = false;
+        } catch (final IOException failure) {
+            throw failed("wait for the sockets", failure);
+        }
+    }
+
+    /** Whether a socket can be read or {@link #wake} was called; does not wait. */
+    private boolean hasNews() {
+        try {
+            return selector.selectNow(onReadable) > 0 || isWoken;
+        } catch (final IOException failure) {
+            throw failed("poll the sockets", failure);
+        }
+    }
+
+    private void noteReadable(final SelectionKey key) {
+        ((SocketReadPredictor) key.attachment()).onReadable(waits);
+    }
+
+    private void open() throws IOException {
+        selector = Selector.open();
+        open.forEach(this::register);
+    }
+
+    /** Ends a wait, or the next one. Any thread may call it. */
+    void wake() {
+        final Selector waiter = selector;
+        if (waiter != null) {
+            isWoken = true;                              // a poll swallows the selector's wake-up
+            waiter.wakeup();
+        }
+    }
+
+    /** Records whether the driver's next run only sends. Call it before each run. */
+    void beforeRun(final boolean onlySends) {
+        isSending = onlySends;
+        datagrams = 0;
+    }
+
+    /** How many datagrams the last run has read. Aeron counts only the last one of a batch. */
+    int datagrams() {
+        return datagrams;
+    }
+
+    /** Whether reading this socket can be skipped, as it would probably find nothing. */
+    private boolean isEmpty(final SocketReadPredictor socket, final long nowNs) {
+        if (isSending) {
+            return true;
+        }
+        if (socket.hasDatagram(waits)) {
+            return false;
+        }
+        final boolean isWaitedFor = waits > 0 && hasOneClient();
+        return isWaitedFor && nowNs - waitedNs < SocketReadPredictor.AFTER_WAIT_NS
+                || socket.isEmpty(nowNs, isWaitedFor);
+    }
+
+    private InetSocketAddress received(final SocketReadPredictor socket, final long nowNs,
+            final InetSocketAddress from) {
+        if (from == null) {
+            socket.onEmpty(nowNs);
+        } else {
+            socket.onReceived(nowNs);
+            datagrams++;
+        }
+        return from;
+    }
+
+    private void opened(final DatagramChannel channel, final SocketReadPredictor socket) {
+        open.put(channel, socket);
+        if (selector != null) {
+            register(channel, socket);
+        }
+    }
+
+    private void register(final DatagramChannel channel, final SocketReadPredictor socket) {
+        try {
+            channel.register(selector, SelectionKey.OP_READ, socket);
+        } catch (final ClosedChannelException closedMeanwhile) {
+            open.remove(channel);
+        }
+    }
+
+    /** Deregisters a closed socket; its port is free only after every selector has done so. */
+    private void closed(final DatagramChannel channel) {
+        if (channel != null && open.remove(channel) != null
+                && selector != null && selector.isOpen()) {
+            try {
+                selector.selectNow();
+            } catch (final IOException failure) {
+                throw failed("release a closed socket", failure);
+            }
+        }
+    }
+
+    /** Ends all waiting. Call it before closing the driver, which a waiting thread would block. */
+    void end() {
+        isOpen = false;
+        wake();
+    }
+
+    @Override
+    public void close() {
+        if (selector != null) {
+            try {
+                selector.close();
+            } catch (final IOException failure) {
+                throw failed("close the selector", failure);
+            }
+        }
+    }
+
+    private UncheckedIOException failed(final String action, final IOException failure) {
+        return new UncheckedIOException("cannot " + action + " of the media driver in " + directory
+                + ": " + failure.getMessage(), failure);
+    }
+
+    /** Receives data. */
+    private final class Receiving extends BatchingReceiveEndpoint {
+        private final SocketReadPredictor socket = new SocketReadPredictor(true);
+        private final NanoClock clock;
+        private SocketAddress address;
+
+        Receiving(final UdpChannel channel, final DataPacketDispatcher dispatcher,
+                final AtomicCounter status, final MediaDriver.Context context) {
+            super(channel, dispatcher, status, context, streams);
+            clock = context.receiverCachedNanoClock();
+        }
+
+        @Override
+        public void openChannel() {
+            super.openChannel();
+            address = receiveDatagramChannel().socket().getLocalSocketAddress();
+            receivers.put(address, socket);
+            opened(receiveDatagramChannel(), socket);
+        }
+
+        @Override
+        InetSocketAddress receiveOne(final ByteBuffer buffer) {
+            final long nowNs = clock.nanoTime();
+            return isEmpty(socket, nowNs) ? null
+                    : received(socket, nowNs, super.receiveOne(buffer));
+        }
+
+        @Override
+        public void sendNakMessage(final ImageConnection[] senders, final int sessionId,
+                final int streamId, final int termId, final int offset, final int length) {
+            if (streams.isRepairDue(sessionId, streamId, termId, offset, length,
+                    clock.nanoTime())) {
+                super.sendNakMessage(senders, sessionId, streamId, termId, offset, length);
+            }
+        }
+
+        @Override
+        public void close() {
+            super.close();
+            if (address != null) {
+                receivers.remove(address, socket);
+            }
+            closed(receiveDatagramChannel());
+        }
+    }
+
+    /** Sends data, and receives status messages. */
+    private final class Sending extends BatchingSendEndpoint {
+        private final SocketReadPredictor socket = new SocketReadPredictor(false);
+        private final NanoClock clock;
+
+        Sending(final UdpChannel channel, final AtomicCounter status,
+                final MediaDriver.Context context) {
+            super(channel, status, context);
+            clock = context.senderCachedNanoClock();
+        }
+
+        @Override
+        public void openChannel() {
+            super.openChannel();
+            opened(receiveDatagramChannel(), socket);
+        }
+
+        @Override
+        public int send(final ByteBuffer buffer) {
+            final SocketReadPredictor receiver =
+                    connectAddress == null ? null : receivers.get(connectAddress);
+            if (receiver != null) {
+                receiver.onSent(clock.nanoTime());
+            }
+            return super.send(buffer);
+        }
+
+        @Override
+        InetSocketAddress receiveOne(final ByteBuffer buffer) {
+            final long nowNs = clock.nanoTime();
+            return isEmpty(socket, nowNs) ? null
+                    : received(socket, nowNs, super.receiveOne(buffer));
+        }
+
+        @Override
+        public void close() {
+            super.close();
+            closed(receiveDatagramChannel());
+        }
+    }
+}
