@@ -220,6 +220,11 @@ public final class AeronDriver implements AutoCloseable {
         return selector;
     }
 
+    /** Returns the allocator of the streams' memory; null for an external driver. */
+    LogBufferAllocator streamMemory() {
+        return streamMemory;
+    }
+
     /** Returns the object that chooses the sockets from which this driver's transports send. */
     SendSocketChooser sendSockets() {
         return sendSockets;

@@ -7,9 +7,11 @@ import io.aeron.driver.media.UdpChannel;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
+import io.aeron.protocol.RttMeasurementFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -19,7 +21,8 @@ import org.agrona.concurrent.status.AtomicCounter;
  * from a socket in a cycle, and a cycle visits every stream. A thousand streams send 10,000
  * datagrams a second even when idle, which is more than there are cycles: the socket fills, and the
  * other members' messages wait in it for seconds. So a cycle goes on reading after a datagram
- * without a message, such as Aeron's heartbeat, and after any datagram if there are many streams.
+ * without a message, such as Aeron's heartbeat, and after any datagram if there are many streams
+ * or new clients wait.
  *
  * <p>It also drops the requests of new clients that come too fast ({@link NewClientPacer}).
  */
@@ -28,12 +31,16 @@ abstract class BatchingReceiveEndpoint extends ReceiveChannelEndpoint {
     static final int BATCH_MAX = 4096;
     /** With so many streams, one message in a cycle may be too few. */
     static final int MANY_STREAMS = 32;
+    /** For so long after a client was turned away, more of them count as waiting. */
+    private static final long CROWDED_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final IncomingStreams streams;
     private final NanoClock clock;
     private final UnsafeBuffer datagram = new UnsafeBuffer(0, 0);
     private final DataHeaderFlyweight data = new DataHeaderFlyweight();
     private final SetupFlyweight setup = new SetupFlyweight();
+    private final RttMeasurementFlyweight roundTrip = new RttMeasurementFlyweight();
+    private long crowdedUntilNs = System.nanoTime();
 
     BatchingReceiveEndpoint(final UdpChannel channel, final DataPacketDispatcher dispatcher,
             final AtomicCounter status, final MediaDriver.Context context,
@@ -61,7 +68,8 @@ abstract class BatchingReceiveEndpoint extends ReceiveChannelEndpoint {
 
     private boolean continuesBatch(final ByteBuffer buffer) {
         final boolean hasMessage = buffer.position() > SetupFlyweight.HEADER_LENGTH;
-        return !hasMessage || streams.count() >= MANY_STREAMS;
+        return !hasMessage || streams.count() >= MANY_STREAMS
+                || clock.nanoTime() - crowdedUntilNs < 0;
     }
 
     /** Handles one datagram; returns false if it is of a rare type, which ends the batch. */
@@ -82,6 +90,11 @@ abstract class BatchingReceiveEndpoint extends ReceiveChannelEndpoint {
             onSetupMessage(setup, datagram, length, from, 0);
             return true;
         }
+        if (type == HeaderFlyweight.HDR_TYPE_RTTM) {     // each new stream measures once
+            roundTrip.wrap(buffer);
+            onRttMeasurement(roundTrip, datagram, length, from, 0);
+            return true;
+        }
         return false;
     }
 
@@ -90,6 +103,8 @@ abstract class BatchingReceiveEndpoint extends ReceiveChannelEndpoint {
             final int length, final InetSocketAddress from, final int transportIndex) {
         if (streams.accepts(request.streamId(), clock.nanoTime())) {
             super.onSetupMessage(request, buffer, length, from, transportIndex);
+        } else {
+            crowdedUntilNs = clock.nanoTime() + CROWDED_NS;
         }
     }
 }

@@ -7,6 +7,7 @@ import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.HeaderFlyweight;
+import io.aeron.protocol.RttMeasurementFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -23,6 +24,7 @@ abstract class BatchingSendEndpoint extends SendChannelEndpoint {
 
     private final UnsafeBuffer datagram = new UnsafeBuffer(0, 0);
     private final StatusMessageFlyweight status = new StatusMessageFlyweight();
+    private final RttMeasurementFlyweight roundTrip = new RttMeasurementFlyweight();
     private DriverConductorProxy conductor;      // Aeron reveals it with the first status message
     private int publications;
 
@@ -59,20 +61,25 @@ abstract class BatchingSendEndpoint extends SendChannelEndpoint {
         return from;
     }
 
-    /** Handles one datagram; returns false unless it is a status message, to end the batch. */
+    /** Returns false for a datagram that ends the batch: one of a rare type. */
     private boolean handle(final ByteBuffer buffer, final InetSocketAddress from) {
         final int length = buffer.position();
         datagram.wrap(buffer);
         if (!isValidFrame(datagram, length)) {
             return true;
         }
-        if (conductor == null
-                || FrameDescriptor.frameType(datagram, 0) != HeaderFlyweight.HDR_TYPE_SM) {
-            return false;
+        final int type = FrameDescriptor.frameType(datagram, 0);
+        if (type == HeaderFlyweight.HDR_TYPE_SM && conductor != null) {
+            status.wrap(buffer);
+            onStatusMessage(status, datagram, length, from, conductor);
+            return true;
         }
-        status.wrap(buffer);
-        onStatusMessage(status, datagram, length, from, conductor);
-        return true;
+        if (type == HeaderFlyweight.HDR_TYPE_RTTM) {     // each new stream measures once
+            roundTrip.wrap(buffer);
+            onRttMeasurement(roundTrip, datagram, length, from);
+            return true;
+        }
+        return false;
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.aeron.logbuffer.LogBufferDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
+import io.aeron.protocol.RttMeasurementFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import io.quorate.Await;
 import io.quorate.node.FreePorts;
@@ -68,6 +69,13 @@ class CrowdedSocketTest {
         socket.write(frame);
     }
 
+    private void sendRoundTripReply(final int sessionId) throws IOException {
+        final ByteBuffer frame = ByteBuffer.allocate(RttMeasurementFlyweight.HEADER_LENGTH);
+        new RttMeasurementFlyweight(frame).streamId(CLIENTS).sessionId(sessionId)
+                .headerType(HeaderFlyweight.HDR_TYPE_RTTM).frameLength(frame.capacity());
+        socket.write(frame);
+    }
+
     private int streams() {
         return new File(driver.directory(), "images").list().length;
     }
@@ -99,6 +107,29 @@ class CrowdedSocketTest {
         }
         sendSetup(PEER, 1);
         assertEquals(2, openedByOneRun());
+    }
+
+    /** Each accepted client causes one, so a cycle that took only one would fall behind. */
+    @Test
+    void oneCycleTakesTheRoundTripMeasurementsOfAllClients() throws IOException {
+        sendSetup(PEER, 0);
+        for (int client = 0; client < CROWD; client++) {
+            sendRoundTripReply(client);
+        }
+        sendSetup(PEER, 1);
+        assertEquals(2, openedByOneRun());
+    }
+
+    @Test
+    void whileNewClientsWaitOneCycleTakesTheRequestsOfTheOthers() throws IOException {
+        for (int client = 0; client <= NewClientPacer.PER_CYCLE; client++) {
+            sendSetup(CLIENTS, client);
+        }
+        for (int request = 0; request < CROWD; request++) {
+            sendData(0, 32);
+        }
+        sendSetup(PEER, 0);
+        assertEquals(NewClientPacer.PER_CYCLE + 1, openedByOneRun());
     }
 
     /** Else the member would sleep, though a datagram of the batch may have brought work. */

@@ -1,0 +1,47 @@
+package io.quorate.benchmarks.outsiders;
+
+import io.quorate.benchmarks.process.MemberProcess;
+import io.quorate.node.NodeCounter;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Measures the longest time in which a follower heard nothing of its leader, by the follower's own
+ * clock. If the observing thread is late, the gap can only seem longer.
+ */
+final class HeartbeatGaps implements AutoCloseable {
+    private final ScheduledExecutorService observer = Executors.newSingleThreadScheduledExecutor();
+    private final AtomicLong longestNs = new AtomicLong();
+    private final MemberProcess follower;
+    private long heardNs;
+    private long reportedNs = System.nanoTime();
+
+    @SuppressWarnings("FutureReturnValueIgnored")        // close() ends it
+    HeartbeatGaps(final MemberProcess follower) {
+        this.follower = follower;
+        observer.scheduleWithFixedDelay(this::look, 0, 2, TimeUnit.MILLISECONDS);
+    }
+
+    private void look() {
+        final long newestNs = follower.counter(NodeCounter.LEADER_HEARD_NS);
+        if (heardNs != 0) {
+            longestNs.accumulateAndGet(newestNs - heardNs, Math::max);
+        }
+        heardNs = newestNs;
+    }
+
+    /** Prints the longest gap since the last report. */
+    void report(final String phase) {
+        final long nowNs = System.nanoTime();
+        System.out.printf("%-24s %5.1f s, longest gap between heartbeats %4d ms%n", phase,
+                (nowNs - reportedNs) / 1e9, longestNs.getAndSet(0) / 1_000_000);
+        reportedNs = nowNs;
+    }
+
+    @Override
+    public void close() {
+        observer.shutdownNow();
+    }
+}
