@@ -87,7 +87,7 @@ final class RegisterSearchState {
         return more;
     }
 
-    /** Whether the two states are equal except for the unanswered writes that they have used. */
+    /** Whether the two states are equal apart from which unanswered writes took effect. */
     boolean isLike(final RegisterSearchState other) {
         return value == other.value && effective.equals(other.effective);
     }

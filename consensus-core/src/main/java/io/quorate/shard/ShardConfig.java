@@ -63,7 +63,7 @@ public final class ShardConfig {
                 node.seed() + shard, 1, node.keyring());
     }
 
-    /** Returns a builder for the client of one shard, still without members and liveness links. */
+    /** Returns a builder for the client of one shard. The caller must add the members. */
     public static ClientBuilder client(final NodeConfig cluster, final int shard) {
         final ClientBuilder builder = QuorateClient
                 .builder(ShardMap.groupId(cluster.clusterId(), shard, cluster.shards()))

@@ -245,7 +245,7 @@ public abstract class Message {
         return (flags() & bit) != 0;
     }
 
-    /** All 16 flags. */
+    /** Returns the header's flags as a mask of 16 bits. */
     protected final int flags() {
         return buffer.getShort(FLAGS, LITTLE_ENDIAN) & 0xFFFF;
     }

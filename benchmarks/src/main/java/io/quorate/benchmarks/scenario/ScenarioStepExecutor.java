@@ -125,7 +125,7 @@ final class ScenarioStepExecutor {
         };
     }
 
-    /** The id of the running follower at position {@code place}, from 0; 0 if there is none. */
+    /** Skips {@code place} running followers, lowest id first; returns the next one's id, or 0. */
     private int standby(final int place) {
         return IntStream.rangeClosed(1, scenario.nodes())
                 .filter(id -> id != log.leader() && log.groups.get(0).runs(id))

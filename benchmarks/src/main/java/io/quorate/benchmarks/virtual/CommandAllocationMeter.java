@@ -46,7 +46,7 @@ final class CommandAllocationMeter implements AutoCloseable {
     private static final int WARM_UP = 200_000;
     private static final int ROUNDS = 11;
     private static final int ROUND = 10_000;
-    private static final int PUTS = 4 * SingleThreadPutWorkload.WINDOW;
+    private static final int PUTS = 4 * VirtualTimePutWorkload.WINDOW;
 
     private final List<NodeAgent> nodes = new ArrayList<>();
     private final List<LogStorage> logs = new ArrayList<>();
@@ -107,7 +107,7 @@ final class CommandAllocationMeter implements AutoCloseable {
      * together. Returns the lowest of several rounds.
      */
     static long perThousandPuts(final int valueLength) {
-        try (SingleThreadPutWorkload puts = new SingleThreadPutWorkload(new byte[valueLength],
+        try (VirtualTimePutWorkload puts = new VirtualTimePutWorkload(new byte[valueLength],
                 part -> {})) {
             long least = Long.MAX_VALUE;
             for (int i = 0; i < ROUNDS; i++) {

@@ -8,7 +8,7 @@ import org.agrona.UnsafeApi;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Counts how often a command is copied, by the parts of {@link SingleThreadPutWorkload}. Each
+ * Counts how often a command is copied, by the parts of {@link VirtualTimePutWorkload}. Each
  * command holds a mark, and each copy from one of Agrona's buffers to another is searched for
  * marks. The network here copies a message once, when it is sent.
  *
@@ -21,7 +21,7 @@ public final class CommandCopyCounter implements IntFunction<Map<String, Long>> 
     private static long marks;                   // that were copied so far
 
     private final Map<String, Long> copies = new TreeMap<>();
-    private SingleThreadPutWorkload.Part running = SingleThreadPutWorkload.Part.CLIENT;
+    private VirtualTimePutWorkload.Part running = VirtualTimePutWorkload.Part.CLIENT;
 
     /**
      * Counts the marker values in a range of memory that is about to be copied. {@code base} and
@@ -40,7 +40,7 @@ public final class CommandCopyCounter implements IntFunction<Map<String, Long>> 
     public Map<String, Long> apply(final int valueLength) {
         final byte[] value = new byte[valueLength];
         new UnsafeBuffer(value).putLong(0, MARK);
-        try (SingleThreadPutWorkload puts = new SingleThreadPutWorkload(value, this::onTurn)) {
+        try (VirtualTimePutWorkload puts = new VirtualTimePutWorkload(value, this::onTurn)) {
             onTurn(running);
             copies.clear();
             puts.commit(COMMANDS);
@@ -49,7 +49,7 @@ public final class CommandCopyCounter implements IntFunction<Map<String, Long>> 
         }
     }
 
-    private void onTurn(final SingleThreadPutWorkload.Part next) {
+    private void onTurn(final VirtualTimePutWorkload.Part next) {
         copies.merge(running.name().toLowerCase(Locale.ROOT), takeMarks(), Long::sum);
         running = next;
     }

@@ -63,7 +63,7 @@ public final class ExplanationBuilder {
         this.waiting = waiting;
     }
 
-    /** Explains the state at this moment. */
+    /** Explains what holds up this member's elections, commits and reads right now. */
     public static Explanation of(final Standing standing, final Waiting waiting,
             final ClusterHealth cluster) {
         final ExplanationBuilder explain = new ExplanationBuilder(standing, waiting);

@@ -34,8 +34,10 @@ record SegmentTail(SealedSegment segment, int start, boolean endsLog, int end) {
     }
 
     /**
-     * Returns the tail that starts at {@code from} in a reused file. It ends with the last batch
-     * that belongs to this segment, as later bytes may be an older segment's.
+     * Finds what was written behind offset {@code from} in a file that an older segment used
+     * before. Only batches of this segment count; the other bytes are left over from the older one.
+     *
+     * @param identity the storage's identity, which marks its batches
      */
     static SegmentTail inUsedFile(final SealedSegment segment, final int from,
             final long identity) {

@@ -32,7 +32,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Three members with the store of {@code quorate node}, and a client that overwrites one key by
  * messages over the loopback network. All run in one thread, and the members in virtual time.
  */
-final class SingleThreadPutWorkload implements AutoCloseable {
+final class VirtualTimePutWorkload implements AutoCloseable {
     /** Commands that the client sends at once. */
     static final int WINDOW = 50;
     private static final List<Integer> MEMBERS = List.of(1, 2, 3);
@@ -65,7 +65,7 @@ final class SingleThreadPutWorkload implements AutoCloseable {
      *
      * @param onTurn is told which part runs next
      */
-    SingleThreadPutWorkload(final byte[] value, final Consumer<Part> onTurn) {
+    VirtualTimePutWorkload(final byte[] value, final Consumer<Part> onTurn) {
         this.onTurn = onTurn;
         putLength = KeyValue.writePut(put, 0, new UnsafeBuffer(new byte[] {'k'}),
                 new UnsafeBuffer(value));
