@@ -191,6 +191,9 @@ final class TuneCommand extends Verb {
                 + pauses.days() + "), at most " + perDay(needless.atMost())
                 + " needless elections a day (95 % bound), and likely "
                 + perDay(needless.likely()) + ".");
+        out().println("In a member's file: heartbeat = " + answer.heartbeatMs()
+                + "ms, election-timeout = " + answer.timeoutMinMs() + "ms.." + answer.timeoutMaxMs()
+                + "ms");
         if (pauses.hours() < SETTLED_HOURS) {
             final int aloneMs = TIMEOUTS_MS[choose(pauses)];
             out().println("This is provisional: less than an hour was sampled"

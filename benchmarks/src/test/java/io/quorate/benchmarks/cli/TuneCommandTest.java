@@ -91,6 +91,7 @@ class TuneCommandTest {
         assertEquals(timeoutMs, timeoutOf(answer));
         assertTrue(answer.contains("This is provisional"), answer);
         assertTrue(answer.contains("which alone would say"), answer);
+        assertTrue(answer.contains("election-timeout = " + timeoutMs + "ms.."), answer);
     }
 
     @Test
