@@ -161,8 +161,8 @@ public final class ClientBuilder {
     /**
      * Sets how long the client avoids a failed member: {@code min} after the first failure,
      * {@code max} at most; 1 and 30 minutes by default. Each failure in a row multiplies the time
-     * by the square root of 2. A member that others name as their leader is asked again after a
-     * {@link #responseTimeout}.
+     * by the square root of 2. A member that others name as their leader in a refusal is asked
+     * again after a {@link #responseTimeout}, and one that takes over from another leader at once.
      */
     public ClientBuilder deadTimeout(final Duration min, final Duration max) {
         deadTimeoutMin = min;

@@ -131,6 +131,7 @@ final class ClusterConnection {
 
     /** Switches to {@code leader} after another member has forwarded a command to it. */
     private void followLeader(final int leader) {
+        members.onLeader(leader, nowNs);
         if (isOtherMember(leader) && !members.isDead(leader, nowNs)
                 && sessionless.areAllQueries()) {
             switchTo(leader);

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * Chooses the member that a client asks next, and avoids those that have failed. After its n-th
  * failure in a row, counted from 0, a member is dead for {@code min x 2^(n/2)}, at most
- * {@code max}, as in Elasticsearch's client; any reply from it ends that.
+ * {@code max}, as in Elasticsearch's client; a reply from it, or its election, ends that.
  *
  * <p>If all members are dead, the one whose last failure is oldest is asked, so that each is tried
  * in turn. A reply after all have failed clears the whole list, since the failures had a common
@@ -16,6 +16,7 @@ final class MemberChooser {
     private final long minNs;
     private final long maxNs;
     private List<Member> members = List.of();
+    private int leader;                          // that has last committed a command; 0 before
 
     private static final class Member {
         private final int id;
@@ -59,6 +60,19 @@ final class MemberChooser {
             members.forEach(each -> each.failures = 0);
         }
         member.failures = 0;
+    }
+
+    /**
+     * Records which leader has committed a command. One that has taken over from another is no
+     * longer dead: it has probably restarted, and the way through a follower is slower.
+     */
+    void onLeader(final int id, final long nowNs) {
+        if (id != leader && isMember(id)) {
+            if (leader != 0) {
+                find(id).deadUntilNs = nowNs;
+            }
+            leader = id;
+        }
     }
 
     boolean isDead(final int id, final long nowNs) {

@@ -44,6 +44,22 @@ class ClusterConnectionTest extends ScriptedClient {
     }
 
     @Test
+    void aDeadMemberThatHasTakenOverFromAnotherLeaderIsAskedAtOnce() {
+        open(2);
+        pass(1_001);                                // 2 is restarted
+        pass(11);
+        reply(3, Outcome.COMMITTED, 3, 18);
+        said();
+        submit();
+        run();
+        reply(0, Outcome.COMMITTED, 2, 20);         // 3 has forwarded it to 2, which leads again
+        said();
+        submit();
+        run();
+        assertEquals(List.of("2: 3/3 of 17"), said());
+    }
+
+    @Test
     void aWindowOfCommandsIsSentAndTheFirstUnansweredIsReported() {
         open(2);
         for (int i = 0; i < 5; i++) {
