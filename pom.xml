@@ -46,6 +46,8 @@
   </modules>
 
   <properties>
+    <!-- "none" in modules that .ci/api holds only from b527f619 on. -->
+    <api.first-releases.phase>verify</api.first-releases.phase>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -486,7 +488,7 @@
           <executions>
             <execution>
               <id>compatible-with-d93fde2</id>
-              <phase>verify</phase>
+              <phase>${api.first-releases.phase}</phase>
               <goals>
                 <goal>cmp</goal>
               </goals>
@@ -500,7 +502,7 @@
             </execution>
             <execution>
               <id>compatible-with-0e15c26a</id>
-              <phase>verify</phase>
+              <phase>${api.first-releases.phase}</phase>
               <goals>
                 <goal>cmp</goal>
               </goals>
@@ -508,6 +510,20 @@
                 <oldVersion>
                   <file>
                     <path>${maven.multiModuleProjectDirectory}/.ci/api/0e15c26a/${project.artifactId}.jar</path>
+                  </file>
+                </oldVersion>
+              </configuration>
+            </execution>
+            <execution>
+              <id>compatible-with-b527f619</id>
+              <phase>verify</phase>
+              <goals>
+                <goal>cmp</goal>
+              </goals>
+              <configuration>
+                <oldVersion>
+                  <file>
+                    <path>${maven.multiModuleProjectDirectory}/.ci/api/b527f619/${project.artifactId}.jar</path>
                   </file>
                 </oldVersion>
               </configuration>

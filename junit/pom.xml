@@ -15,6 +15,7 @@
   <description>A JUnit extension that runs a cluster in the test's JVM, with kill, partition and restart.</description>
 
   <properties>
+    <api.first-releases.phase>none</api.first-releases.phase>
     <maven.deploy.skip>false</maven.deploy.skip>
   </properties>
 
@@ -51,6 +52,10 @@
             </manifestEntries>
           </archive>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>com.github.siom79.japicmp</groupId>
+        <artifactId>japicmp-maven-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

@@ -15,6 +15,7 @@
   <description>Sessions, locks, leadership and watches on a Quorate cluster.</description>
 
   <properties>
+    <api.first-releases.phase>none</api.first-releases.phase>
     <maven.deploy.skip>false</maven.deploy.skip>
   </properties>
 
@@ -57,6 +58,10 @@
             </manifestEntries>
           </archive>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>com.github.siom79.japicmp</groupId>
+        <artifactId>japicmp-maven-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

@@ -15,6 +15,7 @@
   <description>The metrics of a member as Micrometer's meters.</description>
 
   <properties>
+    <api.first-releases.phase>none</api.first-releases.phase>
     <maven.deploy.skip>false</maven.deploy.skip>
   </properties>
 
@@ -56,6 +57,10 @@
             </manifestEntries>
           </archive>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>com.github.siom79.japicmp</groupId>
+        <artifactId>japicmp-maven-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
+import jdk.internal.org.objectweb.asm.AnnotationVisitor;
 import jdk.internal.org.objectweb.asm.ClassReader;
 import jdk.internal.org.objectweb.asm.ClassVisitor;
 import jdk.internal.org.objectweb.asm.ClassWriter;
@@ -28,11 +29,13 @@ import jdk.internal.org.objectweb.asm.MethodVisitor;
 /**
  * Copies a jar without what its users can't see: keeps public and protected types and their public
  * and protected members, without code. A type takes the members of a superclass that is not public
- * as its own, as users see it so. Packages that are marked as internal are left out. The script
- * "make" runs it.
+ * as its own, as users see it so. Packages, types and members that are marked as internal are left
+ * out. The script "make" runs it with the jar to read, the jar to write and, if only some types are
+ * promised, their names.
  */
 final class Signatures {
     private static final int VISIBLE = ACC_PUBLIC | ACC_PROTECTED;
+    private static final String INTERNAL = "Lio/quorate/Internal;";
 
     private Signatures() {
     }
@@ -49,7 +52,8 @@ final class Signatures {
             }
         }
         final Set<String> kept = new TreeSet<>();
-        for (final String name : classes.keySet()) {
+        final List<String> promised = List.of(jars).subList(2, jars.length);
+        for (final String name : promised.isEmpty() ? classes.keySet() : promised) {
             if (isVisible(name, classes) && !isInInternalPackage(name, classes)) {
                 kept.add(name);
             }
@@ -72,7 +76,53 @@ final class Signatures {
         final byte[] info =
                 classes.get(name.substring(0, name.lastIndexOf('/')) + "/package-info");
         return info != null
-                && new String(info, StandardCharsets.ISO_8859_1).contains("Lio/quorate/Internal;");
+                && new String(info, StandardCharsets.ISO_8859_1).contains(INTERNAL);
+    }
+
+    /** Returns what is marked as internal: "" for the type itself, and the keys of its members. */
+    private static Set<String> internalParts(byte[] type) {
+        final Set<String> parts = new HashSet<>();
+        new ClassReader(type).accept(new ClassVisitor(ASM8) {
+            @Override
+            public void visitPermittedSubclassExperimental(String subclass) {
+                // asked for nothing here
+            }
+
+            @Override
+            public AnnotationVisitor visitAnnotation(String annotation, boolean atRuntime) {
+                return note("", annotation);
+            }
+
+            @Override
+            public FieldVisitor visitField(int access, String name, String type, String generic,
+                    Object value) {
+                return new FieldVisitor(ASM8) {
+                    @Override
+                    public AnnotationVisitor visitAnnotation(String annotation, boolean atRuntime) {
+                        return note(name, annotation);
+                    }
+                };
+            }
+
+            @Override
+            public MethodVisitor visitMethod(int access, String name, String type, String generic,
+                    String[] thrown) {
+                return new MethodVisitor(ASM8) {
+                    @Override
+                    public AnnotationVisitor visitAnnotation(String annotation, boolean atRuntime) {
+                        return note(name + type, annotation);
+                    }
+                };
+            }
+
+            private AnnotationVisitor note(String part, String annotation) {
+                if (annotation.equals(INTERNAL)) {
+                    parts.add(part);
+                }
+                return null;
+            }
+        }, ClassReader.SKIP_CODE);
+        return parts;
     }
 
     /** A nested type is as visible as the least visible type around it. */
@@ -93,7 +143,8 @@ final class Signatures {
                 }
             }
         }, ClassReader.SKIP_CODE);
-        return (access[0] & VISIBLE) != 0 && (outer[0] == null || isVisible(outer[0], classes));
+        return (access[0] & VISIBLE) != 0 && !internalParts(classes.get(name)).contains("")
+                && (outer[0] == null || isVisible(outer[0], classes));
     }
 
     /** Writes one type and what it inherits from superclasses that users can't name. */
@@ -122,6 +173,7 @@ final class Signatures {
         }
 
         private void read(String name) {
+            members.addAll(internalParts(classes.get(name)));    // skipped as if already written
             new ClassReader(classes.get(name)).accept(this,
                     ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
         }
@@ -146,6 +198,7 @@ final class Signatures {
                 all.addAll(List.of(new ClassReader(classes.get(visible)).getInterfaces()));
                 visible = superclass(visible);
             }
+            all.removeIf(this::isHidden);
             super.visit(version, access, name, visible.equals(parent) ? generic : null, visible,
                     all.toArray(String[]::new));
         }

@@ -15,6 +15,10 @@
   <name>Quorate peers</name>
   <description>Other systems beside Quorate; nobody depends on this module.</description>
 
+  <properties>
+    <api.first-releases.phase>none</api.first-releases.phase>
+  </properties>
+
   <!-- Versions of peers are in the parent's properties; nobody else may have these libraries. -->
   <dependencies>
     <dependency>
@@ -187,6 +191,10 @@
             </manifest>
           </archive>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>com.github.siom79.japicmp</groupId>
+        <artifactId>japicmp-maven-plugin</artifactId>
       </plugin>
     </plugins>
   </build>
