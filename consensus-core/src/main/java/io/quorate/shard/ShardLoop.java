@@ -22,7 +22,9 @@ final class ShardLoop implements AutoCloseable {
     private final SharedTransport transport;
     private final RaftNode[] nodes;
     private final ShardRunner[] runners;
+    private final BooleanSupplier[] inputs;
     private final LongConsumer[] upkeep;
+    private final IdleLoops.Loop place;
     private final IdleStrategy idle;
     private final long transferNs;
     private final Thread thread;
@@ -32,10 +34,11 @@ final class ShardLoop implements AutoCloseable {
     /**
      * A group of this loop.
      *
+     * @param id       the cluster id in its messages
      * @param hasInput whether something has arrived for it
      * @param upkeep   called with the time, about ten times a second
      */
-    record Group(RaftNode node, BooleanSupplier hasInput, LongConsumer upkeep) {
+    record Group(long id, RaftNode node, BooleanSupplier hasInput, LongConsumer upkeep) {
         private ShardRunner runner() {
             final ShardRunner runner = new ShardRunner(node::doWork, node::idleNs, hasInput);
             node.wakeBy(runner::wake);
@@ -46,25 +49,27 @@ final class ShardLoop implements AutoCloseable {
     /**
      * Starts the thread.
      *
-     * @param isAlone    whether no other loop uses the transport, so that this one may wait for it
+     * @param idleLoops  where all loops of the transport wait
      * @param transferNs how long leaders that are closed may take to transfer leadership
      */
     ShardLoop(final String name, final SharedTransport transport, final List<Group> groups,
-            final Idle idle, final boolean isAlone, final long transferNs) {
+            final Idle idle, final IdleLoops idleLoops, final long transferNs) {
         this.transport = transport;
         nodes = groups.stream().map(Group::node).toArray(RaftNode[]::new);
         runners = groups.stream().map(Group::runner).toArray(ShardRunner[]::new);
+        inputs = groups.stream().map(Group::hasInput).toArray(BooleanSupplier[]::new);
         upkeep = groups.stream().map(Group::upkeep).toArray(LongConsumer[]::new);
-        this.idle = isAlone && idle == Idle.BACKOFF ? waiting(idle.strategy()) : idle.strategy();
         this.transferNs = transferNs;
         thread = new Thread(this::run, name);
+        place = idleLoops.add(thread);
+        this.idle = idle == Idle.BACKOFF ? waiting(groups, idle.strategy()) : idle.strategy();
         thread.start();
     }
 
-    private IdleStrategy waiting(final IdleStrategy otherwise) {
-        final WaitingIdleStrategy waiting =
-                new WaitingIdleStrategy(transport, this::idleNs, otherwise);
+    private IdleStrategy waiting(final List<Group> groups, final IdleStrategy otherwise) {
+        final WaitingIdleStrategy waiting = new WaitingIdleStrategy(place, this::idleNs, otherwise);
         for (int i = 0; i < nodes.length; i++) {
+            transport.wakeBy(groups.get(i).id(), waiting::wake);
             final ShardRunner runner = runners[i];
             nodes[i].wakeBy(() -> {
                 runner.wake();
@@ -77,8 +82,9 @@ final class ShardLoop implements AutoCloseable {
     private long idleNs() {
         final long nowNs = System.nanoTime();
         long shortestNs = Long.MAX_VALUE;
-        for (final ShardRunner runner : runners) {
-            shortestNs = Math.min(shortestNs, runner.idleNs(nowNs));
+        for (int i = 0; i < runners.length; i++) {
+            shortestNs = inputs[i].getAsBoolean() ? 0      // which another loop may have received
+                    : Math.min(shortestNs, runners[i].idleNs(nowNs));
         }
         return shortestNs;
     }
@@ -90,8 +96,12 @@ final class ShardLoop implements AutoCloseable {
             }
             transferLeadership();
         } finally {
-            for (final RaftNode node : nodes) {
-                node.close();
+            try {
+                for (final RaftNode node : nodes) {
+                    node.close();
+                }
+            } finally {
+                place.leave();
             }
         }
     }

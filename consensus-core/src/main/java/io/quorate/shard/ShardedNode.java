@@ -53,6 +53,12 @@ public final class ShardedNode implements AutoCloseable {
      */
     public static ShardedNode launch(final NodeConfig config,
             final IntFunction<StateMachine> stateMachines) {
+        return launch(config, stateMachines, Runtime.getRuntime().availableProcessors() / 2);
+    }
+
+    /** Starts the groups of all shards on that many threads, but on one for each at most. */
+    static ShardedNode launch(final NodeConfig config,
+            final IntFunction<StateMachine> stateMachines, final int threads) {
         found(config);
         final SharedTransport transport = new SharedTransport(
                 Adapters.transport(config.wire().transport()), config.clusterId(),
@@ -67,7 +73,7 @@ public final class ShardedNode implements AutoCloseable {
             for (int shard = 0; shard < config.shards(); shard++) {
                 nodes.add(launch(config, shard, stateMachines.apply(shard), parts));
             }
-            return new ShardedNode(List.copyOf(nodes), loops(config, transport, nodes));
+            return new ShardedNode(List.copyOf(nodes), loops(config, transport, nodes, threads));
         } catch (final RuntimeException | Error e) {
             CloseHelper.quietCloseAll(nodes);
             throw e;
@@ -101,9 +107,9 @@ public final class ShardedNode implements AutoCloseable {
     }
 
     private static List<ShardLoop> loops(final NodeConfig config, final SharedTransport transport,
-            final List<RaftNode> nodes) {
-        final int processors = Runtime.getRuntime().availableProcessors();
-        final int count = Math.max(1, Math.min(nodes.size(), processors / 2));
+            final List<RaftNode> nodes, final int threads) {
+        final int count = Math.max(1, Math.min(nodes.size(), threads));
+        final IdleLoops idleLoops = new IdleLoops(transport);
         final List<ShardLoop> loops = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             final List<ShardLoop.Group> own = new ArrayList<>();
@@ -111,7 +117,7 @@ public final class ShardedNode implements AutoCloseable {
                 own.add(group(config, transport, nodes.get(shard), shard));
             }
             loops.add(new ShardLoop("quorate-" + config.clusterId() + "-" + config.memberId()
-                    + "-shards-" + i, transport, own, config.idle(), count == 1,
+                    + "-shards-" + i, transport, own, config.idle(), idleLoops,
                     2 * config.timing().electionTimeoutNsMin()));
         }
         return List.copyOf(loops);
@@ -127,7 +133,7 @@ public final class ShardedNode implements AutoCloseable {
             upkeep = upkeep.andThen(new ShardLeaderBalancer(node, shard,
                     config.timing().leading().preferenceHoldNs())::onTime);
         }
-        return new ShardLoop.Group(node, transport.inputOf(groupId), upkeep);
+        return new ShardLoop.Group(groupId, node, transport.inputOf(groupId), upkeep);
     }
 
     /**

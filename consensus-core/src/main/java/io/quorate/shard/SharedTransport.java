@@ -107,6 +107,11 @@ final class SharedTransport implements TransportFactory, Wakeable {
         return group(groupId).dropped::get;
     }
 
+    /** Sets what wakes the loop of a group after frames for that group were received. */
+    void wakeBy(final long groupId, final Runnable waker) {
+        group(groupId).waker = waker;
+    }
+
     private Group group(final long groupId) {
         lock.lock();
         try {
@@ -126,14 +131,30 @@ final class SharedTransport implements TransportFactory, Wakeable {
             return 0;
         }
         try {
-            return transport == null || failure != null || isPaused() ? 0
-                    : transport.poll(onMember, MEMBER_FRAMES)
-                            + transport.pollClients(onClient, CLIENT_FRAMES);
+            if (transport == null || failure != null || isPaused()) {
+                return 0;
+            }
+            final int work = transport.poll(onMember, MEMBER_FRAMES)
+                    + transport.pollClients(onClient, CLIENT_FRAMES);
+            if (work > 0) {
+                wakeReceivers();
+            }
+            return work;
         } catch (final RuntimeException | Error e) {
             failure = e;                                 // each group learns of it and stops
             return 1;
         } finally {
             lock.unlock();
+        }
+    }
+
+    private void wakeReceivers() {
+        for (int i = 0; i < groups.size(); i++) {
+            final Group group = groups.get(i);
+            if (group.hasReceived) {
+                group.hasReceived = false;
+                group.waker.run();
+            }
         }
     }
 
@@ -162,24 +183,30 @@ final class SharedTransport implements TransportFactory, Wakeable {
     }
 
     /**
-     * Returns the group that a frame names. Frames of other clusters go to the first group, which
-     * counts them.
+     * Returns the group that a frame names, and marks it to be woken. Frames of other clusters go
+     * to the first group, which counts them.
      */
     private Group groupOf(final DirectBuffer frame, final int offset, final int length) {
         final Group named = length < Message.HEADER_LENGTH ? null
                 : groupById.get(Message.clusterIdOf(frame, offset));
-        return named == null ? groups.get(0) : named;
+        final Group receiver = named == null ? groups.get(0) : named;
+        receiver.hasReceived = true;
+        return receiver;
     }
 
-    /** Waits for messages of any group. Call it only if one loop runs all groups. */
+    /** Waits for messages of any group. Holds the lock, so see {@link IdleLoops}. */
     @Override
     public boolean await(final long timeoutNs) {
-        final Transport open = transport;
+        if (!lock.tryLock()) {
+            return false;
+        }
         try {
-            return open != null && failure == null && open.await(timeoutNs);
+            return transport != null && failure == null && transport.await(timeoutNs);
         } catch (final RuntimeException | Error e) {
             failure = e;
             return true;
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -221,6 +248,8 @@ final class SharedTransport implements TransportFactory, Wakeable {
         private final AtomicLong dropped = new AtomicLong();
         private List<Peer> peers = List.of();
         private boolean isOpen = true;
+        private boolean hasReceived;                     // in the current call of receive()
+        private volatile Runnable waker = () -> {};
         private boolean isRefused;                       // a message, since the last poll
         private FrameHandler handler;
         private final ClientHandler toHandler =
@@ -231,7 +260,8 @@ final class SharedTransport implements TransportFactory, Wakeable {
         }
 
         boolean hasInput() {
-            return isRefused || failure != null || frames.hasFrames() || requests.hasFrames();
+            return isOpen
+                    && (isRefused || failure != null || frames.hasFrames() || requests.hasFrames());
         }
 
         private boolean noteIfRefused(final boolean isSent) {

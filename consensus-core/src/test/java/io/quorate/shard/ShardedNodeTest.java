@@ -12,6 +12,7 @@ import io.quorate.kv.KeyValueMachine;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeConfigBuilder;
+import io.quorate.node.NodeCounter;
 import io.quorate.node.RaftNode;
 import io.quorate.node.ReadLevel;
 import io.quorate.raft.MemberRole;
@@ -71,7 +72,11 @@ class ShardedNodeTest {
     void allShardsAnswerWhileAMemberIsAwayAndItsLeadersReturnAfterwards() {
         final List<ShardedNode> nodes = launchThree();
         final ShardedClient client = connect();
-        Await.until("each member leads 4 shards", () -> nodes.get(0).led() == SHARDS / 3);
+        Await.until("each member leads 4 shards",
+                () -> nodes.stream().allMatch(node -> node.led() == SHARDS / 3));
+        Await.until("all members have the first entries, without which two cannot elect a leader",
+                () -> nodes.stream().flatMap(node -> node.shards().stream()).allMatch(
+                        group -> group.counters().get(NodeCounter.COMMIT_INDEX) > 1));
 
         nodes.get(0).close();
         for (int i = 0; i < 100; i++) {
@@ -168,9 +173,10 @@ class ShardedNodeTest {
         return List.of(launch(1), launch(2), launch(3));
     }
 
+    /** Member N runs its shards on N threads, as on a host with twice as many processors. */
     private ShardedNode launch(final int member) {
         final ShardedNode node =
-                ShardedNode.launch(config(member, SHARDS), shard -> new KeyValueMachine());
+                ShardedNode.launch(config(member, SHARDS), shard -> new KeyValueMachine(), member);
         open.add(node);
         return node;
     }
