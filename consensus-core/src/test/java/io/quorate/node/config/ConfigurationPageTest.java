@@ -22,17 +22,22 @@ class ConfigurationPageTest {
 
             | key | range | default | meaning |
             |---|---|---|---|
-            | `transport.aeron.mtu` | 256B to 65504B, a multiple of 32B | `1408B`, or up to \
-            `65504B` on one host | Bytes of a datagram. The default fits any Ethernet. Where the \
-            addresses of all members are loopback ones, longer datagrams save system calls. On a \
-            network with jumbo frames, `8KiB` does so too. |
-            | `transport.aeron.threading` | shared or invoker | by processors | Whether the \
-            embedded media driver has a thread of its own, or is run by the threads of the \
-            members and clients that use it: `invoker` on fewer than four processors, `shared` \
-            on more or where `transport.aeron.idle` is set. With `invoker`, the thread of a \
-            process's only member or client waits in the kernel, and is woken by what arrives. |
+            | `transport.aeron.mtu` | 256B to 65504B, a multiple of 32B | `1408B` | Bytes of a \
+            datagram. The default fits any Ethernet. On a network with jumbo frames, `8KiB` \
+            saves work for each byte. It does not limit a batch of entries or commands, which \
+            has up to 64 KiB. |
+            | `transport.aeron.offload` | auto or off | `auto` | Whether one system call sends \
+            or receives many datagrams, where Linux and the network device can do that. The \
+            datagrams on the wire are the same. It needs the JVM flag \
+            `--add-opens=java.base/sun.nio.ch=ALL-UNNAMED`; without the flag, a warning says so \
+            once. |
+            | `transport.aeron.threading` | invoker or shared | `invoker` | Which thread runs \
+            the embedded media driver: that of the member or client, or a thread of its own. A \
+            thread of its own adds a hand-over to each message, and takes the system calls off \
+            the member's thread. Setting `transport.aeron.idle` selects `shared`. |
             | `transport.aeron.idle` | backoff or yield or spin | `backoff` | What the driver's \
-            own thread does while nothing is to be done. |
+            own thread does while there is no work. With `backoff` it sleeps until a datagram \
+            arrives or a message is to be sent. |
             | `transport.aeron.directory` | a path |  | The directory of a media driver that runs \
             by itself. Unless given, one is embedded. |
             """;

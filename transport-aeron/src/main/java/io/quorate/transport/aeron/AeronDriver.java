@@ -6,15 +6,16 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.reports.LossReportUtil;
 import io.aeron.exceptions.DriverTimeoutException;
+import io.quorate.Idle;
 import io.quorate.Uninterrupted;
 import io.quorate.port.TransportException;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
@@ -35,8 +36,9 @@ public final class AeronDriver implements AutoCloseable {
     private final String directory;
     private final MediaDriver mediaDriver;
     private final DriverRunner runner;
-    private final Thread thread;
+    private final DriverThread thread;                   // null if it has none
     private final DriverSocketWaiter selector;
+    private final InputSignal input = new InputSignal(); // raised by a thread that always runs it
     private final Closeable lock;                        // locks an embedded driver's directory
     private final ClientFlowControl clientFlowControl;   // null if external
     private final LogBufferAllocator streamMemory;       // null if external
@@ -44,19 +46,59 @@ public final class AeronDriver implements AutoCloseable {
     private final Set<String> members = ConcurrentHashMap.newKeySet();
     private volatile boolean isClosed;
 
-    private AeronDriver(final String directory, final MediaDriver mediaDriver,
-            final Thread thread, final ClientFlowControl clientFlowControl,
-            final DriverSocketWaiter selector) {
-        this.clientFlowControl = clientFlowControl;
-        this.selector = selector;
+    /** Which threads run an embedded driver. */
+    private enum Threading {
+        /** Those that poll its transports. */
+        INVOKED,
+        /** The same, and its own thread while they are stalled. */
+        INVOKED_WITH_STAND_IN,
+        /** Its own thread. */
+        OWN_THREAD
+    }
+
+    /** Uses the external driver in that directory. */
+    private AeronDriver(final String directory) {
+        final OutgoingStreams none = new OutgoingStreams(null);
         this.directory = directory;
-        this.mediaDriver = mediaDriver;
-        runner = new DriverRunner(mediaDriver == null ? null : mediaDriver.sharedAgentInvoker(),
-                selector);
-        this.thread = thread;
-        this.lock = mediaDriver == null ? () -> {} : lock(mediaDriver, directory);
-        streamMemory = mediaDriver == null ? null : new LogBufferAllocator(directory,
+        mediaDriver = null;
+        selector = new DriverSocketWaiter(new IncomingStreams(), none, false);
+        runner = new DriverRunner(null, false, selector, none);
+        thread = null;
+        lock = () -> {};
+        clientFlowControl = null;
+        streamMemory = null;
+    }
+
+    /**
+     * Starts an embedded driver.
+     *
+     * @param idle      what its own thread does without work; null to wait for work
+     * @param silenceNs after how long a silence it considers a peer gone
+     */
+    private AeronDriver(final Threading threading, final IdleStrategy idle, final long silenceNs,
+            final boolean usesOffload) {
+        final MediaDriver.Context context = DriverSettings
+                .context(AeronDirectory.unused(), silenceNs).threadingMode(ThreadingMode.INVOKER);
+        final IncomingStreams incoming = new IncomingStreams();
+        final OutgoingStreams outgoing = new OutgoingStreams(context);
+        directory = context.aeronDirectoryName();
+        clientFlowControl = new ClientFlowControl();
+        incoming.attachTo(context, clientFlowControl);
+        selector = new DriverSocketWaiter(incoming, outgoing, usesOffload);
+        selector.attachTo(context);
+        mediaDriver = launch(context);
+        runner = new DriverRunner(mediaDriver.sharedAgentInvoker(),
+                threading != Threading.OWN_THREAD, selector, outgoing);
+        lock = lock(mediaDriver, directory);
+        streamMemory = new LogBufferAllocator(directory,
                 new AeronErrors("the media driver in " + directory));
+        thread = switch (threading) {
+            case INVOKED -> null;
+            case INVOKED_WITH_STAND_IN ->
+                DriverThread.standingIn("quorate-stand-in", runner, selector, silenceNs);
+            case OWN_THREAD ->
+                DriverThread.running(directory, runner, selector, idle, input::raise);
+        };
     }
 
     /**
@@ -66,27 +108,22 @@ public final class AeronDriver implements AutoCloseable {
      * @throws TransportException if it cannot start
      */
     public static AeronDriver embedded(final IdleStrategy idle) {
-        return embedded(idle, DriverSettings.SILENCE_NS);
+        return embedded(Objects.requireNonNull(idle, "idle"), DriverSettings.SILENCE_NS);
     }
 
     /**
      * Starts an embedded driver on its own thread. It considers a peer gone after {@code silenceNs}
      * of silence.
+     *
+     * @param idle null to wait for work
      */
     static AeronDriver embedded(final IdleStrategy idle, final long silenceNs) {
-        final Thread[] thread = new Thread[1];
-        return start(DriverSettings.context(AeronDirectory.unused(), silenceNs)
-                .threadingMode(ThreadingMode.SHARED)
-                .sharedIdleStrategy(idle)
-                .sharedThreadFactory(agent -> {
-                    thread[0] = new Thread(agent);   // Aeron names it after the directory
-                    thread[0].setDaemon(true);
-                    return thread[0];
-                }), () -> thread[0]);
+        return start(Threading.OWN_THREAD, idle, silenceNs, true);
     }
 
     /**
-     * Starts an embedded driver without a thread: polling a transport runs it.
+     * Starts an embedded driver without a thread: polling a transport runs it. If no transport is
+     * polled for a second, all connections must be made again.
      *
      * @throws TransportException if it cannot start
      */
@@ -99,19 +136,22 @@ public final class AeronDriver implements AutoCloseable {
      * {@code silenceNs} of silence.
      */
     static AeronDriver invoked(final long silenceNs) {
-        return start(DriverSettings.context(AeronDirectory.unused(), silenceNs)
-                .threadingMode(ThreadingMode.INVOKER), () -> null);
+        return start(Threading.INVOKED, null, silenceNs, true);
     }
 
-    private static AeronDriver start(final MediaDriver.Context context,
-            final Supplier<Thread> thread) {
-        final ClientFlowControl windows = new ClientFlowControl();
-        final IncomingStreams streams = new IncomingStreams();
-        streams.attachTo(context, windows);
-        final DriverSocketWaiter selector = new DriverSocketWaiter(streams);
-        selector.attachTo(context, context.threadingMode() == ThreadingMode.INVOKER);
-        return Uninterrupted.get(() -> new AeronDriver(context.aeronDirectoryName(),
-                launch(context), thread.get(), windows, selector));
+    /**
+     * Starts the embedded driver that a transport's options ask for. It considers a peer gone after
+     * {@code silenceNs} of silence.
+     */
+    static AeronDriver of(final AeronOptions options, final long silenceNs) {
+        return start(options.isInvoked() ? Threading.INVOKED_WITH_STAND_IN : Threading.OWN_THREAD,
+                options.idle() == Idle.BACKOFF ? null : options.idle().strategy(),
+                silenceNs, options.usesOffload());
+    }
+
+    private static AeronDriver start(final Threading threading, final IdleStrategy idle,
+            final long silenceNs, final boolean usesOffload) {
+        return Uninterrupted.get(() -> new AeronDriver(threading, idle, silenceNs, usesOffload));
     }
 
     /**
@@ -125,8 +165,7 @@ public final class AeronDriver implements AutoCloseable {
                     + " (transport.aeron.directory); start one there, or remove the key to embed"
                     + " one");
         }
-        return new AeronDriver(directory, null, null, null,
-                new DriverSocketWaiter(new IncomingStreams()));
+        return new AeronDriver(directory);
     }
 
     private static MediaDriver launch(final MediaDriver.Context context) {
@@ -175,14 +214,35 @@ public final class AeronDriver implements AutoCloseable {
         return mediaDriver == null;
     }
 
-    /** Whether the threads that poll the transports run the driver. */
-    boolean isInvoked() {
-        return runner.isInvoked();
+    /**
+     * Lets the thread of the driver's only transport wait until something arrives, {@link #wake} is
+     * called, or the timeout expires.
+     *
+     * @return false, without waiting, if the driver is external or closed, or has other clients
+     */
+    boolean await(final long timeoutNs) {
+        if (isExternal() || isClosed || !selector.hasOneClient()) {
+            return false;
+        }
+        if (runner.isInvoked()) {
+            return selector.awaitSockets(timeoutNs);
+        }
+        input.await(timeoutNs);
+        return true;
+    }
+
+    /** Ends {@link #await}, or the next one. Any thread may call it. */
+    void wake() {
+        if (runner.isInvoked()) {
+            selector.wake();
+        } else {
+            input.raise();
+        }
     }
 
     /**
      * Returns the media driver's directory. An application may connect its own Aeron clients there,
-     * but an invoked driver is then polled and never waited for.
+     * but the transports then poll the driver and never wait for it.
      */
     public String directory() {
         return directory;
@@ -197,24 +257,24 @@ public final class AeronDriver implements AutoCloseable {
                 .aeronDirectoryName(directory)
                 .useConductorAgentInvoker(true)
                 .clientLock(NoOpLock.INSTANCE)
-                .awaitingIdleStrategy(YieldingIdleStrategy.INSTANCE)
-                .driverAgentInvoker(!isInvoked() ? null
-                        : runner.guardedInvoker(mediaDriver.context().errorHandler(), directory));
+                .awaitingIdleStrategy(YieldingIdleStrategy.INSTANCE);
         if (mediaDriver == null) {
             return context;
         }
         final MonotonicEpochClock clock = (MonotonicEpochClock) mediaDriver.context().epochClock();
         return context.epochClock(clock).nanoClock(clock)
+                .driverAgentInvoker(
+                        runner.guardedInvoker(mediaDriver.context().errorHandler(), directory))
                 .driverTimeoutMs(TimeUnit.NANOSECONDS.toMillis(DriverSettings.EMBEDDED_TIMEOUT_NS));
     }
 
-    /** Returns what runs an invoked driver. For any other driver it does nothing. */
+    /** Returns what runs an embedded driver. For an external one it does nothing. */
     DriverRunner runner() {
         return runner;
     }
 
     /**
-     * Returns the selector with which the thread that runs an invoked driver waits for its sockets.
+     * Returns the selector with which the thread that runs the driver waits for its sockets.
      */
     DriverSocketWaiter selector() {
         return selector;
@@ -273,6 +333,7 @@ public final class AeronDriver implements AutoCloseable {
     @Override
     public void close() {
         if (!isClosed && mediaDriver != null) {
+            CloseHelper.close(thread);
             runner.stop();
             streamMemory.close();
             selector.end();
@@ -280,5 +341,6 @@ public final class AeronDriver implements AutoCloseable {
             CloseHelper.quietCloseAll(lock, selector);
         }
         isClosed = true;
+        input.raise();
     }
 }

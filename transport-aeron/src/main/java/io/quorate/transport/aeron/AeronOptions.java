@@ -12,39 +12,38 @@ import java.util.regex.Pattern;
 /**
  * The options of the Aeron transports, from the keys that {@link AeronTransportFactory} documents.
  *
- * @param directory the directory of an external media driver; null for an embedded one
- * @param isInvoked whether the threads that poll run the embedded driver, not its own thread
- * @param idle      what the driver's own thread does while there is no work
- * @param mtu       bytes of a datagram
+ * @param directory   the directory of an external media driver; null for an embedded one
+ * @param isInvoked   whether the threads that poll run the embedded driver, not its own thread
+ * @param idle        what the driver's own thread does while there is no work
+ * @param usesOffload whether the embedded driver asks for {@link UdpOffload}
+ * @param mtu         bytes of a datagram
  */
-record AeronOptions(String directory, boolean isInvoked, Idle idle, int mtu) {
+record AeronOptions(String directory, boolean isInvoked, Idle idle, boolean usesOffload, int mtu) {
     private static final String PREFIX = "transport.";
     private static final String DIRECTORY = "aeron.directory";
     private static final String THREADING = "aeron.threading";
     private static final String IDLE = "aeron.idle";
+    private static final String OFFLOAD = "aeron.offload";
     private static final String MTU = "aeron.mtu";
-    private static final List<String> KEYS = List.of(DIRECTORY, THREADING, IDLE, MTU);
+    private static final List<String> KEYS = List.of(DIRECTORY, THREADING, IDLE, OFFLOAD, MTU);
 
     private static final Pattern SIZE = Pattern.compile("(\\d{1,6})(B|KiB)");
     private static final int MTU_ALIGNMENT = 32;
     private static final int MTU_MIN = 256;
     private static final int MTU_MAX = 65_504;
-    /** From this number of processors on, an embedded driver has its own thread. */
-    private static final int PROCESSORS_FOR_DRIVER = 4;
 
-    /** Reads a transport's options; without an MTU, chooses it by the members' addresses. */
+    /** Reads a transport's options. No default depends on the host or the members' addresses. */
     static AeronOptions of(final Settings settings) {
-        final AeronOptions options = parse(settings.options());
-        return settings.options().containsKey(MTU) ? options : new AeronOptions(options.directory,
-                options.isInvoked, options.idle, DatagramSize.of(settings));
+        return parse(settings.options(), settings.name().equals(AeronTransportFactory.UDP)
+                ? DatagramSize.ETHERNET : DatagramSize.IPC);
     }
 
-    /** Reads the options; throws for the first wrong one. */
+    /** Reads the options of {@code aeron-udp}; throws for the first wrong one. */
     static AeronOptions parse(final Map<String, String> options) {
-        return parse(options, Runtime.getRuntime().availableProcessors());
+        return parse(options, DatagramSize.ETHERNET);
     }
 
-    static AeronOptions parse(final Map<String, String> options, final int processors) {
+    private static AeronOptions parse(final Map<String, String> options, final int defaultMtu) {
         for (final String key : options.keySet()) {
             if (!KEYS.contains(key)) {
                 throw new TransportException(PREFIX + key + " is unknown to Aeron transports; they"
@@ -56,20 +55,25 @@ record AeronOptions(String directory, boolean isInvoked, Idle idle, int mtu) {
             throw new TransportException(PREFIX + DIRECTORY + " names a media driver that runs by"
                     + " itself; remove " + PREFIX + THREADING + " and " + PREFIX + IDLE);
         }
-        return new AeronOptions(directory, isInvoked(options, processors),
+        if (directory != null && options.containsKey(OFFLOAD)) {
+            throw new TransportException(PREFIX + DIRECTORY + " names a media driver that runs by"
+                    + " itself, and never uses offload; remove " + PREFIX + OFFLOAD);
+        }
+        return new AeronOptions(directory, isInvoked(options),
                 Idle.valueOf(choice(options, IDLE, "backoff", "yield", "spin")
                         .toUpperCase(Locale.ROOT)),
-                options.containsKey(MTU) ? mtu(options.get(MTU)) : DatagramSize.ETHERNET);
+                choice(options, OFFLOAD, "auto", "off").equals("auto"),
+                options.containsKey(MTU) ? mtu(options.get(MTU)) : defaultMtu);
     }
 
     /**
-     * Whether the node's thread should run the media driver. That is the default on hosts with few
-     * processors, unless a driver idle strategy is set.
+     * Whether the node's thread should run the media driver. That is the default, unless the
+     * options say how the driver's own thread idles.
      */
-    private static boolean isInvoked(final Map<String, String> options, final int processors) {
+    private static boolean isInvoked(final Map<String, String> options) {
         return options.containsKey(THREADING)
                 ? choice(options, THREADING, "shared", "invoker").equals("invoker")
-                : processors < PROCESSORS_FOR_DRIVER && !options.containsKey(IDLE);
+                : !options.containsKey(IDLE);
     }
 
     private static String choice(final Map<String, String> options, final String key,

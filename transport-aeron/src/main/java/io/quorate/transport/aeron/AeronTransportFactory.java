@@ -21,16 +21,16 @@ import org.agrona.concurrent.SystemNanoClock;
  * <p>Keys, all of them optional:
  * <ul>
  * <li>{@code transport.aeron.directory}: the directory of an external media driver.
- * <li>{@code transport.aeron.threading}: {@code shared} gives the embedded driver its own thread;
- *     with {@code invoker} the threads that poll the members and clients of this JVM run it.
- *     By default {@code invoker} on fewer than four processors, {@code shared} on more.
- * <li>{@code transport.aeron.idle}: what the driver's own thread does while there is no work:
- * {@code     backoff} (the default) parks up to 50 us, {@code yield}, {@code spin}. If it is set,
- * the     driver has its own thread by default.
- * <li>{@code transport.aeron.mtu}: the length of a datagram, 256B to 65504B; entry batches are
- * limited to it. By default 1408B, which any Ethernet carries; where all members' addresses are
- * loopback ones 65504B, or 32KiB if sockets hold less than 1 MiB. More than 1408B suits a network
- * with jumbo frames.
+ * <li>{@code transport.aeron.threading}: with {@code invoker}, the default, the threads that poll
+ * the members and clients of this JVM run the embedded driver; {@code shared} gives it its own
+ * thread.
+ * <li>{@code transport.aeron.idle}: what the driver's own thread does while there is no work. With
+ * {@code backoff}, the default, it sleeps until there is some; the others are {@code yield} and
+ * {@code spin}. If the key is set, the driver has its own thread by default.
+ * <li>{@code transport.aeron.offload}: with {@code auto}, the default, one system call sends or
+ * receives many datagrams where Linux can do that; with {@code off} it never does.
+ * <li>{@code transport.aeron.mtu}: the length of a datagram, 256B to 65504B. The default is 1408B,
+ * which any Ethernet carries. More suits a network with jumbo frames.
  * </ul>
  */
 public final class AeronTransportFactory implements TransportFactory {
@@ -90,6 +90,10 @@ public final class AeronTransportFactory implements TransportFactory {
             throw new TransportException("transport.aeron.directory = " + options.directory()
                     + " contradicts the driver given in code, in " + given.directory()
                     + "; remove one of them");
+        }
+        if (!options.usesOffload()) {
+            throw new TransportException("transport.aeron.offload = off contradicts the driver"
+                    + " given in code, in " + given.directory() + "; remove one of them");
         }
         if (given.whyDead() != null) {
             throw new TransportException("the Aeron media driver in " + given.directory()

@@ -4,6 +4,7 @@ import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
@@ -11,18 +12,25 @@ import io.aeron.protocol.RttMeasurementFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.concurrent.TimeUnit;
+import org.agrona.BitUtil;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * A media driver's socket for data that keeps up with a crowd of clients. Aeron takes one datagram
- * from a socket in a cycle, and a cycle visits every stream. A thousand streams send 10,000
- * datagrams a second even when idle, which is more than there are cycles: the socket fills, and the
- * other members' messages wait in it for seconds. So a cycle goes on reading after a datagram
- * without a message, such as Aeron's heartbeat, and after any datagram if there are many streams
- * or new clients wait.
+ * A media driver's socket for data, which reads all that waits in one cycle. Aeron takes one
+ * datagram in a cycle, and a cycle visits every stream. Then a batch of entries takes dozens of
+ * cycles, and the heartbeats of a thousand clients fill the socket, so that the other members'
+ * messages wait in it for seconds.
+ *
+ * <p>A read that finds nothing costs a system call, so reading ends after a single short message,
+ * which is all that a lightly loaded member gets. It goes on after anything else, and always if
+ * there are many streams or new clients wait.
+ *
+ * <p>With receive offload, one read returns several datagrams of a sender without their
+ * boundaries. They may be of any stream and type, so each frame is handled by itself.
  *
  * <p>It also drops the requests of new clients that come too fast ({@link NewClientPacer}).
  */
@@ -36,7 +44,9 @@ abstract class BatchingReceiveEndpoint extends ReceiveChannelEndpoint {
 
     private final IncomingStreams streams;
     private final NanoClock clock;
-    private final UnsafeBuffer datagram = new UnsafeBuffer(0, 0);
+    private final AtomicCounter bytesReceived;
+    private final AtomicCounter invalidPackets;
+    private final UnsafeBuffer frame = new UnsafeBuffer(0, 0);
     private final DataHeaderFlyweight data = new DataHeaderFlyweight();
     private final SetupFlyweight setup = new SetupFlyweight();
     private final RttMeasurementFlyweight roundTrip = new RttMeasurementFlyweight();
@@ -48,52 +58,90 @@ abstract class BatchingReceiveEndpoint extends ReceiveChannelEndpoint {
         super(channel, dispatcher, status, context);
         this.streams = streams;
         clock = context.receiverCachedNanoClock();
+        bytesReceived = context.systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED);
+        invalidPackets = context.systemCounters().get(SystemCounterDescriptor.INVALID_PACKETS);
     }
 
-    /** Reads one datagram; returns its sender, or null if there is none. */
+    /** Reads once; returns the sender, or null if there is no datagram. */
     InetSocketAddress receiveOne(final ByteBuffer buffer) {
         return super.receive(buffer);
     }
 
-    /** Handles all datagrams of a batch but the last, which it leaves to the driver. */
+    /** Handles a batch of datagrams, and returns null: none is left to the driver. */
     @Override
     public final InetSocketAddress receive(final ByteBuffer buffer) {
-        InetSocketAddress from = receiveOne(buffer);
-        for (int taken = 1; from != null && taken < BATCH_MAX && continuesBatch(buffer)
-                && handle(buffer, from); taken++) {
-            from = receiveOne(buffer);
+        for (int taken = 0; taken < BATCH_MAX; taken++) {
+            final InetSocketAddress from = receiveOne(buffer);
+            if (from == null) {
+                break;
+            }
+            bytesReceived.getAndAddOrdered(buffer.position());
+            if (handleFrames(buffer, from) && !isCrowded()) {
+                break;
+            }
         }
-        return from;
+        return null;
     }
 
-    private boolean continuesBatch(final ByteBuffer buffer) {
-        final boolean hasMessage = buffer.position() > SetupFlyweight.HEADER_LENGTH;
-        return !hasMessage || streams.count() >= MANY_STREAMS
-                || clock.nanoTime() - crowdedUntilNs < 0;
+    private boolean isCrowded() {
+        return streams.count() >= MANY_STREAMS || clock.nanoTime() - crowdedUntilNs < 0;
     }
 
-    /** Handles one datagram; returns false if it is of a rare type, which ends the batch. */
-    private boolean handle(final ByteBuffer buffer, final InetSocketAddress from) {
-        final int length = buffer.position();
-        datagram.wrap(buffer);
-        if (!isValidFrame(datagram, length)) {
-            return true;
+    /** Handles all frames of one read; returns whether that was a single, whole message. */
+    private boolean handleFrames(final ByteBuffer buffer, final InetSocketAddress from) {
+        final int end = buffer.position();
+        int at = 0;
+        boolean isSingleMessage = false;
+        while (at < end) {
+            frame.wrap(buffer, at, end - at);
+            final int length = isValidFrame(frame, end - at) ? lengthOnWire(end - at) : 0;
+            if (length == 0) {
+                return false;
+            }
+            isSingleMessage = handleFrame(length, from) && at == 0;
+            at += length;
         }
-        final int type = FrameDescriptor.frameType(datagram, 0);
+        return isSingleMessage;
+    }
+
+    /**
+     * Returns how many bytes the frame takes in its datagram; 0, and counts it as invalid, if it
+     * does not fit into the {@code rest}. Of padding and of a heartbeat only the header is sent.
+     */
+    private int lengthOnWire(final int rest) {
+        final int declared = frame.getInt(0, ByteOrder.LITTLE_ENDIAN);
+        final int length = switch (FrameDescriptor.frameType(frame, 0)) {
+            case HeaderFlyweight.HDR_TYPE_PAD -> DataHeaderFlyweight.HEADER_LENGTH;
+            case HeaderFlyweight.HDR_TYPE_DATA -> declared == 0 ? DataHeaderFlyweight.HEADER_LENGTH
+                    : declared < DataHeaderFlyweight.HEADER_LENGTH ? 0
+                    : BitUtil.align(declared, FrameDescriptor.FRAME_ALIGNMENT);
+            case HeaderFlyweight.HDR_TYPE_SETUP -> Math.max(declared, SetupFlyweight.HEADER_LENGTH);
+            case HeaderFlyweight.HDR_TYPE_RTTM ->
+                Math.max(declared, RttMeasurementFlyweight.HEADER_LENGTH);
+            default -> declared;
+        };
+        if (length < HeaderFlyweight.MIN_HEADER_LENGTH || length > rest) {
+            invalidPackets.increment();
+            return 0;
+        }
+        return length;
+    }
+
+    /** Passes the frame to Aeron; returns whether it is a whole message. */
+    private boolean handleFrame(final int length, final InetSocketAddress from) {
+        final int type = FrameDescriptor.frameType(frame, 0);
         if (type == HeaderFlyweight.HDR_TYPE_DATA || type == HeaderFlyweight.HDR_TYPE_PAD) {
-            data.wrap(buffer);
-            onDataPacket(data, datagram, length, from, 0);
-            return true;
+            data.wrap(frame);
+            onDataPacket(data, frame, length, from, 0);
+            return length > DataHeaderFlyweight.HEADER_LENGTH
+                    && (byte) data.flags() == FrameDescriptor.UNFRAGMENTED;
         }
         if (type == HeaderFlyweight.HDR_TYPE_SETUP) {
-            setup.wrap(buffer);
-            onSetupMessage(setup, datagram, length, from, 0);
-            return true;
-        }
-        if (type == HeaderFlyweight.HDR_TYPE_RTTM) {     // each new stream measures once
-            roundTrip.wrap(buffer);
-            onRttMeasurement(roundTrip, datagram, length, from, 0);
-            return true;
+            setup.wrap(frame);
+            onSetupMessage(setup, frame, length, from, 0);
+        } else if (type == HeaderFlyweight.HDR_TYPE_RTTM) {
+            roundTrip.wrap(frame);
+            onRttMeasurement(roundTrip, frame, length, from, 0);
         }
         return false;
     }

@@ -1,10 +1,8 @@
 package io.quorate.transport.aeron;
 
 import io.aeron.logbuffer.Header;
-import io.aeron.protocol.DataHeaderFlyweight;
 import io.quorate.port.Transport.FrameHandler;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.sealing.SealedFrameHeader;
 import io.quorate.sealing.SealingContext;
 import io.quorate.wire.Message;
 import java.util.List;
@@ -27,7 +25,6 @@ final class ClientConnections implements AeronResources {
 
     private final DriverConnection connection;
     private final AeronDriver driver;
-    private final DriverRunner runner;
     private final DriverInvocationPolicy invocations;
     private final int frameCapacity;
     private final SealingContext sealing;               // null without keys
@@ -54,11 +51,8 @@ final class ClientConnections implements AeronResources {
             final SealingContext sealing) {
         this.connection = connection;
         this.sealing = sealing;
-        frameCapacity =
-                mtu - DataHeaderFlyweight.HEADER_LENGTH - (sealing == null ? 0
-                        : SealedFrameHeader.OVERHEAD);
+        frameCapacity = DatagramSize.batchCapacity(mtu, sealing != null);
         driver = connection.driver();
-        runner = driver.runner();
         invocations = new DriverInvocationPolicy(driver, connection.aeron(), 0);
     }
 
@@ -115,8 +109,7 @@ final class ClientConnections implements AeronResources {
             return nowNs - namedNs > FIRST_LOOK_UP_NS;  // after that it counts as sent, and is lost
         }
         message.seal(length);
-        runner.onOffered(member);
-        return invocations.sent(link.send(message, body, offset, length, nowNs));
+        return invocations.sent(member, link.send(message, body, offset, length, nowNs));
     }
 
     int frameCapacity() {
@@ -197,7 +190,7 @@ final class ClientConnections implements AeronResources {
 
     /** Ends a wait. Any thread may call it. */
     void wake() {
-        driver.selector().wake();
+        driver.wake();
     }
 
     private int pollLinks(final int limit) {

@@ -44,7 +44,7 @@ final class ClientTransportStartup {
                     2 * SharedMemorySpaceCheck.ofStream(StreamIds.CLIENT_TERM), 0);
             if (settings.keyring().isOn()) {
                 sealing = new SealingContext(settings.keyring(), new TransportCounters(),
-                        lease.driver().selector()::wake,
+                        lease.driver()::wake,
                         text -> AeronErrors.warn(name(settings) + ": " + text));
             }
             final ClientConnections opened =

@@ -19,7 +19,7 @@ final class DriverConnection implements AutoCloseable {
     private final AtomicReference<Throwable> end = new AtomicReference<>();
     private final Aeron aeron;
     private final StaleAeronClientRemover staleClients;        // null unless the driver is external
-    private final ForeignAeronClientDetector applicationClients;  // null unless it is invoked
+    private final ForeignAeronClientDetector applicationClients;  // null if it is external
     private DriverFileWatch fileWatch;                    // null unless it is external
     private boolean isClosed;
 
@@ -46,9 +46,8 @@ final class DriverConnection implements AutoCloseable {
                 ? new StaleAeronClientRemover(aeron, name, aeron.context().epochClock(),
                         System.nanoTime())
                 : null;
-        applicationClients =
-                driver.isInvoked() ? new ForeignAeronClientDetector(aeron, driver.selector())
-                        : null;
+        applicationClients = driver.isExternal() ? null
+                : new ForeignAeronClientDetector(aeron, driver.selector());
     }
 
     private Aeron.Context context(final String name) {

@@ -58,41 +58,42 @@ final class DriverInvocationPolicy {
      * that polling again would not help.
      */
     int afterEmptyPoll() {
-        if (runner.hasToSend() && !driver.selector().hasOneClient()) {
+        if (runner.hasToSend() && runner.isInvoked() && !driver.selector().hasOneClient()) {
             return runDriver();
         }
         flush();
         return 0;
     }
 
-    /**
-     * Sends the queued messages now, if this transport has the driver to itself. With a shared
-     * driver they wait for its next run, and leave together.
-     */
+    /** Sends the queued messages; see {@link DriverRunner#send}. */
     void flush() {
-        if (runner.hasToSend() && driver.selector().hasOneClient()) {
+        if (runner.hasToSend() && (!runner.isInvoked() || driver.selector().hasOneClient())) {
             runner.send();
             seenRuns = runner.runs();
         }
     }
 
-    /** Records whether a message was accepted or refused for now; returns {@code isTaken}. */
-    boolean sent(final boolean isTaken) {
+    /**
+     * Records that a message for member {@code to} was accepted, or refused for now; returns
+     * {@code isTaken}.
+     */
+    boolean sent(final int to, final boolean isTaken) {
+        runner.onOffered(to);
         isRefused |= !isTaken;
         return isTaken;
     }
 
-    /** Waits for the driver's sockets; the next poll runs the driver. False if it can't wait. */
+    /** Waits for messages; the next poll runs the driver. False if it can't wait. */
     boolean await(final long timeoutNs) {
         if (isRefused) {
             isRefused = false;
             return false;
         }
-        if (!runner.isSettled() && driver.selector().hasOneClient()) {
+        if (runner.isInvoked() ? !runner.isSettled() : runner.hasToSend()) {
             runner.send();                       // else it would wait for the next message
         }
         final boolean isIdle = !runner.hasToSend() && !runner.isBusy();
-        final boolean hasWaited = driver.selector().await(isIdle ? timeoutNs : 0);
+        final boolean hasWaited = driver.await(isIdle ? timeoutNs : 0);
         isFresh = false;
         seenRuns = runner.runs();
         polls = POLLS_PER_CHECK - 1;

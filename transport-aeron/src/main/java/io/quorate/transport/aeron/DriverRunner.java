@@ -1,13 +1,15 @@
 package io.quorate.transport.aeron;
 
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
 
 /**
- * Runs an invoked media driver for the threads that poll its transports, one at a time, and counts
- * what waits for the next run. {@link DriverInvocationPolicy} decides when a transport calls it.
+ * Runs an embedded media driver, for one thread at a time, and counts what waits for the next run.
+ * An <i>invoked</i> driver is run by the threads that poll its transports, whenever their
+ * {@link DriverInvocationPolicy} decides. Any other is run by its {@link DriverThread} alone.
  */
 final class DriverRunner {
     // Measured with three members in one loop: more cost latency or throughput.
@@ -15,24 +17,29 @@ final class DriverRunner {
     private static final int BUSY_BYTES = 4 << 10;
     private static final int RECEIVERS = 16;
 
-    private final AgentInvoker invoker;                 // null if the driver runs by itself
+    private final AgentInvoker invoker;                 // null if the driver is external
+    private final boolean isInvoked;
     private final DriverSocketWaiter selector;
+    private final OutgoingStreams outgoing;
     private final int[] pending = new int[RECEIVERS];   // datagrams not yet received, by receiver
     // Held by the thread that runs the driver. Threads may race on pending and hasToSend, which are
     // hints: a lost update only delays a run, as each poll runs a driver that nobody else has run.
     private final AtomicBoolean runLock = new AtomicBoolean();
-    private long runs;
+    private final AtomicLong runs = new AtomicLong();   // by threads that poll
     private boolean hasToSend;
     private boolean isSettled;
     private boolean isBusy;
 
-    DriverRunner(final AgentInvoker invoker, final DriverSocketWaiter selector) {
+    DriverRunner(final AgentInvoker invoker, final boolean isInvoked,
+            final DriverSocketWaiter selector, final OutgoingStreams outgoing) {
         this.invoker = invoker;
+        this.isInvoked = isInvoked;
         this.selector = selector;
+        this.outgoing = outgoing;
     }
 
     boolean isInvoked() {
-        return invoker != null;
+        return isInvoked;
     }
 
     boolean hasTerminated() {
@@ -40,12 +47,14 @@ final class DriverRunner {
     }
 
     /**
-     * Creates an invoker that runs an invoked driver while a client waits for the driver's answer.
+     * Creates an invoker that runs the driver, or wakes its thread, while a client waits for the
+     * driver's answer.
      */
     AgentInvoker guardedInvoker(final ErrorHandler errors, final String directory) {
         final AgentInvoker guarded = new AgentInvoker(errors, null, new Agent() {
             @Override
             public int doWork() {
+                wakeDriverThread();
                 return run();
             }
 
@@ -67,15 +76,47 @@ final class DriverRunner {
     }
 
     /**
-     * Runs the driver only to send the queued messages, without reading any socket. Call it only if
-     * the driver has a single client.
+     * Sends the queued messages now: wakes the driver's thread, or runs an invoked driver without
+     * reading any socket. The latter only if the driver has a single client; otherwise the messages
+     * wait for the next run, and leave together.
      */
     void send() {
-        run(true);
+        if (!isInvoked) {
+            wakeDriverThread();
+        } else if (selector.hasOneClient()) {
+            run(true);
+        }
+    }
+
+    private void wakeDriverThread() {
+        if (!isInvoked) {
+            hasToSend = false;
+            selector.wake();
+        }
+    }
+
+    /**
+     * Runs the driver on its {@link DriverThread}; returns the work done.
+     *
+     * @param onInput runs if datagrams have arrived
+     */
+    int runOnDriverThread(final Runnable onInput) {
+        if (!runLock.compareAndSet(false, true)) {
+            return 0;
+        }
+        try {
+            final int work = cycle(false);
+            if (selector.receivedBytes() > 0) {
+                onInput.run();
+            }
+            return work;
+        } finally {
+            runLock.setRelease(false);
+        }
     }
 
     private int run(final boolean onlySends) {
-        if (invoker == null || !runLock.compareAndSet(false, true)) {
+        if (!isInvoked || !runLock.compareAndSet(false, true)) {
             return 0;
         }
         final boolean wasInterrupted = InterruptDeferral.suspend();
@@ -88,13 +129,12 @@ final class DriverRunner {
     }
 
     private int runAlone(final boolean onlySends) {
-        runs++;
+        runs.setRelease(runs.getPlain() + 1);
         hasToSend = false;
         int all = 0;
         isBusy = true;
         for (int i = 0; i < RUNS_MAX && isBusy; i++) {
-            selector.beforeRun(onlySends);
-            final int work = Math.max(invoker.invoke(), selector.datagrams());   // mostly bytes
+            final int work = cycle(onlySends);
             all += work;
             isSettled = work == 0;
             isBusy = onlySends ? !isSettled : work >= BUSY_BYTES;
@@ -103,9 +143,15 @@ final class DriverRunner {
         return all;
     }
 
+    /** Runs one cycle of the driver; returns its work, which is mostly counted in bytes. */
+    private int cycle(final boolean onlySends) {
+        selector.beforeRun(onlySends);
+        return invoker.invoke() + selector.receivedBytes() + outgoing.drain();
+    }
+
     /**
-     * Updates the counts of pending datagrams after a driver cycle, which reads one datagram per
-     * socket. A cycle without {@code work} resets the counts to 0.
+     * Updates the counts of pending datagrams after a driver cycle, which reads at least one from
+     * each socket. A cycle without {@code work} resets the counts to 0.
      */
     private void countReceived(final int work) {
         for (int receiver = 0; receiver < RECEIVERS; receiver++) {
@@ -113,9 +159,9 @@ final class DriverRunner {
         }
     }
 
-    /** How often an invoked driver was run. */
+    /** How often the threads that poll have run the driver. Any thread may ask. */
     long runs() {
-        return runs;
+        return runs.getAcquire();
     }
 
     /** Returns whether the driver's last cycle did no work, so that it has nothing left to send. */
@@ -128,15 +174,18 @@ final class DriverRunner {
         return isBusy;
     }
 
-    /** Records that a message for member {@code to}, or for a client if 0, waits to be sent. */
+    /**
+     * Records that a message for member {@code to}, or for a client if 0, waits to be sent. Call it
+     * after the offer, so that the thread which sees the record also sees the message.
+     */
     void onOffered(final int to) {
-        if (invoker != null) {
-            hasToSend = true;
+        hasToSend = invoker != null;
+        if (isInvoked) {
             pending[to & RECEIVERS - 1]++;
         }
     }
 
-    /** Whether messages are queued for the next run of a driver in invoker mode. */
+    /** Whether messages are queued for the next run of an embedded driver. */
     boolean hasToSend() {
         return hasToSend;
     }

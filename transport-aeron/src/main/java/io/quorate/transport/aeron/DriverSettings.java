@@ -75,7 +75,7 @@ final class DriverSettings {
     }
 
     /** The socket buffer that the system grants; Aeron warns if it gets less than it asks for. */
-    static int grantedBuffer() {
+    private static int grantedBuffer() {
         try (DatagramChannel probe = DatagramChannel.open()) {
             probe.setOption(StandardSocketOptions.SO_SNDBUF, WINDOW);
             probe.setOption(StandardSocketOptions.SO_RCVBUF, WINDOW);

@@ -39,30 +39,37 @@ final class DriverSocketWaiter implements AutoCloseable {
     private final PollBeforeSleep polling = new PollBeforeSleep(System::nanoTime, Thread::yield);
     private final AtomicInteger clients = new AtomicInteger();
     private final IncomingStreams streams;
+    private final OutgoingStreams outgoing;
+    private final boolean usesOffload;
     private volatile boolean hasApplicationClients;
     private volatile boolean isOpen;                     // a thread that runs the driver may wait
     private volatile boolean isWoken;
+    private volatile boolean isSleeping;                 // in the selector, or about to be
     private volatile Selector selector;                  // created by the first wait
     private String directory;                            // of the driver, for errors
     private long waits;
     private long waitedNs;                               // when the last wait ended
-    private int datagrams;
+    private int receivedBytes;
     private boolean isSending;                           // the current run reads no socket
 
-    /** For the driver that receives these streams. */
-    DriverSocketWaiter(final IncomingStreams streams) {
+    /**
+     * For the driver that receives and sends these streams.
+     *
+     * @param usesOffload whether its sockets ask for {@link UdpOffload}
+     */
+    DriverSocketWaiter(final IncomingStreams streams, final OutgoingStreams outgoing,
+            final boolean usesOffload) {
         this.streams = streams;
+        this.outgoing = outgoing;
+        this.usesOffload = usesOffload;
     }
 
     /**
      * Makes the driver create its UDP endpoints through this object. Call it before the driver
      * starts.
-     *
-     * @param isInvoked whether the driver has no thread of its own, so that its sockets are waited
-     *                  for here
      */
-    void attachTo(final MediaDriver.Context context, final boolean isInvoked) {
-        isOpen = isInvoked;
+    void attachTo(final MediaDriver.Context context) {
+        isOpen = true;
         directory = context.aeronDirectoryName();
         context.receiveChannelEndpointSupplier(Receiving::new)
                 .sendChannelEndpointSupplier(Sending::new);
@@ -89,15 +96,16 @@ final class DriverSocketWaiter implements AutoCloseable {
 
     /**
      * Blocks until one of the driver's sockets is readable, {@link #wake} is called, or the timeout
-     * expires. The wait is shortened while a lost datagram is being requested.
+     * expires. The wait is shortened while a lost datagram is being requested, or datagrams wait
+     * for room in a socket. For one thread at a time.
      *
-     * @return false, without waiting, unless the driver is invoked and has a single client
+     * @return false, without waiting, if the driver is external or closed
      */
-    boolean await(final long timeoutNs) {
-        if (!isOpen || !hasOneClient()) {
+    boolean awaitSockets(final long timeoutNs) {
+        if (!isOpen) {
             return false;
         }
-        final long timeoutMs = TimeUnit.NANOSECONDS.toMillis(hasGap()
+        final long timeoutMs = TimeUnit.NANOSECONDS.toMillis(hasGap() || outgoing.isBlocked()
                 ? Math.min(timeoutNs, IncomingStreams.REPAIR_CHECK_NS) : timeoutNs);
         if (timeoutMs > 0) {                             // 0 would wait for ever
             select(timeoutMs);
@@ -117,7 +125,7 @@ final class DriverSocketWaiter implements AutoCloseable {
             }
             waits++;
             if (!polling.poll(hasNews)) {
-                selector.select(onReadable, timeoutMs);
+                sleep(timeoutMs);
             }
             isWoken = false;                             // the caller now looks for its work
             waitedNs = System.nanoTime();
@@ -126,6 +134,20 @@ final class DriverSocketWaiter implements AutoCloseable {
             isOpen = false;
         } catch (final IOException failure) {
             throw failed("wait for the sockets", failure);
+        }
+    }
+
+    /** Sleeps unless {@link #wake} came first. Each sets its flag before it reads the other's. */
+    private void sleep(final long timeoutMs) throws IOException {
+        isSleeping = true;
+        try {
+            if (isWoken) {
+                selector.selectNow(onReadable);
+            } else {
+                selector.select(onReadable, timeoutMs);
+            }
+        } finally {
+            isSleeping = false;
         }
     }
 
@@ -149,22 +171,21 @@ final class DriverSocketWaiter implements AutoCloseable {
 
     /** Ends a wait, or the next one. Any thread may call it. */
     void wake() {
-        final Selector waiter = selector;
-        if (waiter != null) {
-            isWoken = true;                              // a poll swallows the selector's wake-up
-            waiter.wakeup();
+        isWoken = true;
+        if (isSleeping) {
+            selector.wakeup();
         }
     }
 
     /** Records whether the driver's next run only sends. Call it before each run. */
     void beforeRun(final boolean onlySends) {
         isSending = onlySends;
-        datagrams = 0;
+        receivedBytes = 0;
     }
 
-    /** How many datagrams the last run has read. Aeron counts only the last one of a batch. */
-    int datagrams() {
-        return datagrams;
+    /** How many bytes the last run has read. Aeron does not count those of a batch as work. */
+    int receivedBytes() {
+        return receivedBytes;
     }
 
     /** Whether reading this socket can be skipped, as it would probably find nothing. */
@@ -181,12 +202,12 @@ final class DriverSocketWaiter implements AutoCloseable {
     }
 
     private InetSocketAddress received(final SocketReadPredictor socket, final long nowNs,
-            final InetSocketAddress from) {
+            final InetSocketAddress from, final ByteBuffer buffer) {
         if (from == null) {
             socket.onEmpty(nowNs);
         } else {
             socket.onReceived(nowNs);
-            datagrams++;
+            receivedBytes += buffer.position();
         }
         return from;
     }
@@ -211,6 +232,7 @@ final class DriverSocketWaiter implements AutoCloseable {
         if (channel != null && open.remove(channel) != null
                 && selector != null && selector.isOpen()) {
             try {
+                wake();                                  // a waiting thread holds the selector
                 selector.selectNow();
             } catch (final IOException failure) {
                 throw failed("release a closed socket", failure);
@@ -257,6 +279,9 @@ final class DriverSocketWaiter implements AutoCloseable {
             super.openChannel();
             address = receiveDatagramChannel().socket().getLocalSocketAddress();
             receivers.put(address, socket);
+            if (usesOffload) {
+                UdpOffload.coalesceReceived(receiveDatagramChannel());
+            }
             opened(receiveDatagramChannel(), socket);
         }
 
@@ -264,7 +289,7 @@ final class DriverSocketWaiter implements AutoCloseable {
         InetSocketAddress receiveOne(final ByteBuffer buffer) {
             final long nowNs = clock.nanoTime();
             return isEmpty(socket, nowNs) ? null
-                    : received(socket, nowNs, super.receiveOne(buffer));
+                    : received(socket, nowNs, super.receiveOne(buffer), buffer);
         }
 
         @Override
@@ -293,7 +318,7 @@ final class DriverSocketWaiter implements AutoCloseable {
 
         Sending(final UdpChannel channel, final AtomicCounter status,
                 final MediaDriver.Context context) {
-            super(channel, status, context);
+            super(channel, status, context, outgoing, usesOffload);
             clock = context.senderCachedNanoClock();
         }
 
@@ -304,20 +329,19 @@ final class DriverSocketWaiter implements AutoCloseable {
         }
 
         @Override
-        public int send(final ByteBuffer buffer) {
-            final SocketReadPredictor receiver =
-                    connectAddress == null ? null : receivers.get(connectAddress);
+        int write(final ByteBuffer buffer) throws IOException {
+            final SocketReadPredictor receiver = receivers.get(connectAddress);
             if (receiver != null) {
                 receiver.onSent(clock.nanoTime());
             }
-            return super.send(buffer);
+            return super.write(buffer);
         }
 
         @Override
         InetSocketAddress receiveOne(final ByteBuffer buffer) {
             final long nowNs = clock.nanoTime();
             return isEmpty(socket, nowNs) ? null
-                    : received(socket, nowNs, super.receiveOne(buffer));
+                    : received(socket, nowNs, super.receiveOne(buffer), buffer);
         }
 
         @Override

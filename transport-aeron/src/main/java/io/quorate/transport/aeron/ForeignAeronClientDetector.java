@@ -7,9 +7,9 @@ import org.agrona.concurrent.ringbuffer.RingBuffer;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * Notices Aeron clients that an application has connected to an invoked media driver. They offer
- * messages through shared memory, which ends no wait for the driver's sockets. So the thread that
- * runs the driver must not wait there while one is connected.
+ * Notices Aeron clients that an application has connected to an embedded media driver. They offer
+ * messages through shared memory, which ends no wait for the driver's sockets. So a transport's
+ * thread must not wait for those while one is connected.
  */
 final class ForeignAeronClientDetector {
     private static final long RECOUNT_NS = TimeUnit.MILLISECONDS.toNanos(100);

@@ -1,12 +1,10 @@
 package io.quorate.transport.aeron;
 
 import io.aeron.logbuffer.Header;
-import io.aeron.protocol.DataHeaderFlyweight;
 import io.quorate.port.ClientHandler;
 import io.quorate.port.Transport.FrameHandler;
 import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.sealing.SealedFrameHeader;
 import io.quorate.sealing.SealingContext;
 import io.quorate.security.ClearText;
 import io.quorate.security.TrustedKey;
@@ -69,9 +67,7 @@ final class MemberConnections implements AeronResources {
         invocations = new DriverInvocationPolicy(driver, connection.aeron(), self);
         this.counters = counters;
         this.sealing = sealing;
-        frameCapacity =
-                mtu - DataHeaderFlyweight.HEADER_LENGTH - (sealing == null ? 0
-                        : SealedFrameHeader.OVERHEAD);
+        frameCapacity = DatagramSize.batchCapacity(mtu, sealing != null);
     }
 
     /** Sets the initial peer connections, and the functions that connect new and moved peers. */
@@ -131,17 +127,16 @@ final class MemberConnections implements AeronResources {
 
     boolean send(final int to, final Message message) {
         message.seal(0);
-        runner.onOffered(to);
         final PeerConnection link = linkByPeer.get(to);
-        return link == null ? lost() : invocations.sent(link.send(message));
+        return link == null ? lost() : invocations.sent(to, link.send(message));
     }
 
     boolean send(final int to, final Message message, final DirectBuffer body,
             final int offset, final int length) {
         message.seal(length);
-        runner.onOffered(to);
         final PeerConnection link = linkByPeer.get(to);
-        return link == null ? lost() : invocations.sent(link.send(message, body, offset, length));
+        return link == null ? lost()
+                : invocations.sent(to, link.send(message, body, offset, length));
     }
 
     private boolean lost() {
@@ -193,8 +188,9 @@ final class MemberConnections implements AeronResources {
 
     boolean reply(final long client, final Message message, final DirectBuffer body,
             final int offset, final int length) {
+        final boolean isTaken = clients.reply(client, message, body, offset, length);
         runner.onOffered(0);
-        return clients.reply(client, message, body, offset, length);
+        return isTaken;
     }
 
     int frameCapacity() {
@@ -289,7 +285,7 @@ final class MemberConnections implements AeronResources {
 
     /** Ends a wait. Any thread may call it. */
     void wake() {
-        driver.selector().wake();
+        driver.wake();
     }
 
     private int pollLinks(final int limit) {

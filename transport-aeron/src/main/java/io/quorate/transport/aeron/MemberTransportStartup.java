@@ -95,8 +95,7 @@ final class MemberTransportStartup {
 
     private MemberConnections connect() {
         if (settings.keyring().isOn()) {
-            sealing = new SealingContext(settings.keyring(), counters, lease.driver()
-                    .selector()::wake,
+            sealing = new SealingContext(settings.keyring(), counters, lease.driver()::wake,
                     text -> AeronErrors.warn(name + ": " + text));
             SealingContext.rehearse();
         }
@@ -106,7 +105,7 @@ final class MemberTransportStartup {
                 .filter(member -> member.id() != settings.self()).toList();
         final int ends = endpoints.isUdp() ? 2 : 1;
         SharedMemorySpaceCheck.require(lease.driver().directory(), name, others.size(),
-                ends * (SharedMemorySpaceCheck.ofStream(controlTerm())
+                ends * (SharedMemorySpaceCheck.ofStream(CONTROL_TERM)
                         + SharedMemorySpaceCheck.ofStream(bulkTerm(settings))),
                 2 * SharedMemorySpaceCheck.ofStream(StreamIds.CLIENT_TERM));
         final PeerAddressLookups lookups =
@@ -146,7 +145,7 @@ final class MemberTransportStartup {
     private void publishAt(final PeerConnection link, final String endpoint) {
         endpoints.put(link.toPeer(), endpoint);
         link.arriveAt(endpoint);
-        link.publishAsync(publication(link, StreamIds.CONTROL, controlTerm()),
+        link.publishAsync(publication(link, StreamIds.CONTROL, CONTROL_TERM),
                 publication(link, StreamIds.BULK, bulkTerm(settings)), System.nanoTime());
     }
 
@@ -222,7 +221,7 @@ final class MemberTransportStartup {
     /** Adds the publications to a peer. If there is no route to it now, they are retried later. */
     private void publish(final PeerConnection link) {
         try {
-            link.publish(publication(link, StreamIds.CONTROL, controlTerm()),
+            link.publish(publication(link, StreamIds.CONTROL, CONTROL_TERM),
                     publication(link, StreamIds.BULK, bulkTerm(settings)), System.nanoTime());
         } catch (final AeronException refused) {
             if (SOCKET_REASON.matcher(refused.getMessage()).matches()) {
@@ -252,17 +251,12 @@ final class MemberTransportStartup {
                 Integer::sum) - 1);
     }
 
-    private int controlTerm() {
-        return Math.max(CONTROL_TERM,
-                BitUtil.findNextPositivePowerOfTwo(FRAMES_PER_TERM * controlMtu()));
-    }
-
     /**
      * Returns the datagram length of the control stream. It is small, as longer datagrams would
      * need longer Aeron terms.
      */
     private int controlMtu() {
-        return Math.min(options.mtu(), DatagramSize.ONE_HOST);
+        return Math.min(options.mtu(), CONTROL_TERM / FRAMES_PER_TERM);
     }
 
     /**

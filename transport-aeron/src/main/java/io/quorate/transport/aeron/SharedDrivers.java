@@ -5,8 +5,8 @@ import java.util.List;
 
 /**
  * The embedded media drivers that the transports of this JVM share: one for each setting of
- * threading and idling. It starts with the first transport that needs it and ends with the last. A
- * driver that has died is replaced for later transports.
+ * threading, idling and offload. It starts with the first transport that needs it and ends with the
+ * last. A driver that has died is replaced for later transports.
  */
 final class SharedDrivers {
     private static final List<Shared> DRIVERS = new ArrayList<>();
@@ -27,14 +27,13 @@ final class SharedDrivers {
 
     /** A driver with these options; starts one if needed. {@link #release} it after use. */
     static synchronized AeronDriver acquire(final AeronOptions options) {
-        final String key = options.isInvoked() ? "invoker" : options.idle().label();
+        final String key = (options.isInvoked() ? "invoker" : options.idle().label())
+                + (options.usesOffload() ? "" : " without offload");
         Shared shared = DRIVERS.stream()
                 .filter(known -> known.key.equals(key) && known.driver.whyDead() == null)
                 .findFirst().orElse(null);
         if (shared == null) {
-            shared = new Shared(key, options.isInvoked()
-                    ? AeronDriver.invoked()
-                    : AeronDriver.embedded(options.idle().strategy()));
+            shared = new Shared(key, AeronDriver.of(options, DriverSettings.SILENCE_NS));
             DRIVERS.add(shared);
         }
         shared.users++;

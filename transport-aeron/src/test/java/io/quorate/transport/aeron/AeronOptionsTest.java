@@ -26,23 +26,29 @@ class AeronOptionsTest {
     }
 
     @Test
-    void theDriverHasItsOwnThreadOnManyProcessorsOrIfItsIdlingIsSet() {
-        assertTrue(AeronOptions.parse(Map.of(), 2).isInvoked());
-        assertFalse(AeronOptions.parse(Map.of(), 4).isInvoked());
-        assertFalse(AeronOptions.parse(Map.of("aeron.idle", "yield"), 2).isInvoked());
-        assertFalse(AeronOptions.parse(Map.of("aeron.threading", "shared"), 2).isInvoked());
-        assertTrue(AeronOptions.parse(Map.of("aeron.threading", "invoker"), 64).isInvoked());
+    void theDriverHasItsOwnThreadOnlyIfThatOrItsIdlingIsSet() {
+        assertTrue(AeronOptions.parse(Map.of()).isInvoked());
+        assertFalse(AeronOptions.parse(Map.of("aeron.idle", "yield")).isInvoked());
+        assertFalse(AeronOptions.parse(Map.of("aeron.threading", "shared")).isInvoked());
+    }
+
+    @Test
+    void offloadIsUsedUnlessItIsTurnedOff() {
+        assertTrue(AeronOptions.parse(Map.of()).usesOffload());
+        assertFalse(AeronOptions.parse(Map.of("aeron.offload", "off")).usesOffload());
+        assertEquals("transport.aeron.offload must be one of auto, off, not 'no'",
+                refusal(Map.of("aeron.offload", "no")));
+        assertTrue(refusal(Map.of("aeron.directory", "/dev/shm/x", "aeron.offload", "auto"))
+                .endsWith("remove transport.aeron.offload"));
     }
 
     /** On a network that dropped IP fragments heartbeats arrived, and entries did not. */
     @Test
-    void theDefaultMtuFitsAnyEthernetUnlessAllMembersAreOnThisHost() {
-        final int oneHost = DriverSettings.grantedBuffer() >= 1 << 20 ? 65_504 : 32 << 10;
+    void theDefaultMtuFitsAnyEthernetWhereverTheMembersAre() {
         assertEquals(1_408, mtu(Map.of(), "10.0.0.1:9001", "10.0.0.2:9001"));
-        assertEquals(1_408, mtu(Map.of(), "127.0.0.1:9001", "10.0.0.2:9001"));
         assertEquals(1_408, mtu(Map.of(), "alpha:9001"));
-        assertEquals(oneHost, mtu(Map.of(), "127.0.0.1:9001", "127.0.0.2:9001"));
-        assertEquals(oneHost, mtu(Map.of(), "localhost:9001", "localhost:9002"));
+        assertEquals(1_408, mtu(Map.of(), "127.0.0.1:9001", "127.0.0.2:9001"));
+        assertEquals(1_408, mtu(Map.of(), "localhost:9001", "localhost:9002"));
     }
 
     @Test

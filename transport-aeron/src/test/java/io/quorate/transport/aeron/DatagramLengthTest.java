@@ -22,7 +22,7 @@ class DatagramLengthTest {
     private final AeronDriver ofShort = AeronDriver.invoked();
     private final AeronDriver ofLong = AeronDriver.invoked();
     private final Transport sendsShort = open(1, ofShort, Map.of("aeron.mtu", "8KiB"));
-    private final Transport sendsLong = open(2, ofLong, Map.of());
+    private final Transport sendsLong = open(2, ofLong, Map.of("aeron.mtu", "65504B"));
 
     private Transport open(final int self, final AeronDriver driver,
             final Map<String, String> options) {

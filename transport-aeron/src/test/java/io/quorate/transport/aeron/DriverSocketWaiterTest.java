@@ -164,7 +164,7 @@ class DriverSocketWaiterTest {
         meet();
         for (int i = 0; i < 100 * PollBeforeSleep.SHORT_WAITS_MIN; i++) {
             two.wake();
-            assertTrue(ofTwo.selector().await(FOREVER_NS));
+            assertTrue(ofTwo.await(FOREVER_NS));
         }
     }
 
@@ -212,7 +212,7 @@ class DriverSocketWaiterTest {
     private boolean canWait() {
         one.poll(DEAF, 10);
         two.poll(DEAF, 10);
-        return ofTwo.selector().await(0);
+        return ofTwo.await(0);
     }
 
     @Test

@@ -21,7 +21,7 @@ class FewestFlagsTest {
     Path directory;
 
     @Test
-    void mappedFilesAndAeronRunWithTheTwoFlagsThatTheyAskFor() throws Exception {
+    void mappedFilesAndAeronRunWithTheTwoFlagsThatTheyAskForAndNameAThirdOnce() throws Exception {
         final List<String> told = Stream.of(run(List.of()).split("\\s+"))
                 .filter(word -> word.startsWith("--add-opens=")).toList();
         assertEquals(List.of("--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
@@ -29,7 +29,9 @@ class FewestFlagsTest {
 
         final String output = run(told);
 
-        assertTrue(output.contains("replied 5"), output);
+        assertTrue(output.contains("replied 50000"), output);
+        assertEquals(1, output.lines().filter(line -> line.contains(
+                "start java with --add-opens=java.base/sun.nio.ch=ALL-UNNAMED")).count(), output);
     }
 
     private String run(final List<String> flags) throws Exception {
@@ -54,7 +56,7 @@ class FewestFlagsTest {
                     cluster.node(1).directory(Path.of(args[0])).bootstrap(true).build(),
                     (index, command, offset, length, reply) -> reply.putIntAscii(0, length));
                     QuorateClient client = QuorateClient.connect(cluster)) {
-                System.out.println("replied " + client.submit(new byte[5]).join().text());
+                System.out.println("replied " + client.submit(new byte[50_000]).join().text());
                 node.takeSnapshot();
             }
         }

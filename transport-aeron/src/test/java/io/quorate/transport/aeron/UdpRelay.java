@@ -9,10 +9,13 @@ import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.DatagramChannel;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.agrona.CloseHelper;
 
@@ -29,7 +32,14 @@ final class UdpRelay implements AutoCloseable {
     private final Set<SocketAddress> broken = new HashSet<>();
     private final ByteBuffer datagram = ByteBuffer.allocate(1 << 16).order(ByteOrder.LITTLE_ENDIAN);
     private Predicate<ByteBuffer> isLost = any -> false;
+    private BooleanSupplier isLate = () -> false;
+    private BooleanSupplier isJoined = () -> false;
+    private final ByteBuffer joined = ByteBuffer.allocate(SegmentingSender.RUN_BYTES_MAX);
+    private final List<Late> late = new ArrayList<>();
     private int naks;
+
+    private record Late(DatagramChannel flow, ByteBuffer datagram) {
+    }
 
     /** Relays to that {@code host:port} on the loopback interface. */
     UdpRelay(final String address) {
@@ -58,6 +68,16 @@ final class UdpRelay implements AutoCloseable {
         isLost = which;
     }
 
+    /** Lets some datagrams to the target arrive behind the others that wait with them. */
+    void reorder(final BooleanSupplier which) {
+        isLate = which;
+    }
+
+    /** Joins some datagrams to the target with the next of their flow, as receive offload does. */
+    void join(final BooleanSupplier which) {
+        isJoined = which;
+    }
+
     /** Drops all answers to the ports that have sent so far, for good. */
     void breakFlows() {
         broken.addAll(flows.keySet());
@@ -80,9 +100,7 @@ final class UdpRelay implements AutoCloseable {
     /** Passes on all datagrams that wait. */
     void pass() {
         try {
-            for (SocketAddress from = receive(front); from != null; from = receive(front)) {
-                send(flows.computeIfAbsent(from, first -> open()), target);
-            }
+            passToTarget();
             for (final Map.Entry<SocketAddress, DatagramChannel> flow : flows.entrySet()) {
                 while (receive(flow.getValue()) != null) {
                     naks += isNak(datagram) ? 1 : 0;
@@ -93,6 +111,36 @@ final class UdpRelay implements AutoCloseable {
             }
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private void passToTarget() throws IOException {
+        DatagramChannel last = null;
+        for (SocketAddress from = receive(front); from != null; from = receive(front)) {
+            final DatagramChannel flow = flows.computeIfAbsent(from, first -> open());
+            if (flow != last || datagram.remaining() > joined.remaining()
+                    || !isJoined.getAsBoolean()) {
+                sendJoined(last);
+            }
+            last = flow;
+            if (isLate.getAsBoolean()) {
+                late.add(new Late(flow,
+                        ByteBuffer.allocate(datagram.remaining()).put(datagram).flip()));
+            } else if (!isLost.test(datagram)) {
+                joined.put(datagram);
+            }
+        }
+        sendJoined(last);
+        for (final Late held : late) {
+            held.flow().send(held.datagram(), target);
+        }
+        late.clear();
+    }
+
+    private void sendJoined(final DatagramChannel flow) throws IOException {
+        if (joined.position() > 0) {
+            flow.send(joined.flip(), target);
+            joined.clear();
         }
     }
 
