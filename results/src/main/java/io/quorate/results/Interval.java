@@ -1,5 +1,7 @@
 package io.quorate.results;
 
+import java.util.function.DoubleFunction;
+
 /**
  * A figure and how far the truth may lie from it.
  *
@@ -17,6 +19,12 @@ public record Interval(double estimate, double low, double high) {
     /** Whether the whole interval lies in {@code [from, to]}; false when NaN is involved. */
     public boolean isWithin(final double from, final double to) {
         return from <= low && high <= to;
+    }
+
+    /** Formats the interval as {@code low .. high}; a single fork has none. */
+    public String range(final DoubleFunction<String> format) {
+        return Double.isInfinite(high) ? "one fork"
+                : Double.isNaN(high) ? "-" : format.apply(low) + " .. " + format.apply(high);
     }
 
     /** Returns a copy that is {@code factor} times as wide on a logarithmic scale. */

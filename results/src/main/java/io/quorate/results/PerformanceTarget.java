@@ -44,15 +44,16 @@ public record PerformanceTarget(String figure, boolean isAtLeast, double bound, 
     }
 
     /**
-     * Creates a target that compares {@code measured} with {@code bound}. It takes the relative
-     * width of its confidence interval from {@code forks}.
+     * Creates a target for the estimate of {@code forks}, with the interval of that estimate.
+     *
+     * @param pooled the figure of all forks together; it is shown only if the forks give no
+     *               estimate, because one of them has measured 0
      */
     public static PerformanceTarget of(final String figure, final boolean isAtLeast,
-            final double bound, final double measured, final ForkEstimate forks) {
-        final Interval span = forks.interval();
-        final double shift = measured / span.estimate();
-        return new PerformanceTarget(figure, isAtLeast, bound, measured,
-                new Interval(measured, shift * span.low(), shift * span.high()));
+            final double bound, final double pooled, final ForkEstimate forks) {
+        final Interval span = Double.isFinite(forks.log()) ? forks.interval()
+                : new Interval(pooled, 0, Double.POSITIVE_INFINITY);
+        return new PerformanceTarget(figure, isAtLeast, bound, span.estimate(), span);
     }
 
     /** Whether the measured figure meets the bound, ignoring its confidence interval. */
@@ -96,7 +97,6 @@ public record PerformanceTarget(String figure, boolean isAtLeast, double bound, 
     }
 
     private String reach() {
-        return interval == null ? "-" : Double.isInfinite(interval.high()) ? "one fork"
-                : FigureFormat.ratio(interval.low()) + " .. " + FigureFormat.ratio(interval.high());
+        return interval == null ? "-" : interval.range(FigureFormat::ratio);
     }
 }

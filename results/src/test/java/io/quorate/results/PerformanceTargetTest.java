@@ -1,13 +1,34 @@
 package io.quorate.results;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Random;
+import java.util.function.DoubleSupplier;
+import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PerformanceTargetTest {
+    /** Two equal systems, five forks each, on a machine that runs at one of two speeds. */
+    @Test
+    void theIntervalOfARatioHoldsTheTruthNineteenTimesInTwenty() {
+        final Random random = new Random(1);
+        final DoubleSupplier fork =
+                () -> (random.nextBoolean() ? 1.4 : 1) * Math.exp(0.05 * random.nextGaussian());
+        int held = 0;
+        for (int table = 0; table < 2_000; table++) {
+            final double[] a = DoubleStream.generate(fork).limit(5).toArray();
+            final double[] b = DoubleStream.generate(fork).limit(5).toArray();
+            final double ofMedians = Quantiles.of(a).exact(0.5) / Quantiles.of(b).exact(0.5);
+            held += PerformanceTarget.of("ratio", true, 1, ofMedians, ForkEstimate.ofTurns(a, b))
+                    .interval().contains(1) ? 1 : 0;
+        }
+        assertTrue(held >= 0.92 * 2_000, held + " of 2,000");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "true,  0.60, 0.55, 0.65, MET", "true,  0.52, 0.48, 0.56, OPEN",
