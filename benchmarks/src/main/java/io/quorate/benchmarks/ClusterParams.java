@@ -21,6 +21,10 @@ public abstract class ClusterParams {
     @Param({"aeron-udp"})
     public String transport;
 
+    /** The length of datagrams: 1,408 bytes, or 64 KiB with {@code loopback-64k}. */
+    @Param({"loopback"})
+    public String links;
+
     @Param({"chronicle"})
     public String storage;
 

@@ -4,6 +4,7 @@ import io.quorate.benchmarks.floor.FloorRig;
 import io.quorate.benchmarks.load.RecordedClosedLoop;
 import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.benchmarks.rig.ParameterLabels;
+import io.quorate.results.Links;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -28,7 +29,7 @@ import org.openjdk.jmh.infra.IterationParams;
  * term, an index, a checksum or a state machine, all in one loop.
  *
  * <p>Expect microseconds at window 1, nearly all of them the kernel's for four datagrams; and
- * millions of commands a second at window 1024, where one datagram carries hundreds. No protocol
+ * millions of commands a second at window 1024, where one datagram carries dozens. No protocol
  * reaches it: a good one reaches a good part of it. With four {@code legs} the client is on the
  * network too, as {@link CommitThroughputBenchmark} has it by {@code client=network}, and as there
  * {@code driver=own-thread} takes the media driver out of the loop.
@@ -45,6 +46,10 @@ public class FloorBenchmark {
 
     @Param({"aeron-udp"})
     public String transport;
+
+    /** The length of datagrams: 1,408 bytes, or 64 KiB with {@code loopback-64k}. */
+    @Param({"loopback"})
+    public String links;
 
     @Param({"1", "64", "1024"})
     public int window;
@@ -67,8 +72,8 @@ public class FloorBenchmark {
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
         ParameterLabels.require("driver", driver, "auto", "own-thread");
-        rig = new FloorRig(transport, payload, legs, driver.equals("own-thread"),
-                TempDataDirectory.parent(dir));
+        rig = new FloorRig(transport, Links.ofOneJvm(links), payload, legs,
+                driver.equals("own-thread"), TempDataDirectory.parent(dir));
         client = new RecordedClosedLoop("floor", params, rig, window, payload);
     }
 

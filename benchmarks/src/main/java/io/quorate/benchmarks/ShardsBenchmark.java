@@ -10,6 +10,7 @@ import io.quorate.node.NodeConfigBuilder;
 import io.quorate.node.RaftNode;
 import io.quorate.node.Reply;
 import io.quorate.port.TransportFactory.Peer;
+import io.quorate.results.Links;
 import io.quorate.shard.ShardedClient;
 import io.quorate.shard.ShardedNode;
 import java.nio.charset.StandardCharsets;
@@ -53,6 +54,10 @@ public class ShardsBenchmark {
     @Param({"1", "3", "12", "48"})
     public int shards;
 
+    /** The length of datagrams: 1,408 bytes, or 64 KiB with {@code loopback-64k}. */
+    @Param({"loopback"})
+    public String links;
+
     @Param({"1024"})
     public int window;
 
@@ -91,6 +96,7 @@ public class ShardsBenchmark {
                 .set("directory", directory.path().resolve("member-" + member).toString())
                 .set("bootstrap", "true").set("storage", "mapped").set("durability", "page-cache")
                 .set("max-command", "64KiB").set("election-timeout", "2s..4s")
+                .set("transport.aeron.mtu", Links.ofOneJvm(links).datagramBytes() + "B")
                 .set("shards", Integer.toString(shards));
         peers.forEach(peer -> config.member(peer.id(), peer.address()));
         return config.build();

@@ -11,6 +11,7 @@ import io.quorate.node.ClusterHealth;
 import io.quorate.node.MemberStatus;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.Reply;
+import io.quorate.results.Links;
 import io.quorate.shard.ShardedClient;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,6 +60,10 @@ public class ShardsFailoverBenchmark {
     @Param({"1", "3", "12", "48"})
     public int shards;
 
+    /** {@code hosts}, {@code loopback} or {@code loopback-64k}; see {@link Links}. */
+    @Param({"hosts"})
+    public String links;
+
     private ProcessCluster cluster;
     private ShardedClient client;
     private int[] leaders;
@@ -69,7 +74,7 @@ public class ShardsFailoverBenchmark {
     @Setup(Level.Trial)
     public void start() {
         cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(MEMBERS)
-                .set("priority.hold", "1s")
+                .links(Links.ofLabel(links)).set("priority.hold", "1s")
                 .set("shards", Integer.toString(shards)));
         client = ShardedClient.connect(NodeConfig.loadCluster(cluster.remote().file()));
     }

@@ -7,7 +7,7 @@ import java.util.Set;
 
 /**
  * Finds what makes two runs incomparable: another machine, another durability, another class of
- * storage. A log in memory is not a faster log on disk.
+ * storage, another {@link NetworkSetup}. A log in memory is not a faster log on disk.
  */
 final class ComparabilityCheck {
     private static final List<String> OF_PROCESSORS = List.of("model", "logical_count",
@@ -33,8 +33,33 @@ final class ComparabilityCheck {
                     durability(a, pair.a()), durability(b, pair.b()), obstacles);
             unequal(title + " has storage class",
                     storage(a, pair.a()), storage(b, pair.b()), obstacles);
+            if (!wereConfiguredTogether()) {
+                network(pair, obstacles);
+            }
         }
         return List.copyOf(obstacles);
+    }
+
+    /**
+     * Returns whether the runs are two configurations of one {@code compare} command. The user has
+     * then asked for every difference between them.
+     */
+    private boolean wereConfiguredTogether() {
+        final List<String> command = a.info().commandLine();
+        return command != null && command.indexOf("compare") == 0
+                && command.equals(b.info().commandLine()) && a.info().git().equals(b.info().git())
+                && !a.info().name().equals(b.info().name());
+    }
+
+    private void network(final SeriesMatcher.Pair pair, final Set<String> obstacles) {
+        if (NetworkSetup.of(pair.a().params()).or(() -> NetworkSetup.of(pair.b().params()))
+                .isPresent()) {
+            final NetworkSetup ofA = NetworkSetup.of(a, pair.a());
+            final NetworkSetup ofB = NetworkSetup.of(b, pair.b());
+            unequal("the links are", ofA.links().label(), ofB.links().label(), obstacles);
+            unequal("the media driver's threading is", ofA.driverThreading(), ofB.driverThreading(),
+                    obstacles);
+        }
     }
 
     /**

@@ -123,6 +123,13 @@ final class ReportTextSections {
         caveats.add("All members share one machine: no real network is in any figure.");
         for (final RecordedRun run : runs) {
             final String name = run.info().name();
+            NetworkSetup.statedLinks(run).forEach(links ->
+                    caveats.add(name + " used the links " + links.label() + ": "
+                    + links.description() + "."));
+            if (!run.info().settings().containsKey(Links.KEY)) {
+                caveats.add(name + " does not state its links: anything that it sent over UDP used "
+                        + Links.LOOPBACK_64K.description() + ".");
+            }
             if (Boolean.TRUE.equals(run.info().git().dirty())) {
                 caveats.add(name + " was built from a tree with changes that no commit has.");
             }

@@ -171,6 +171,48 @@ class ComparisonTest {
         assertEquals("fsync", allowed.onlyOfB().get("durability"));
     }
 
+    private Path runWith(final String name, final Map<String, String> params) {
+        final RunFolder run = runs.start(name);
+        runs.throughput(run, params, 4, 100_000);
+        run.finish();
+        return run.path();
+    }
+
+    @Test
+    void unequalLinksAreRefusedUnlessAllowed() {
+        final Path a = runWith("a", Map.of("links", "hosts"));
+        final Path b = runWith("b", Map.of("links", "loopback"));
+        assertRefused(a, b, "the links are 'hosts' in A and 'loopback' in B");
+        assertTrue(Comparison.of(a, b, Comparison.Options.DEFAULT.allowingDifferent()).notes()
+                .get(0).startsWith("not alike: the links are"));
+    }
+
+    @Test
+    void aRunThatStatesNoLinksCountsAsLoopbackWithLongDatagrams() {
+        final Path old = runWith("old", Map.of("window", "1"));
+        assertRefused(old, runWith("b", Map.of("window", "1", "links", "loopback")),
+                "the links are 'loopback-64k' in A and 'loopback' in B");
+        assertEquals(1, compare(old, runWith("c", Map.of("window", "1", "links", "loopback-64k")))
+                .rows().size());
+    }
+
+    @Test
+    void unequalDriverThreadingIsRefused() {
+        runs.fact("cpu", "available_to_jvm", "8");
+        final Path invoked = runWith("a", Map.of("links", "loopback-64k"));
+        final String refusal = "the media driver's threading is 'invoker' in A and 'shared' in B";
+        assertRefused(invoked,
+                runWith("b", Map.of("links", "loopback-64k", "driver", "own-thread")), refusal);
+        assertRefused(invoked, runWith("old", Map.of("window", "1")), refusal);
+    }
+
+    @Test
+    void configurationsOfOneCommandMayDifferInTheirLinks() {
+        runs.typed("compare", "links=hosts", "links=loopback");
+        assertEquals(1, compare(runWith("a", Map.of("links", "hosts")),
+                runWith("b", Map.of("links", "loopback"))).rows().size());
+    }
+
     @Test
     void unequalStorageIsRefused() {
         final Path a = commitRun("a", 4, 100_000);

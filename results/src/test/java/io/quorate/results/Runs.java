@@ -23,6 +23,7 @@ final class Runs {
     private final Path results;
     private final Map<String, Map<String, String>> facts = new LinkedHashMap<>();
     private final Map<String, String> settings = new TreeMap<>(Map.of("durability", "page-cache"));
+    private List<String> commandLine = List.of("run", "Failover");
     private Random random = new Random(1);
 
     Runs(final Path results) {
@@ -48,6 +49,12 @@ final class Runs {
         return this;
     }
 
+    /** The command line of the next runs. */
+    Runs typed(final String... words) {
+        commandLine = List.of(words);
+        return this;
+    }
+
     Runs seed(final long seed) {
         random = new Random(seed);
         return this;
@@ -56,8 +63,7 @@ final class Runs {
     RunFolder start(final String name) {
         final Map<String, Map<String, String>> copy = new LinkedHashMap<>();
         facts.forEach((section, of) -> copy.put(section, new TreeMap<>(of)));
-        final RunPlan plan = new RunPlan(
-                name, List.of("run", "Failover"), settings, 42, List.of("-Xmx1g"));
+        final RunPlan plan = new RunPlan(name, commandLine, settings, 42, List.of("-Xmx1g"));
         return RunFolder.create(results, plan, new Environment(copy), COMMIT_ID, START);
     }
 

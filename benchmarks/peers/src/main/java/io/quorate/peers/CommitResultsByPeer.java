@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 
 /** The commits that all forks measured. */
 final class CommitResultsByPeer {
+    /** Two peers have the same load if neither has fewer commands outstanding than this share. */
+    private static final double EQUAL_LOAD = 0.75;
+
     private final ForkPlan plan;
     private final Map<PeerKind, List<ForkResult>> results;
 
@@ -42,11 +45,11 @@ final class CommitResultsByPeer {
                 .filter(cell -> !of(cell).isEmpty());
     }
 
-    /** Returns the table cell of the system's fastest thread layout, by median throughput. */
+    /** Returns the table cell of the system's fastest thread layout, by mean throughput. */
     Cell fastest(final PeerKind kind, final int payload, final int window) {
         return cells(kind, payload, window).stream()
                 .max(Comparator.comparingDouble(cell -> of(cell).isEmpty() ? 0
-                        : median(of(cell), CommitMeasurement::perSecond)))
+                        : figure(of(cell), CommitMeasurement::perSecond).mean()))
                 .orElseThrow();
     }
 
@@ -63,12 +66,37 @@ final class CommitResultsByPeer {
     }
 
     /** Returns one metric of a system in its fastest layout; empty if it was not measured. */
-    Optional<MedianOverForks> figure(final PeerKind kind, final int payload, final int window,
+    Optional<ForkFigures> figure(final PeerKind kind, final int payload, final int window,
             final ToDoubleFunction<CommitMeasurement> figure) {
         final List<CommitMeasurement> forks = of(fastest(kind, payload, window));
-        return forks.isEmpty() ? Optional.empty()
-                : Optional.of(new MedianOverForks(median(forks, figure),
-                        forks.stream().map(figure::applyAsDouble).toList()));
+        return forks.isEmpty() ? Optional.empty() : Optional.of(figure(forks, figure));
+    }
+
+    /** Returns one metric of each fork. */
+    static ForkFigures figure(final List<CommitMeasurement> forks,
+            final ToDoubleFunction<CommitMeasurement> figure) {
+        return new ForkFigures(forks.stream().map(figure::applyAsDouble).toList());
+    }
+
+    /** Returns whether a system was measured at this payload and window. */
+    boolean has(final PeerKind kind, final int payload, final int window) {
+        return !of(fastest(kind, payload, window)).isEmpty();
+    }
+
+    /** Returns how many commands a measured system had outstanding on average. */
+    double outstanding(final PeerKind kind, final int payload, final int window) {
+        return median(of(fastest(kind, payload, window)), CommitMeasurement::outstanding);
+    }
+
+    /**
+     * Returns whether two measured systems had about as many commands outstanding. Only then can
+     * their latencies be compared: a client that refuses commands has a shorter queue.
+     */
+    boolean haveEqualLoad(final PeerKind one, final PeerKind other, final int payload,
+            final int window) {
+        final double ratio =
+                outstanding(one, payload, window) / outstanding(other, payload, window);
+        return Math.min(ratio, 1 / ratio) >= EQUAL_LOAD;
     }
 
     /** Returns the median of a metric over the forks; {@code forks} must not be empty. */

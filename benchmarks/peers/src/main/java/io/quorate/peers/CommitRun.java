@@ -4,8 +4,10 @@ import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.benchmarks.load.RecordedOpenLoop;
 import io.quorate.benchmarks.rig.SafetyViolation;
+import io.quorate.results.Links;
 import io.quorate.results.RunPart;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -19,6 +21,7 @@ import org.HdrHistogram.Histogram;
  */
 final class CommitRun {
     private static final int CHUNK = 64;
+    private static final long SLICE_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final double RATE_MET = 0.99;
     /** Until nothing of the load is left to do, at least; and what is measured after that. */
     private static final long REST_NS = TimeUnit.SECONDS.toNanos(2);
@@ -45,15 +48,48 @@ final class CommitRun {
         warmUp = new JitWarmUpMonitor(peer, Math.max(plan.warmUpNs(), kind.warmUpNs()));
     }
 
-    /** Warms up, measures commits for one payload length and window, and drains the window. */
+    /**
+     * Runs all payload lengths and windows in turn until the JIT compilers rest. They then have
+     * seen every load, and seldom start again in a later measurement.
+     */
+    void warmUp(final List<Integer> payloads) {
+        while (true) {
+            for (final int payload : payloads) {
+                for (final int window : plan.windows()) {
+                    final ClosedLoop loop =
+                            new ClosedLoop(new PeerLoadTarget(peer), window, payload);
+                    run(loop, SLICE_NS);
+                    drain(loop);
+                    if (warmUp.isOver()) {
+                        return;
+                    }
+                }
+            }
+        }
+    }
+
+    /** Measures commits for one payload length and window, after a short run of the same load. */
     CommitMeasurement measure(final int payload, final int window) {
+        ConditionWaiter.await("all followers to catch up with the last load", () -> {
+            peer.poll(number -> {});
+            return peer.isCaughtUp();
+        });
         final ClosedLoop loop = new ClosedLoop(new PeerLoadTarget(peer), window, payload);
-        if (answered > 0) {
-            warmUp.resume(plan.warmUpNs());
+        run(loop, plan.warmUpNs());
+        final CommitMeasurement commits = warmUp.atRest(() -> measure(loop, payload, window));
+        if (peer.isOrdered()) {
+            record("peer-commit", loop.latencyNs().copy(), payload, "window", window);
         }
-        while (!warmUp.isOver()) {
-            loop.complete(CHUNK);
-        }
+        drain(loop);
+        return commits;
+    }
+
+    private void drain(final ClosedLoop loop) {
+        loop.drain();
+        answered += loop.offered();
+    }
+
+    private CommitMeasurement measure(final ClosedLoop loop, final int payload, final int window) {
         loop.beginInterval();
         final ResourceUsage before = ResourceUsage.of(peer);
         final long startNs = System.nanoTime();
@@ -62,16 +98,11 @@ final class CommitRun {
         final ResourceUsage effort = ResourceUsage.of(peer).since(before);
         othersShare = effort.othersShare(tookNs);
         loop.endInterval();
-        final Histogram latency = loop.latencyNs().copy();
-        loop.drain();
-        answered += loop.offered();
-        if (peer.isOrdered()) {
-            record("peer-commit", latency, payload, "window", window);
-        }
+        final Histogram latency = loop.latencyNs();
         return new CommitMeasurement(layout, payload, window, commands * 1e9 / tookNs,
                 percentile(latency, 50), percentile(latency, 99),
                 peer.isOfThisJvm() ? (double) effort.allocatedBytes() / commands : Double.NaN,
-                (double) effort.cpuNs() / commands);
+                (double) effort.cpuNs() / commands, latency.getMean() * commands / tookNs);
     }
 
     /**
@@ -142,6 +173,7 @@ final class CommitRun {
             final String param, final int value) {
         final Map<String, String> params = new HashMap<>(Map.of("peer", kind.label(),
                 "durability", config.durability().label(),
+                Links.KEY, config.links().label(),
                 "payload", Integer.toString(payload),
                 param, Integer.toString(value)));
         if (kind.hasLayouts()) {

@@ -1,13 +1,13 @@
 package io.quorate.peers;
 
 import io.quorate.results.FigureFormat;
+import io.quorate.results.Interval;
 import io.quorate.results.Quantiles;
 import io.quorate.results.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
 /** The table of the failover times that all forks measured, at each setting. */
@@ -25,7 +25,7 @@ final class FailoverTable {
     TextTable table() {
         final TextTable table = new TextTable().left("failover").left("setting")
                 .right("heartbeat ms").right("timeout ms").right("n").right("min ms")
-                .right("p50 ms").right("max ms").right("x quorate");
+                .right("p50 ms").right("p50 interval").right("max ms").right("x quorate");
         for (final ElectionTimingPreset setting : ElectionTimingPreset.values()) {
             results.keySet().forEach(kind -> table.row(row(kind, setting)));
         }
@@ -42,30 +42,37 @@ final class FailoverTable {
             return cells;
         }
         final Quantiles sample = Quantiles.of(ns);
-        final OptionalDouble p50 = sample.at(0.5).value();
-        final double[] measure = failoversNs(kind.measure(), setting);
-        cells.addAll(List.of(sample.n(), FigureFormat.of(sample.min() / 1e6),
-                p50.isEmpty() ? NONE : FigureFormat.of(p50.getAsDouble() / 1e6),
-                FigureFormat.of(sample.max() / 1e6),
-                p50.isEmpty() || measure.length == 0 ? NONE
-                        : FigureFormat.ratio(p50.getAsDouble() / Quantiles.of(measure)
-                                .exact(0.5))));
+        final Optional<Interval> p50 = figure(kind, setting).map(ForkFigures::interval);
+        cells.addAll(List.of(sample.n(), millis(sample.min()),
+                p50.map(each -> millis(each.estimate())).orElse(NONE),
+                p50.map(each -> each.range(FailoverTable::millis)).orElse(NONE),
+                millis(sample.max()),
+                p50.flatMap(each -> figure(kind.measure(), setting)
+                        .map(ours -> FigureFormat.ratio(each.estimate() / ours.mean())))
+                        .orElse(NONE)));
         return cells;
     }
 
+    private static String millis(final double ns) {
+        return FigureFormat.of(ns / 1e6);
+    }
+
     /**
-     * Returns a system's median failover time in nanoseconds, together with each fork's mean time.
-     * Empty if there are too few failovers.
+     * Returns the median failover time of each of a system's forks, in nanoseconds. Empty if there
+     * are too few failovers.
      */
-    Optional<MedianOverForks> figure(final PeerKind kind, final ElectionTimingPreset setting) {
+    Optional<ForkFigures> figure(final PeerKind kind, final ElectionTimingPreset setting) {
         final double[] ns = failoversNs(kind, setting);
-        final OptionalDouble median =
-                ns.length == 0 ? OptionalDouble.empty() : Quantiles.of(ns).at(0.5).value();
-        return median.isEmpty() ? Optional.empty()
-                : Optional.of(new MedianOverForks(median.getAsDouble(), results.get(kind).stream()
+        return ns.length == 0 || !Quantiles.of(ns).at(0.5).isSupported() ? Optional.empty()
+                : Optional.of(new ForkFigures(results.get(kind).stream()
                         .map(fork -> fork.failoversNs(setting)).filter(fork -> !fork.isEmpty())
-                        .map(fork -> fork.stream().mapToLong(Long::longValue).average()
-                                .orElseThrow()).toList()));
+                        .map(FailoverTable::median).toList()));
+    }
+
+    /** The middle one of a fork's few times; of an even number, the mean of the middle two. */
+    private static double median(final List<Long> ns) {
+        final List<Long> sorted = ns.stream().sorted().toList();
+        return (sorted.get((ns.size() - 1) / 2) + sorted.get(ns.size() / 2)) / 2.0;
     }
 
     /** The failover times of all forks; none if any fork had an error. */

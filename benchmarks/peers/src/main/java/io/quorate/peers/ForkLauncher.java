@@ -2,6 +2,8 @@ package io.quorate.peers;
 
 import io.quorate.benchmarks.cli.JmhLauncher;
 import io.quorate.benchmarks.process.OrphanGuard;
+import io.quorate.benchmarks.process.TestHosts;
+import io.quorate.results.Links;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -38,15 +40,19 @@ final class ForkLauncher {
         words.addAll(JmhLauncher.flags());
         words.addAll(HEAP);
         words.add(POOL);
+        words.addAll(kind.jvmFlags());
         words.addAll(recording);
         words.addAll(external.flags());
         words.addAll(List.of("-cp", external.classPath(), MeasurementForkMain.class.getName(),
                 kind.label()));
         words.addAll(plan.arguments());
-        try {
-            return watch(new ProcessBuilder(words).redirectErrorStream(true).start(), onStep);
+        try (TestHosts hosts = plan.links(kind) == Links.HOSTS ? new TestHosts(Peer.NODES) : null) {
+            final ProcessBuilder fork =
+                    hosts == null ? new ProcessBuilder(words) : hosts.onClient(words);
+            return watch(fork.redirectErrorStream(true).start(), onStep);
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot start a JVM to measure " + kind.label(), e);
+            throw new UncheckedIOException("cannot start a JVM to measure " + kind.label() + ": "
+                    + e.getMessage(), e);
         }
     }
 

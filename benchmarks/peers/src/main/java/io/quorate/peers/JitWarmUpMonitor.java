@@ -3,6 +3,7 @@ package io.quorate.peers;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Lasts until the JIT compilers of this JVM and of a peer's processes have come to rest: together
@@ -19,8 +20,8 @@ final class JitWarmUpMonitor {
 
     private final LongSupplier clockNs;
     private final LongSupplier compiledMs;
-    private long leastNs;
-    private long startNs;
+    private final long leastNs;
+    private final long startNs;
     private long secondNs;                   // when the second that is looked at began
     private long secondMs;                   // what had been compiled by then
     private int rested;                      // such seconds in a row
@@ -36,19 +37,29 @@ final class JitWarmUpMonitor {
             final LongSupplier compiledMs) {
         this.clockNs = clockNs;
         this.compiledMs = compiledMs;
-        resume(leastNs);
-    }
-
-    /**
-     * Restarts the warm-up for a new load on the same JVMs; it lasts at least {@code leastNs}. The
-     * compilers must then be quiet for at least one more second.
-     */
-    void resume(final long leastNs) {
         this.leastNs = leastNs;
         startNs = clockNs.getAsLong();
         secondNs = startNs;
         secondMs = compiledMs.getAsLong();
-        rested = Math.min(rested, REST_SECONDS - 1);
+    }
+
+    /**
+     * Runs a measurement, and repeats it while the compilers have worked during it, for 30 seconds
+     * at most. Returns the last result.
+     */
+    <T> T atRest(final Supplier<T> measurement) {
+        final long firstNs = clockNs.getAsLong();
+        while (true) {
+            final long beforeNs = clockNs.getAsLong();
+            final long beforeMs = compiledMs.getAsLong();
+            final T result = measurement.get();
+            final long nowNs = clockNs.getAsLong();
+            final double seconds = (double) (nowNs - beforeNs) / SECOND_NS;
+            if (compiledMs.getAsLong() - beforeMs < REST_MS * seconds
+                    || nowNs - firstNs >= MAX_NS) {
+                return result;
+            }
+        }
     }
 
     /** Whether the warm-up has lasted long enough. Call it repeatedly. */

@@ -1,11 +1,11 @@
 package io.quorate.peers;
 
 import io.quorate.benchmarks.process.TempDataDirectory;
+import io.quorate.results.Links;
 import io.quorate.results.Measure;
 import io.quorate.results.RunPart;
 import io.quorate.results.Trial;
 import java.io.PrintStream;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +59,8 @@ final class MeasurementForkMain {
     }
 
     private static PeerKind kind(final String name) {
-        return Stream.concat(Arrays.stream(PeerKind.values()), PeerKind.GROUPED.stream())
+        return Stream.of(List.of(PeerKind.values()), PeerKind.QUORATE_VARIANTS, PeerKind.GROUPED)
+                .flatMap(List::stream)
                 .filter(kind -> kind.label().equals(name)).findFirst()
                 .orElseGet(() -> UserSuppliedPeers.ofThisJvm(name));
     }
@@ -95,10 +96,12 @@ final class MeasurementForkMain {
         try (TempDataDirectory directory = TempDataDirectory.in(TempDataDirectory.parent(""),
                 "peer")) {
             final PeerConfig config = PeerConfig.ofLoad(plan.durability(),
-                    Collections.max(payloads), Collections.max(plan.windows()), directory.path());
+                    Collections.max(payloads), Collections.max(plan.windows()), directory.path())
+                    .on(plan.links(kind));
             try (Peer peer = kind.start(config, layout)) {
                 final CommitRun run =
                         new CommitRun(peer, kind, layout, config, plan, part);
+                run.warmUp(payloads);
                 for (final int payload : payloads) {
                     double bestPerSecond = 0;
                     for (final int window : plan.windows()) {
@@ -125,7 +128,7 @@ final class MeasurementForkMain {
                 "peer")) {
             final PeerConfig config =
                     PeerConfig.ofFailover(plan.durability(), setting.timing(kind),
-                            directory.path());
+                            directory.path()).on(plan.links(kind));
             try (Peer peer = kind.start(config)) {
                 final FailoverRun run = new FailoverRun(peer, config, plan.seed());
                 for (int trial = 0; trial < plan.trials(); trial++) {
@@ -141,6 +144,7 @@ final class MeasurementForkMain {
             final PeerConfig config, final int trial, final long ns) {
         part.record(Trial.of("io.quorate.peers.Failover", Map.of("peer", kind.label(),
                 "durability", config.durability().label(), "setting", setting.label(),
+                Links.KEY, config.links().label(),
                 "heartbeatMs", Integer.toString(config.heartbeatMs()),
                 "electionTimeoutMs", Integer.toString(config.electionTimeoutMs())),
                 trial, plan.seed()).with(Measure.FAILOVER_NS, ns));

@@ -51,6 +51,11 @@ public abstract class MultiProcessPeer<N extends PeerNodeProcess> extends Locall
     }
 
     @Override
+    public final boolean isCaughtUp() {
+        return nodes.stream().mapToLong(PeerNodeProcess::position).distinct().count() == 1;
+    }
+
+    @Override
     public final long outsideCpuNs() {
         return processes().mapToLong(ProcessCpuTime::cpuNs).sum();
     }

@@ -52,6 +52,14 @@ public interface Peer extends AutoCloseable {
      */
     long applied();
 
+    /**
+     * Returns whether every node has applied all that the leader has. The benchmark waits for this
+     * between two loads, so that a follower that catches up with one does not slow the next.
+     */
+    default boolean isCaughtUp() {
+        return true;
+    }
+
     /** Returns whether answers arrive in command order. Unordered answers are only counted. */
     default boolean isOrdered() {
         return true;

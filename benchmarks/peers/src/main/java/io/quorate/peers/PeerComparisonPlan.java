@@ -1,6 +1,7 @@
 package io.quorate.peers;
 
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * What is measured side by side.
@@ -29,6 +30,8 @@ record PeerComparisonPlan(List<PeerKind> kinds, ForkPlan plan, int forks,
     /** Describes this comparison in one line, for the progress output. */
     String describe() {
         return "Three nodes of each of " + able().size() + " peers on this machine, "
+                + able().stream().map(plan::links).distinct().sorted()
+                        .map(links -> "links " + links.label() + ", ").collect(Collectors.joining())
                 + plan.durability().label() + ", commands of "
                 + String.join(", ", plan.payloads().stream().map(String::valueOf).toList())
                 + " bytes, " + forks + (forks == 1 ? " fork" : " forks in turns") + "; about "

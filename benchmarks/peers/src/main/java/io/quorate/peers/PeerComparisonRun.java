@@ -5,6 +5,7 @@ import io.quorate.benchmarks.cli.JmhLauncher;
 import io.quorate.benchmarks.cli.ProgressLine;
 import io.quorate.benchmarks.cli.RunRecorder;
 import io.quorate.results.InterruptedRun;
+import io.quorate.results.NetworkSetup;
 import io.quorate.results.RunFolder;
 import io.quorate.results.RunPlan;
 import java.io.IOException;
@@ -75,11 +76,15 @@ final class PeerComparisonRun implements AutoCloseable {
     }
 
     private static Map<String, String> settings(final PeerComparisonPlan side) {
-        return Map.of("durability", side.plan().durability().label(),
+        final Map<String, String> settings = new TreeMap<>(NetworkSetup.settings(side.able()
+                .stream().map(kind -> new NetworkSetup(side.plan().links(kind),
+                        kind + "=" + kind.driverThreading(side.plan().durability()))).toList()));
+        settings.putAll(Map.of("durability", side.plan().durability().label(),
                 "nodes", Integer.toString(Peer.NODES),
                 "peers", side.able().stream().map(PeerKind::label)
                         .collect(Collectors.joining(",")),
-                "forks", Integer.toString(side.forks()));
+                "forks", Integer.toString(side.forks())));
+        return settings;
     }
 
     Path path() {

@@ -1,6 +1,9 @@
 package io.quorate.peers;
 
+import io.quorate.benchmarks.process.Host;
+import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.port.Durability;
+import io.quorate.results.Links;
 import java.nio.file.Path;
 
 /**
@@ -14,11 +17,20 @@ import java.nio.file.Path;
  * @param keepsLog          whether a node that is restarted must find its log; otherwise a peer may
  *                          drop what all have applied, as a snapshot would allow
  * @param directory         where the nodes store; exists, and is removed by its creator
+ * @param links             what connects nodes and client; a user's peer always gets loopback
  */
 public record PeerConfig(Durability durability, int payload, int window, int heartbeatMs,
-        int electionTimeoutMs, boolean keepsLog, Path directory) {
+        int electionTimeoutMs, boolean keepsLog, Path directory, Links links) {
     private static final int HEARTBEAT_MS = 50;
     private static final int PATIENT_MS = 5_000;
+
+    /** Settings for nodes on loopback. */
+    public PeerConfig(final Durability durability, final int payload, final int window,
+            final int heartbeatMs, final int electionTimeoutMs, final boolean keepsLog,
+            final Path directory) {
+        this(durability, payload, window, heartbeatMs, electionTimeoutMs, keepsLog, directory,
+                Links.LOOPBACK);
+    }
 
     /**
      * The settings for a measurement under load, with timeouts so long that a busy host deposes no
@@ -35,6 +47,17 @@ public record PeerConfig(Durability durability, int payload, int window, int hea
             final Path directory) {
         return new PeerConfig(durability, 32, 1024, timing.heartbeatMs(),
                 timing.electionTimeoutMs(), true, directory);
+    }
+
+    /** Returns the same settings on other links. */
+    PeerConfig on(final Links other) {
+        return new PeerConfig(durability, payload, window, heartbeatMs, electionTimeoutMs, keepsLog,
+                directory, other);
+    }
+
+    /** Returns the host of a node, counted from 0. */
+    public Host host(final int node) {
+        return TestHosts.member(links, node + 1);
     }
 
     /** Returns whether commands are synced to disk before they are answered. */

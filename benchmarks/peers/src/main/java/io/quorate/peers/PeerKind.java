@@ -10,6 +10,7 @@ import io.quorate.peers.quorate.QuorateInProcess;
 import io.quorate.peers.quorate.QuorateMultiGroupPeer;
 import io.quorate.peers.quorate.QuorateMultiProcessPeer;
 import io.quorate.peers.quorate.QuorateOverNetwork;
+import io.quorate.peers.quorate.QuorateVariant;
 import io.quorate.peers.ratis.RatisPeer;
 import io.quorate.peers.zookeeper.ZooKeeperPeer;
 import io.quorate.port.Durability;
@@ -37,7 +38,7 @@ public final class PeerKind implements Comparable<PeerKind> {
                     new ElectionTiming(20, 200), ZooKeeperPeer::new);
     /** etcd, as processes, and a client of ours. */
     public static final PeerKind ETCD =
-            new PeerKind(3, "etcd", Way.NETWORK, PeerKind::hindranceOfEtcd,
+            new PeerKind(3, "etcd", Way.DEPLOYED, PeerKind::hindranceOfEtcd,
                     new ElectionTiming(10, 50), EtcdPeer::new);
     /** Apache Ratis and its client. */
     public static final PeerKind RATIS =
@@ -58,15 +59,16 @@ public final class PeerKind implements Comparable<PeerKind> {
                             + " only: its store on a disk is an add-on",
                     new ElectionTiming(1_000, 1_000), MicroRaftPeer::new);
     /** Quorate, a process for each node, and its client. */
-    public static final PeerKind QUORATE_DEPLOYED =
-            new PeerKind(8, "quorate-deployed", Way.DEPLOYED,
-                    onDisk("its nodes keep a log on a disk"), new ElectionTiming(10, 50),
-                    QuorateMultiProcessPeer::new);
+    public static final PeerKind QUORATE_DEPLOYED = of(QuorateVariant.DEFAULT);
     /** Aeron Cluster, a process for each member, and its client. */
     public static final PeerKind AERON_CLUSTER_DEPLOYED =
             new PeerKind(9, "aeron-cluster-deployed", Way.DEPLOYED,
                     onDisk("its archive has no log in memory alone"), new ElectionTiming(10, 200),
                     AeronMultiProcessPeer.LAYOUTS, AeronMultiProcessPeer::new);
+
+    /** Deployed Quorate and its variants, which are measured only if they are named. */
+    static final List<PeerKind> QUORATE_VARIANTS =
+            Stream.of(QuorateVariant.values()).map(PeerKind::of).toList();
 
     /** Quorate's shards, and SOFAJRaft with several groups; their layouts are numbers of groups. */
     static final List<PeerKind> GROUPED = List.of(
@@ -132,6 +134,13 @@ public final class PeerKind implements Comparable<PeerKind> {
         this.lowest = lowest;
         this.layouts = layouts;
         this.starter = starter;
+    }
+
+    /** Describes a variant of deployed Quorate. */
+    static PeerKind of(final QuorateVariant variant) {
+        return new PeerKind(8, variant.label(), Way.DEPLOYED,
+                onDisk("its nodes keep a log on a disk"), new ElectionTiming(10, 50),
+                config -> new QuorateMultiProcessPeer(config, variant));
     }
 
     /** Describes a system that is not part of Quorate; tables list it after the others. */
@@ -201,6 +210,26 @@ public final class PeerKind implements Comparable<PeerKind> {
         return layouts;
     }
 
+    /** Returns the flags that the client's JVM gets in addition. */
+    List<String> jvmFlags() {
+        return Stream.of(QuorateVariant.values()).filter(variant -> variant.label().equals(label))
+                .flatMap(variant -> variant.jvmFlags().stream()).toList();
+    }
+
+    /** Says who runs the system's Aeron media drivers under load, for the record of a run. */
+    String driverThreading(final Durability durability) {
+        if (equals(QUORATE) || equals(QUORATE_IN_PROCESS)) {
+            return durability == Durability.FSYNC ? "invoker" : "shared";
+        }
+        if (equals(AERON_CLUSTER) || equals(AERON_CLUSTER_DEPLOYED)) {
+            return "by-layout";
+        }
+        if (equals(of(QuorateVariant.DRIVER_THREAD))) {
+            return "shared";
+        }
+        return QUORATE_VARIANTS.contains(this) || equals(GROUPED.get(0)) ? "invoker" : "none";
+    }
+
     /** Returns whether the system runs several Raft groups. */
     boolean isOfGroups() {
         return GROUPED.contains(this);
@@ -240,14 +269,18 @@ public final class PeerKind implements Comparable<PeerKind> {
      * @throws IllegalArgumentException if there is none; the message lists the valid names
      */
     public static PeerKind of(final String label) {
-        return ALL.stream().filter(kind -> kind.label.equals(label)).findFirst()
+        return named().filter(kind -> kind.label.equals(label)).findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("there is no peer '" + label
                         + "'; there are " + labels()));
     }
 
     /** All names, in the order of the table. */
     public static String labels() {
-        return ALL.stream().map(PeerKind::label).collect(Collectors.joining(", "));
+        return named().map(PeerKind::label).collect(Collectors.joining(", "));
+    }
+
+    private static Stream<PeerKind> named() {
+        return Stream.concat(ALL.stream(), QUORATE_VARIANTS.stream()).distinct().sorted();
     }
 
     @Override

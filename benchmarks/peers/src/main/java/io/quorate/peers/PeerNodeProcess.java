@@ -14,6 +14,11 @@ public interface PeerNodeProcess extends PeerNode {
         return process().runs();
     }
 
+    /** How far the node has applied the log, in any unit that all nodes share. */
+    default long position() {
+        return applied();
+    }
+
     @Override
     default void start() {
         process().start();

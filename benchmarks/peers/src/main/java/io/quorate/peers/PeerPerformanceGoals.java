@@ -1,6 +1,8 @@
 package io.quorate.peers;
 
+import io.quorate.peers.quorate.QuorateVariant;
 import io.quorate.port.Durability;
+import io.quorate.results.ForkEstimate;
 import io.quorate.results.PerformanceTarget;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -9,29 +11,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 
 /**
- * Holds Quorate against the best of the peers that are used in the same way: throughput at 32 bytes
- * twice the best, no higher latency at a window of one, half its failover at each setting; ahead of
- * all at 1 KiB. With a process for each node, each length and window has a bar of its own for
- * throughput, and no higher p99; the absolute bars hold for a machine like that of the published
- * figures.
+ * Holds Quorate against its goals. In one JVM they refer to the best peer that is used in the same
+ * way: twice its throughput at 32 bytes and no less at 1 KiB, no higher latency at a window of one,
+ * and half its failover time. With a process for each node they refer to Aeron Cluster's fastest
+ * layout on the same links, and those of the variants also to Quorate's default.
  */
 final class PeerPerformanceGoals {
     private static final List<Integer> WINDOWS = List.of(1, 64, 1024);
     private static final int SMALL = 32;
     private static final int LARGE = 1024;
-    /** Commits a second of processes by the best peer's: for each payload, by window. */
+    private static final PeerKind AERON = PeerKind.AERON_CLUSTER_DEPLOYED;
+    /** Deployed throughput relative to Aeron Cluster's: for each payload, by window. */
     private static final Map<Durability, Map<Integer, List<Double>>> DEPLOYED = Map.of(
             Durability.PAGE_CACHE, Map.of(
-                    32, List.of(1.5, 2.0, 2.0),
-                    256, List.of(1.5, 2.0, 2.0),
-                    1024, List.of(1.5, 1.5, 1.2),
-                    16_384, List.of(1.0, 1.0, 1.0)),
+                    SMALL, List.of(1.4, 2.0, 2.0),
+                    LARGE, List.of(1.4, 2.5, 3.0),
+                    16_384, List.of(1.4, 2.5, 2.5)),
             Durability.FSYNC, Map.of(
-                    32, List.of(1.1, 1.5, 2.0),
-                    1024, List.of(1.1, 1.3, 1.3)));
+                    SMALL, List.of(1.0, 1.5, 2.0),
+                    LARGE, List.of(1.0, 1.5, 2.0)));
 
     private final ForkPlan plan;
     private final CommitResultsByPeer figures;
@@ -71,30 +71,32 @@ final class PeerPerformanceGoals {
             final List<Double> bounds = DEPLOYED.getOrDefault(plan.durability(), Map.of())
                     .getOrDefault(payload, List.of());
             for (int i = 0; i < bounds.size(); i++) {
-                final int window = WINDOWS.get(i);
-                throughput(PeerKind.Way.DEPLOYED, payload, window, bounds.get(i));
-                hold("p99 by the best peer's, " + payload + " B, window " + window + ", deployed",
-                        PeerKind.Way.DEPLOYED, false, 1,
-                        kind -> figures.figure(kind, payload, window, CommitMeasurement::p99Ns));
+                deployed(payload, WINDOWS.get(i), bounds.get(i));
             }
         }
-        if (plan.durability() == Durability.PAGE_CACHE) {
-            wanted("p50 in us, window 1", false, 80, 1, commits -> commits.p50Ns() / 1e3);
-            wanted("thousand commits/s, window 64", true, 400, 64, PeerPerformanceGoals::thousands);
-            wanted("thousand commits/s, window 1024", true, 1300, 1024,
-                    PeerPerformanceGoals::thousands);
+    }
+
+    private void deployed(final int payload, final int window, final double bound) {
+        final PeerKind ours = PeerKind.QUORATE_DEPLOYED;
+        final String cell = ", " + payload + " B, window " + window;
+        final Function<PeerKind, Optional<ForkFigures>> rate =
+                kind -> figures.figure(kind, payload, window, CommitMeasurement::perSecond);
+        add("commits/s relative to Aeron Cluster" + cell, true, bound, ours, AERON, rate);
+        if (figures.has(ours, payload, window) && figures.has(AERON, payload, window)
+                && figures.haveEqualLoad(ours, AERON, payload, window)) {
+            add("p99 relative to Aeron Cluster" + cell, false, 1, ours, AERON,
+                    kind -> figures.figure(kind, payload, window, CommitMeasurement::p99Ns));
         }
-    }
-
-    private static double thousands(final CommitMeasurement commits) {
-        return commits.perSecond() / 1e3;
-    }
-
-    private void wanted(final String what, final boolean isAtLeast, final double bound,
-            final int window, final ToDoubleFunction<CommitMeasurement> figure) {
-        figures.figure(PeerKind.QUORATE_DEPLOYED, SMALL, window, figure).ifPresent(measured ->
-                bars.add(measured.bar(what + ", deployed, wanted of this machine", isAtLeast,
-                bound)));
+        if (plan.durability() == Durability.PAGE_CACHE && payload <= LARGE) {
+            add("commits/s without offload relative to Aeron Cluster" + cell, true, 1,
+                    PeerKind.of(QuorateVariant.NO_OFFLOAD), AERON, rate);
+        }
+        final PeerKind eight = PeerKind.of(QuorateVariant.EIGHT_PROCESSORS);
+        final String withEight = "commits/s with 8 processors relative to without" + cell;
+        add(withEight, true, 0.9, eight, ours, rate);
+        add(withEight, false, 1.1, eight, ours, rate);
+        add("commits/s with keys relative to without" + cell, true, 0.8,
+                PeerKind.of(QuorateVariant.KEYS), ours, rate);
     }
 
     private void throughput(final PeerKind.Way way, final int payload, final int window,
@@ -104,18 +106,24 @@ final class PeerPerformanceGoals {
                 kind -> figures.figure(kind, payload, window, CommitMeasurement::perSecond));
     }
 
+    /** Adds a goal for Quorate relative to the best other peer of a way. */
     private void hold(final String what, final PeerKind.Way way, final boolean isAtLeast,
-            final double bound, final Function<PeerKind, Optional<MedianOverForks>> figure) {
-        final PeerKind[] alike = Arrays.stream(PeerKind.values())
-                .filter(kind -> kind.way() == way).toArray(PeerKind[]::new);
-        final Optional<MedianOverForks> ours = figure.apply(alike[0].measure());
-        final Comparator<MedianOverForks> byMedian =
-                Comparator.comparingDouble(MedianOverForks::median);
-        final Optional<MedianOverForks> best = Arrays.stream(alike)
-                .filter(kind -> !kind.equals(kind.measure())).map(figure).flatMap(Optional::stream)
-                .max(isAtLeast ? byMedian : byMedian.reversed());
-        if (ours.isPresent() && best.isPresent()) {
-            bars.add(ours.get().bar(what, isAtLeast, bound, best.get()));
-        }
+            final double bound, final Function<PeerKind, Optional<ForkFigures>> figure) {
+        final Comparator<PeerKind> byMean =
+                Comparator.comparingDouble(kind -> figure.apply(kind).orElseThrow().mean());
+        Arrays.stream(PeerKind.values())
+                .filter(kind -> kind.way() == way && !kind.equals(kind.measure())
+                        && figure.apply(kind).isPresent())
+                .max(isAtLeast ? byMean : byMean.reversed())
+                .ifPresent(best -> add(what, isAtLeast, bound, best.measure(), best, figure));
+    }
+
+    /** Adds a goal for one peer's figure divided by another's, if both were measured. */
+    private void add(final String what, final boolean isAtLeast, final double bound,
+            final PeerKind kind, final PeerKind divisor,
+            final Function<PeerKind, Optional<ForkFigures>> figure) {
+        figure.apply(kind).flatMap(ours -> figure.apply(divisor).map(ours::over))
+                .map(ForkEstimate::interval).ifPresent(ratio -> bars.add(
+                        new PerformanceTarget(what, isAtLeast, bound, ratio.estimate(), ratio)));
     }
 }

@@ -2,12 +2,15 @@ package io.quorate.peers;
 
 import io.quorate.peers.CommitResultsByPeer.Cell;
 import io.quorate.results.FigureFormat;
+import io.quorate.results.Interval;
+import io.quorate.results.Links;
 import io.quorate.results.PerformanceTarget;
 import io.quorate.results.Quantiles;
 import io.quorate.results.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -50,7 +53,9 @@ final class PeerResultTables {
         if (isOfGroups()) {
             return "\n" + new MultiGroupResultTable(plan, results, figures).table() + notes();
         }
-        return "\n" + commits() + (plan.trials() == 0 ? "" : "\n" + failovers.table())
+        final TextTable ratios = DeployedRatioTable.of(plan, figures);
+        return "\n" + commits() + (ratios.isEmpty() ? "" : "\n" + ratios)
+                + (plan.trials() == 0 ? "" : "\n" + failovers.table())
                 + (bars.isEmpty() ? "" : "\n" + bars) + notes();
     }
 
@@ -60,8 +65,9 @@ final class PeerResultTables {
 
     private TextTable commits() {
         final TextTable table = new TextTable().right("payload").right("window").left("peer")
-                .left("client").right("commits/s").right("+-").right("x quorate").right("p50 us")
-                .right("p99 us").right("bytes/op").right("CPU s/M");
+                .left("client").left("links").right("commits/s").right("95 % interval")
+                .right("x quorate").right("p50 us").right("p50 interval").right("p99 us")
+                .right("bytes/op").right("CPU s/M");
         if (results.keySet().stream().anyMatch(PeerKind::hasLayouts)) {
             table.left("layout");
         }
@@ -74,8 +80,8 @@ final class PeerResultTables {
     }
 
     private List<Object> row(final PeerKind kind, final int payload, final int window) {
-        final List<Object> cells = new ArrayList<>(
-                List.of(payload, window, kind.label(), kind.way().label()));
+        final List<Object> cells = new ArrayList<>(List.of(payload, window, kind.label(),
+                kind.way().label(), plan.links(kind).label()));
         final Cell fastest = figures.fastest(kind, payload, window);
         final List<CommitMeasurement> forks = figures.of(fastest);
         if (forks.isEmpty()) {
@@ -96,33 +102,36 @@ final class PeerResultTables {
         return cells;
     }
 
-    /** Formats the forks' median throughput, and their deviation (half the range) in percent. */
+    /** Formats the forks' mean throughput and its interval. */
     private static List<String> rate(final List<CommitMeasurement> forks) {
-        final double[] rates = forks.stream().mapToDouble(CommitMeasurement::perSecond).sorted()
-                .toArray();
-        final double rate = CommitResultsByPeer.median(forks, CommitMeasurement::perSecond);
-        return List.of(FigureFormat.of(rate), rates.length == 1 ? NONE
-                : FigureFormat.percent((rates[rates.length - 1] - rates[0]) / 2 / rate));
+        return withInterval(forks, CommitMeasurement::perSecond);
     }
 
+    /** Formats p50 with its interval, and p99, in microseconds. */
     private static List<String> latency(final List<CommitMeasurement> forks) {
-        return List.of(
-                FigureFormat.of(CommitResultsByPeer.median(forks, CommitMeasurement::p50Ns) / 1e3),
-                FigureFormat.of(CommitResultsByPeer.median(forks, CommitMeasurement::p99Ns) / 1e3));
+        final List<String> cells = new ArrayList<>(withInterval(forks, fork -> fork.p50Ns() / 1e3));
+        cells.add(withInterval(forks, fork -> fork.p99Ns() / 1e3).get(0));
+        return cells;
+    }
+
+    private static List<String> withInterval(final List<CommitMeasurement> forks,
+            final ToDoubleFunction<CommitMeasurement> figure) {
+        final Interval mean = CommitResultsByPeer.figure(forks, figure).interval();
+        return List.of(FigureFormat.of(mean.estimate()), mean.range(FigureFormat::of));
     }
 
     private String share(final PeerKind kind, final int payload, final int window) {
         return figures.figure(kind.measure(), payload, window, CommitMeasurement::perSecond)
                 .map(ours -> figures.figure(kind, payload, window, CommitMeasurement::perSecond)
-                        .orElseThrow().median() / ours.median())
+                        .orElseThrow().mean() / ours.mean())
                 .map(FigureFormat::ratio).orElse(NONE);
     }
 
     /** The table of all layouts at all windows, for systems that have several layouts. */
     TextTable layouts() {
         final TextTable table = new TextTable().right("payload").right("window")
-                .left("peer").left("layout").right("commits/s").right("+-").right("p50 us")
-                .right("p99 us");
+                .left("peer").left("layout").right("commits/s").right("95 % interval")
+                .right("p50 us").right("p50 interval").right("p99 us");
         figures.cells().filter(cell -> cell.kind().hasLayouts()).forEach(cell -> {
             final List<Object> cells = new ArrayList<>(List.of(cell.payload(), cell.window(),
                     cell.kind().label(), cell.layout()));
@@ -140,6 +149,8 @@ final class PeerResultTables {
             figures.errors(kind).forEach(error -> note(text, kind, error));
             failovers.errors(kind).forEach(error -> note(text, kind, error));
         });
+        results.keySet().stream().map(plan::links).distinct().sorted().map(Links::legend)
+                .forEach(text::append);
         text.append(noise());
         if (plan.trials() > 0) {
             text.append("failover: heartbeats and timeouts where they can be set; see"
@@ -183,6 +194,7 @@ final class PeerResultTables {
                 .collect(Collectors.joining(", "));
         return "  {\"benchmark\": \"io.quorate.peers.Commits\", \"mode\": \"thrpt\", \"forks\": "
                 + forks.size() + ",\n   \"params\": {\"peer\": \"" + cell.kind().label()
+                + "\", \"links\": \"" + plan.links(cell.kind()).label()
                 + "\", \"durability\": \"" + plan.durability().label() + "\", \"payload\": \""
                 + cell.payload() + "\", \"window\": \"" + cell.window() + "\""
                 + (cell.kind().hasLayouts()

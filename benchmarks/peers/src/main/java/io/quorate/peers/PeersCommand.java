@@ -1,8 +1,10 @@
 package io.quorate.peers;
 
 import io.quorate.benchmarks.cli.RunRecorder;
+import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.peers.locks.LocksCommand;
 import io.quorate.port.Durability;
+import io.quorate.results.Links;
 import io.quorate.results.Plot;
 import io.quorate.results.RecordedRun;
 import io.quorate.results.RunPlotBuilder;
@@ -13,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -25,10 +28,11 @@ import picocli.CommandLine.Option;
         description = """
 
         Three nodes of each on this machine, and a client; the same commands, the same durability,
-        the same window. Each fork is a JVM with one peer; all peers take turns. Shown are medians
-        over the forks, with their spread, and how each compares with Quorate used in the same
-        way: by a client over the network, submitted to in the leader's process, or deployed with a
-        process for each node.
+        the same window. Each fork is a JVM with one peer, and the peers' forks are interleaved.
+        Shown are geometric means over the forks with their 95 %% intervals, and how each compares
+        with Quorate used in the same way: by a client over the network, submitted to in the
+        leader's process, or deployed with a process for each node. Deployed nodes and their client
+        each run on a test host of their own; nodes that share a JVM use loopback.
 
         What cannot be measured shows a dash, and the reason below the table. A peer that lost an
         answered command, or applied one twice, shows ERROR and no number.
@@ -59,6 +63,7 @@ public final class PeersCommand extends Verb {
     private static final List<Integer> WINDOWS_OF_GROUPS = List.of(1_024, 16_384);
     private static final List<Integer> ALL_PAYLOADS = List.of(32, 256, 1024, 16_384);
     private static final int PAYLOAD_MAX = 65_536;
+    private static final int WINDOW_MAX = 16_384;
     private static final int RATE_MIN = 100;
     private static final int RATE_MAX = 10_000_000;
     private static final double WARM_UP_SHARE = 0.75;
@@ -66,8 +71,16 @@ public final class PeersCommand extends Verb {
     @Option(names = "--only", paramLabel = "NAME", split = ",",
             description = "These peers alone, separated by commas: quorate,"
             + " aeron-cluster, zookeeper, etcd, ratis, quorate-in-process, sofajraft,"
-            + " microraft, quorate-deployed, aeron-cluster-deployed.")
+            + " microraft, quorate-deployed, aeron-cluster-deployed. Variants of Quorate run only"
+            + " if named: quorate-deployed-no-offload, quorate-deployed-8-processors,"
+            + " quorate-deployed-keys, quorate-deployed-driver-thread.")
     private List<String> only = new ArrayList<>();
+
+    @Option(names = "--links", paramLabel = "LINKS",
+            description = "What connects deployed nodes: hosts (network namespaces with MTU 1500;"
+            + " the default where they can be made), loopback (datagrams of 1,408 bytes), or"
+            + " loopback-64k (datagrams of 64 KiB, a laboratory set-up).")
+    private String links;
 
     @Option(names = "--groups", description = "Quorate's shards beside SOFAJRaft's groups instead:"
             + " 1, 3, 12 and 48 groups on the same three nodes, with 1,024 and 16,384 commands"
@@ -95,6 +108,10 @@ public final class PeersCommand extends Verb {
             description = "Lengths of commands, 8 to 65536, separated by commas; 32 unless told.")
     private List<Integer> payloads = new ArrayList<>();
 
+    @Option(names = "--windows", paramLabel = "N", split = ",",
+            description = "Commands outstanding, separated by commas; 1,64,1024 unless told.")
+    private List<Integer> windows = new ArrayList<>();
+
     @Option(names = "--rates", paramLabel = "PER_SECOND", split = ",",
             description = "Also offers commands at these rates, up to the first that a peer misses,"
             + " and draws latency against offered load.")
@@ -106,8 +123,8 @@ public final class PeersCommand extends Verb {
 
     @Option(names = "--seconds", paramLabel = "S", defaultValue = "2",
             description = "How long each window is measured in each fork, ${DEFAULT-VALUE} s"
-            + " unless told; warming up takes three quarters of it more, and until the compiler"
-            + " rests, up to 30 s.")
+            + " unless told; each is warmed up for three quarters of that. Before the first, a"
+            + " cluster runs all windows until its compilers rest, up to 30 s.")
     private double seconds;
 
     @Option(names = "--failovers", paramLabel = "N", defaultValue = "2",
@@ -122,9 +139,10 @@ public final class PeersCommand extends Verb {
     @Override
     public Integer call() {
         final UserSuppliedPeers external = external();
+        final List<PeerKind> kinds = kinds(external.kinds());
+        final Links chosen = links(kinds, external.kinds());
         final List<PeerComparisonPlan> sides = levels().stream()
-                .map(level -> new PeerComparisonPlan(kinds(external.kinds()), plan(level), forks,
-                        external))
+                .map(level -> new PeerComparisonPlan(kinds, plan(level, chosen), forks, external))
                 .toList();
         sides.forEach(side -> out().println(side.describe()));
         out().flush();
@@ -136,7 +154,7 @@ public final class PeersCommand extends Verb {
     }
 
     private int measure(final PeerComparisonPlan side) {
-        final List<String> words = commandLine(side.plan().durability());
+        final List<String> words = commandLine(side.plan());
         try (PeerComparisonRun run = isResumed ? PeerComparisonRun.resume(words, side)
                 : PeerComparisonRun.begin(words, side)) {
             final PeerResultTables tables = new PeerResultTables(side.plan(), run.measure());
@@ -181,15 +199,52 @@ public final class PeersCommand extends Verb {
         }
     }
 
-    private ForkPlan plan(final Durability level) {
+    /** Chooses the links of all deployed peers: test hosts, unless something rules them out. */
+    private Links links(final List<PeerKind> kinds, final List<PeerKind> external) {
+        final Links wanted = wantedLinks();
+        if (wanted != Links.HOSTS || kinds.stream().noneMatch(PeersCommand::isDeployed)) {
+            return wanted;
+        }
+        final Optional<String> why = external.stream().filter(PeersCommand::isDeployed).findFirst()
+                .map(kind -> kind + " starts its own nodes, which cannot be put on test hosts");
+        if (why.isEmpty()) {
+            return TestHosts.orLoopback(links != null, out());
+        }
+        if (links != null) {
+            throw new BadInputException("--links hosts: " + why.get() + "; use --links loopback");
+        }
+        out().println("note: " + why.get() + ", so all peers use " + Links.LOOPBACK.description());
+        return Links.LOOPBACK;
+    }
+
+    private Links wantedLinks() {
+        try {
+            return links == null ? Links.HOSTS : Links.ofLabel(links);
+        } catch (final IllegalArgumentException e) {
+            throw new BadInputException("--" + e.getMessage(), e);
+        }
+    }
+
+    private static boolean isDeployed(final PeerKind kind) {
+        return kind.way() == PeerKind.Way.DEPLOYED;
+    }
+
+    private ForkPlan plan(final Durability level, final Links chosen) {
         if (forks < 1 || failovers < 0 || !(seconds >= 0.1 && seconds <= 600)) {
             throw new BadInputException("--forks must be 1 or more, --failovers 0 or more, and"
                     + " --seconds 0.1 to 600");
         }
         final long measureNs = (long) (seconds * TimeUnit.SECONDS.toNanos(1));
-        return new ForkPlan(level, payloads(),
-                isOfGroups ? WINDOWS_OF_GROUPS : WINDOWS, (long) (WARM_UP_SHARE * measureNs),
-                measureNs, isOfGroups ? 0 : failovers, 0, rates());
+        return new ForkPlan(level, payloads(), windows(), (long) (WARM_UP_SHARE * measureNs),
+                measureNs, isOfGroups ? 0 : failovers, 0, rates(), chosen);
+    }
+
+    private List<Integer> windows() {
+        if (windows.stream().anyMatch(window -> window < 1 || window > WINDOW_MAX)) {
+            throw new BadInputException("--windows must be 1 to 16384 commands, not " + windows);
+        }
+        return !windows.isEmpty() ? windows.stream().distinct().sorted().toList()
+                : isOfGroups ? WINDOWS_OF_GROUPS : WINDOWS;
     }
 
     private List<Integer> rates() {
@@ -233,8 +288,9 @@ public final class PeersCommand extends Verb {
         }
     }
 
-    private List<String> commandLine(final Durability level) {
-        final List<String> words = new ArrayList<>(List.of("peers", "--durability", level.label(),
+    private List<String> commandLine(final ForkPlan plan) {
+        final List<String> words = new ArrayList<>(List.of("peers",
+                "--durability", plan.durability().label(), "--links", plan.links().label(),
                 "--forks", Integer.toString(forks), "--seconds", Double.toString(seconds),
                 "--failovers", Integer.toString(failovers)));
         if (isOfGroups) {
@@ -245,6 +301,9 @@ public final class PeersCommand extends Verb {
         }
         if (!payloads.isEmpty()) {
             words.addAll(List.of("--payloads", ForkPlan.joined(payloads)));
+        }
+        if (!windows.isEmpty()) {
+            words.addAll(List.of("--windows", ForkPlan.joined(windows)));
         }
         if (!rates.isEmpty()) {
             words.addAll(List.of("--rates", ForkPlan.joined(rates)));

@@ -8,6 +8,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What this JVM, and a peer's processes besides it, have spent so far.
@@ -44,8 +45,16 @@ record ResourceUsage(long cpuNs, long allocatedBytes, long hostNs) {
 
     /** The share of the host's processor time that other processes used within {@code tookNs}. */
     double othersShare(final long tookNs) {
-        return Math.max(0, (double) (hostNs - cpuNs) / tookNs
-                / Runtime.getRuntime().availableProcessors());
+        return Math.max(0, (double) (hostNs - cpuNs) / tookNs / processors());
+    }
+
+    /** Counts the machine's processors; the JVM may have been told another number. */
+    private static long processors() {
+        try (Stream<String> lines = Files.lines(COUNTED)) {
+            return Math.max(1, lines.filter(line -> line.matches("cpu\\d.*")).count());
+        } catch (final IOException e) {
+            return 1;                                    // not Linux, so nothing is counted
+        }
     }
 
     private static long host() {

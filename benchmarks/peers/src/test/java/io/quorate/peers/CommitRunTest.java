@@ -3,6 +3,7 @@ package io.quorate.peers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.port.Durability;
+import io.quorate.results.Links;
 import io.quorate.results.RunFolder;
 import io.quorate.results.RunPart;
 import java.io.IOException;
@@ -87,7 +88,7 @@ class CommitRunTest {
             final CommitRun run = new CommitRun(new Steady(eachNs), PeerKind.QUORATE_DEPLOYED, "",
                     PeerConfig.ofLoad(Durability.PAGE_CACHE, 32, 64, directory),
                     new ForkPlan(Durability.PAGE_CACHE, List.of(32), List.of(64), 0, MEASURE_NS, 0,
-                            0, List.of(rates)), part);
+                            0, List.of(rates), Links.LOOPBACK), part);
             run.measureRates(32, bestPerSecond);
             run.verify();
         } finally {

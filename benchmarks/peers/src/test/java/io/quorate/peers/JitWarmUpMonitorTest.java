@@ -32,19 +32,15 @@ class JitWarmUpMonitorTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 4000", "800, 8000"})
-    void anotherLoadNeedsOneQuietSecondUnlessItMakesTheCompilerWork(final long busyMsASecond,
-            final long overAtMs) {
+    @CsvSource({"0, 1000", "2500, 4000", "60000, 30000"})
+    void aMeasurementIsRepeatedWhileTheCompilerWorksDuringIt(final long busyUntilMs,
+            final long keptAtMs) {
         final JitWarmUpMonitor warmUp = new JitWarmUpMonitor(0,
                 () -> TimeUnit.MILLISECONDS.toNanos(nowMs),
-                () -> Math.max(0, Math.min(nowMs, 5000) - 3000) * busyMsASecond / 1000);
-        while (!warmUp.isOver()) {
-            nowMs += 10;
-        }
-        warmUp.resume(0);
-        while (!warmUp.isOver()) {
-            nowMs += 10;
-        }
-        assertEquals(overAtMs, nowMs);
+                () -> Math.min(nowMs, busyUntilMs) / 2);
+
+        final long endMs = warmUp.atRest(() -> nowMs += 1000);
+
+        assertEquals(keptAtMs, endMs);
     }
 }

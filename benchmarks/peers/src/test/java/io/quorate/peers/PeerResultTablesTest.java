@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.port.Durability;
+import io.quorate.results.Links;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class PeerResultTablesTest {
@@ -18,14 +20,15 @@ class PeerResultTablesTest {
     private final Map<PeerKind, List<ForkResult>> results = new TreeMap<>();
 
     @Test
-    void figuresAreMediansOverTheForksWithTheirSpreadAndShare() {
-        results.put(PeerKind.QUORATE, forks(PeerKind.QUORATE, 1_000_000, 900_000, 1_200_000));
+    void figuresAreGeometricMeansOfTheForksWithTheirIntervalAndShare() {
+        results.put(PeerKind.QUORATE, forks(PeerKind.QUORATE, 2_000_000, 1_600_000, 2_500_000));
         results.put(PeerKind.AERON_CLUSTER, List.of(fork(PeerKind.AERON_CLUSTER, 250_000)));
 
         assertTrue(row("aeron-cluster").matches(
-                "\\s+32\\s+64  aeron-cluster  network\\s+250\\.0k\\s+-\\s+0\\.250 .*"));
+                ".*  network  loopback\\s+250\\.0k\\s+one fork\\s+0\\.125 .*"));
         assertTrue(row("quorate").matches(
-                "\\s+32\\s+64  quorate\\s+network\\s+1\\.000M\\s+15 %\\s+1\\.00 .*"));
+                ".* network  loopback\\s+2\\.000M\\s+1\\.149M \\.\\. 3\\.482M\\s+1\\.00 .*"),
+                row("quorate"));
         assertFalse(tables().hasErrors());
     }
 
@@ -50,9 +53,10 @@ class PeerResultTablesTest {
         results.put(PeerKind.AERON_CLUSTER, List.of(failovers(1_000)));
 
         final String text = tables().text().replaceAll(" +", " ");
-        assertTrue(text.contains("quorate common 50 500 5 500.0 600.0 900.0 1.00\n"), text);
-        assertTrue(text.contains("aeron-cluster common 50 500 1 1000 - 1000 -\n"), text);
-        assertTrue(text.contains("aeron-cluster lowest 10 200 1 100.0 - 100.0 -\n"), text);
+        assertTrue(text.contains("quorate common 50 500 5 500.0 650.4 233.5 .. 1812 900.0 1.00\n"),
+                text);
+        assertTrue(text.contains("aeron-cluster common 50 500 1 1000 - - 1000 -\n"), text);
+        assertTrue(text.contains("aeron-cluster lowest 10 200 1 100.0 - - 100.0 -\n"), text);
     }
 
     @Test
@@ -60,7 +64,8 @@ class PeerResultTablesTest {
         results.put(PeerKind.QUORATE, List.of(failovers(100, 100, 100), failovers(100, 100)));
         results.put(PeerKind.AERON_CLUSTER,
                 List.of(failovers(1_000, 1_000, 1_000), failovers(1_000, 1_000)));
-        results.put(PeerKind.ETCD, List.of(failovers(ElectionTimingPreset.COMMON, 500, 500, 500),
+        results.put(PeerKind.ZOOKEEPER, List.of(
+                failovers(ElectionTimingPreset.COMMON, 500, 500, 500),
                 failovers(ElectionTimingPreset.COMMON, 500, 500),
                 failovers(ElectionTimingPreset.LOWEST, 15, 15, 15),
                 failovers(ElectionTimingPreset.LOWEST, 15, 15)));
@@ -80,7 +85,7 @@ class PeerResultTablesTest {
         results.put(PeerKind.AERON_CLUSTER, List.of(fork));
 
         final String text = tables().text().replaceAll(" +", " ");
-        assertTrue(text.contains("aeron-cluster common 50 500 1 1000 - 1000 -\n"), text);
+        assertTrue(text.contains("aeron-cluster common 50 500 1 1000 - - 1000 -\n"), text);
         assertTrue(text.contains("aeron-cluster lowest 10 200 ERROR\n"), text);
         assertTrue(text.contains(
                 "aeron-cluster: ERROR in failovers, lowest: waited 60 s in vain\n"), text);
@@ -153,16 +158,46 @@ class PeerResultTablesTest {
     }
 
     @Test
-    void processesAreHeldAgainstEachOtherAndAgainstWhatIsWantedOfThisMachine() {
-        results.put(PeerKind.QUORATE_DEPLOYED, List.of(fork(PeerKind.QUORATE_DEPLOYED, 500_000)));
+    void eachDeployedVariantIsShownRelativeToAeronClusterRoundByRound() {
+        final PeerKind keys = PeerKind.of("quorate-deployed-keys");
+        results.put(PeerKind.QUORATE_DEPLOYED, forks(keys, 500, 1000, 500, 1000, 750));
+        results.put(keys, forks(keys, 350, 700, 350, 700, 525));
         results.put(PeerKind.AERON_CLUSTER_DEPLOYED,
-                forks(PeerKind.AERON_CLUSTER_DEPLOYED, 200_000));
+                forks(PeerKind.AERON_CLUSTER_DEPLOYED, 200, 400, 200, 400, 300));
 
         final String text = tables().text().replaceAll(" +", " ");
-        assertTrue(text.contains("commits/s by the best peer's, 32 B, window 64, deployed"
-                + " >= 2.00 2.50 one fork open\n"), text);
-        assertTrue(text.contains("thousand commits/s, window 64, deployed, wanted of this machine"
-                + " >= 400 500 one fork open\n"), text);
+        for (final String line : List.of("quorate-deployed 32 64 2.50 2.50 .. 2.50 1.00",
+                "quorate-deployed-keys 32 64 1.75 1.75 .. 1.75 1.00",
+                "Aeron Cluster, 32 B, window 64 >= 2.00 2.50 2.50 .. 2.50 met",
+                "p99 relative to Aeron Cluster, 32 B, window 64 <= 1.00 1.00",
+                "without, 32 B, window 64 >= 0.800 0.700 0.700 .. 0.700 missed")) {
+            assertTrue(text.contains(line), line + " in " + text);
+        }
+    }
+
+    @Test
+    void latenciesAtUnequalLoadAreMarkedAndHaveNoGoal() {
+        results.put(PeerKind.QUORATE_DEPLOYED, forks(PeerKind.QUORATE_DEPLOYED, 500));
+        results.put(PeerKind.AERON_CLUSTER_DEPLOYED, List.of(ForkResult.of(List.of(
+                MeasurementForkMain.MARK + MeasurementForkMain.COMMITS
+                        + new CommitMeasurement("threads", 32, 64, 200, 1, 2, 0, 1, 10).words()))));
+
+        assertTrue(tables().text().contains("unequal load: 64 and 10"), tables().text());
+        assertFalse(tables().text().contains("p99 relative to"), tables().text());
+    }
+
+    @Test
+    void onlyPeersThatAreProcessesAreOnTestHostsAndEachHasAQuorateOnItsLinks() {
+        final ForkPlan plan = new ForkPlan(Durability.PAGE_CACHE, List.of(32), List.of(64), 1, 1, 0,
+                7, List.of(), Links.HOSTS);
+
+        assertEquals(List.of("etcd", "quorate-deployed", "aeron-cluster-deployed"),
+                Stream.of(PeerKind.values()).filter(kind -> plan.links(kind) == Links.HOSTS)
+                        .map(PeerKind::label).toList());
+        for (final PeerKind kind : PeerKind.values()) {
+            assertEquals(plan.links(kind), plan.links(kind.measure()), kind.label());
+        }
+        assertEquals(plan, ForkPlan.of(plan.arguments()));
     }
 
     @Test
@@ -184,7 +219,7 @@ class PeerResultTablesTest {
     private static ForkResult fork(final String layout, final double perSecond) {
         final ForkResult fork = new ForkResult();
         fork.onLine(MeasurementForkMain.MARK + MeasurementForkMain.COMMITS
-                + new CommitMeasurement(layout, 32, 64, perSecond, 50_000, 90_000, 0.5, 1_000)
+                + new CommitMeasurement(layout, 32, 64, perSecond, 50_000, 90_000, 0.5, 1_000, 64)
                         .words());
         return fork;
     }

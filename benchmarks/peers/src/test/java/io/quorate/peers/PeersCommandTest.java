@@ -3,8 +3,12 @@ package io.quorate.peers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.benchmarks.cli.Quorate;
+import io.quorate.benchmarks.process.TestHosts;
+import io.quorate.results.Links;
+import io.quorate.results.NetworkSetup;
 import io.quorate.results.RecordedRun;
 import io.quorate.results.Series;
 import java.io.IOException;
@@ -102,7 +106,7 @@ class PeersCommandTest {
         assertEquals(0, run("peers --only aeron-cluster --durability memory"), err.toString());
 
         assertTrue(out.toString().lines().anyMatch(line -> line.matches(
-                "\\s+32\\s+1  aeron-cluster  network\\s+-")), out.toString());
+                "\\s+32\\s+1  aeron-cluster  network  loopback\\s+-")), out.toString());
         assertTrue(out.toString().contains("aeron-cluster: its archive has no log in memory"),
                 out.toString());
     }
@@ -115,18 +119,31 @@ class PeersCommandTest {
 
         for (final String payload : List.of("32", "256", "1024", "16384")) {
             assertEquals(2, out.toString().lines().filter(line -> line.matches(
-                    " +" + payload + " +1024  quorate-deployed  deployed +\\d.*")).count(),
+                    " +" + payload + " +1024  quorate-deployed  deployed +\\w+ +\\d.*")).count(),
                     out.toString());
         }
+    }
+
+    @Test
+    @Tag("long")
+    void deployedPeersAndVariantsRunBetweenTestHostsAndTheRunSaysSo() {
+        assumeTrue(TestHosts.orLoopback(false, new PrintWriter(out)) == Links.HOSTS, out::toString);
+
+        assertEquals(0, run("peers --only quorate-deployed-keys,aeron-cluster-deployed --forks 1"
+                + " --seconds 0.1 --windows 64 --failovers 0"), out + "\n" + err);
+
+        assertTrue(row("quorate-deployed-keys").contains(" hosts "), out.toString());
+        assertTrue(out.toString().contains("relative to Aeron Cluster"), out.toString());
+        assertEquals(List.of(Links.HOSTS),
+                NetworkSetup.statedLinks(RecordedRun.open(home.resolve("results/runs/latest"))));
     }
 
     @Test
     void helpNamesEveryPeer() {
         assertEquals(0, run("peers --help"));
 
-        for (final PeerKind kind : PeerKind.values()) {
-            assertTrue(out.toString().replaceAll("\\s+", " ").contains(kind.label()),
-                    kind.label() + " in " + out);
+        for (final String label : PeerKind.labels().split(", ", -1)) {
+            assertTrue(out.toString().replaceAll("\\s+", "").contains(label), label + " in " + out);
         }
     }
 
@@ -140,6 +157,9 @@ class PeersCommandTest {
         "peers --groups --full        | --groups measures Quorate's shards and SOFAJRaft's",
         "peers --payloads 32,4        | --payloads must be 8 to 65536 bytes, not [32, 4]",
         "peers --rates 1000           | --rates needs two or more rates of 100 to 10000000",
+        "peers --links wifi           | --links must be hosts, loopback or loopback-64k, not",
+        "peers --links hosts --program a=b | --links hosts: a starts its own nodes, which cannot",
+        "peers --windows 0            | --windows must be 1 to 16384 commands, not [0]",
         "peers --fast                 | Unknown option: '--fast'; \"quorate peers --help\" tells",
     })
     void badInputIsOneSentenceAndExitCodeTwo(final String typed, final String sentence) {

@@ -2,6 +2,8 @@ package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.benchmarks.trial.FailoverTrial;
+import io.quorate.results.Links;
+import io.quorate.results.NetworkSetup;
 import io.quorate.server.BadInputException;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
@@ -68,7 +70,10 @@ public final class BenchmarkCatalogue {
         return benchmarks.stream().map(benchmark -> params(benchmark, typed)).toList();
     }
 
-    /** Returns the parameters that have the same single value in all benchmarks. */
+    /**
+     * Returns the settings of a run: the parameters that have the same single value in all its
+     * benchmarks, and the network set-ups that they use.
+     */
     static SortedMap<String, String> common(final List<SortedMap<String, List<String>>> all) {
         final SortedMap<String, String> common = new TreeMap<>();
         all.get(0).forEach((name, values) -> {
@@ -77,6 +82,12 @@ public final class BenchmarkCatalogue {
                 common.put(name, values.get(0));
             }
         });
+        common.putAll(NetworkSetup.settings(all.stream()
+                .flatMap(params -> combinations(params).stream())
+                .flatMap(params -> NetworkSetup.of(params).stream()).toList()));
+        if (common.containsKey("cluster")) {
+            common.put(Links.KEY, "external");           // its own file has the other settings
+        }
         return common;
     }
 
@@ -95,6 +106,7 @@ public final class BenchmarkCatalogue {
         for (final BenchmarkListEntry benchmark : benchmarks) {
             final SortedMap<String, List<String>> params = params(benchmark, typed);
             checkNumbers(benchmark, params);
+            checkLinks(benchmark, params);
             if (params.containsKey("storage")) {
                 combinations(params).forEach(BenchmarkCatalogue::checkCluster);
             }
@@ -153,6 +165,23 @@ public final class BenchmarkCatalogue {
                             + " --flame\", which brings async-profiler along");
                 }
             }
+        }
+    }
+
+    /** Refuses unknown links, and test hosts for members that share a JVM. */
+    private static void checkLinks(final BenchmarkListEntry benchmark,
+            final Map<String, List<String>> params) {
+        final boolean isDeployed = TestHostLauncher.needHosts(List.of(defaults(benchmark)));
+        try {
+            for (final String label : params.getOrDefault(Links.KEY, List.of())) {
+                if (isDeployed) {
+                    Links.ofLabel(label);
+                } else {
+                    Links.ofOneJvm(label);
+                }
+            }
+        } catch (final IllegalArgumentException e) {
+            throw new BadInputException(e.getMessage(), e);
         }
     }
 

@@ -1,11 +1,13 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.results.Comparison;
 import io.quorate.results.ComparisonCsv;
 import io.quorate.results.ComparisonSummary;
 import io.quorate.results.ComparisonTable;
 import io.quorate.results.ComparisonVerdict;
 import io.quorate.results.InterruptedRun;
+import io.quorate.results.Links;
 import io.quorate.server.BadInputException;
 import io.quorate.server.Durations;
 import io.quorate.server.ExitCode;
@@ -18,8 +20,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,8 +45,9 @@ import picocli.CommandLine.Parameters;
         """,
         footer = """
 
-        Runs of unequal durability, or on unequal machines, are refused: no log in memory is a
-        faster log on disk. Runs made at different times are also compared by their floors.
+        Runs of unequal durability, links or driver threading, or on unequal machines, are refused:
+        no log in memory is a faster log on disk. Configurations that you name may differ in links
+        and threading. Runs made at different times are also compared by their floors.
 
         Examples:
           quorate compare raft-default raft-fast
@@ -89,7 +94,7 @@ final class CompareCommand extends Verb {
     private boolean isJson;
 
     @Option(names = "--allow-different",
-            description = "Compares even across durability and machines, and says so.")
+            description = "Compares even across durability, links and machines, and says so.")
     private boolean isDifferentAllowed;
 
     @Option(names = {"--ab-forks", "-f"}, paramLabel = "N", defaultValue = "8",
@@ -137,8 +142,17 @@ final class CompareCommand extends Verb {
             throw new BadInputException("compare either runs or configurations: "
                     + String.join(" ", sides) + " are some of both");
         }
-        final List<Path> runs =
-                folders == 0 ? run() : sides.stream().map(Path::of).toList();
+        if (folders != 0) {
+            return compare(sides.stream().map(Path::of).toList());
+        }
+        final InterleavedRun interleaved = prepare();
+        // Other builds run by their own jars, and each of those moves to the hosts by itself.
+        final OptionalInt onHosts = builds.isEmpty()
+                ? TestHostLauncher.runIfNeeded(interleaved.params(), typed()) : OptionalInt.empty();
+        return onHosts.isPresent() ? onHosts.getAsInt() : compare(run(interleaved));
+    }
+
+    private int compare(final List<Path> runs) {
         boolean fails = false;
         for (final Path other : runs.subList(1, runs.size())) {
             final Comparison comparison = Comparison.of(runs.get(0), other, options());
@@ -178,24 +192,61 @@ final class CompareCommand extends Verb {
                 || Files.isRegularFile(path) && !word.endsWith(".toml");
     }
 
-    private List<Path> run() {
+    /** Checks the input, builds what is compared, and settles the links. */
+    private InterleavedRun prepare() {
         if (forks < 2) {
             throw new BadInputException("--ab-forks must be 2 or more: one JVM says nothing of the"
                     + " next");
         }
         final InterleavedRun.Plan plan =
                 new InterleavedRun.Plan(forks, seed, Durations.parse(budget), stages.stages(sides));
-        final InterleavedRun interleaved =
-                new InterleavedRun(named(), builds, plan, typedAtFirst());
-        interleaved.check();
-        final PrintStream said = isJson ? System.err : System.out;   // JSON stands alone
-        final PrintWriter words = isJson ? new PrintWriter(said, true, StandardCharsets.UTF_8)
-                : out();
+        final InterleavedRun asTyped = new InterleavedRun(named(), builds, plan, typedAtFirst());
+        asTyped.check();
         for (final ComparedBuild build : builds) {
-            words.println("building " + build.name());
-            words.flush();
+            words().println("building " + build.name());
+            words().flush();
             build.prepare();
         }
+        return defaultLinks(asTyped, plan.stages()).map(links -> new InterleavedRun(
+                named().stream().map(side -> withDefault(side, links)).toList(), builds, plan,
+                typedAtFirst())).orElse(asTyped);
+    }
+
+    /** Returns the links that replace the benchmarks' own default, if that cannot be had. */
+    private Optional<Links> defaultLinks(final InterleavedRun run, final ComparisonRoundPlan plan) {
+        final List<String> asked = Stream.concat(Stream.of(plan.typed()),
+                named().stream().map(ParameterPreset::params))
+                .flatMap(params -> params.getOrDefault(Links.KEY, List.of()).stream()).toList();
+        final Optional<ComparedBuild> old = builds.stream().filter(build -> !build.hasLinks())
+                .findFirst();
+        if (old.isEmpty()) {
+            final boolean fallsBack = TestHostLauncher.needHosts(run.params()) && TestHosts
+                    .orLoopback(asked.contains(Links.HOSTS.label()), words()) != Links.HOSTS;
+            return fallsBack ? Optional.of(Links.LOOPBACK) : Optional.empty();
+        }
+        final String why = old.get().name() + " can only measure on "
+                + Links.LOOPBACK_64K.description();
+        if (!asked.stream().allMatch(Links.LOOPBACK_64K.label()::equals)) {
+            throw new BadInputException(why + "; leave out the parameter links");
+        }
+        words().println("note: " + why + ", so all builds use that");
+        return Optional.of(Links.LOOPBACK_64K);
+    }
+
+    private static ParameterPreset withDefault(final ParameterPreset side, final Links links) {
+        final SortedMap<String, List<String>> params = new TreeMap<>(side.params());
+        params.putIfAbsent(Links.KEY, List.of(links.label()));
+        return new ParameterPreset(side.name(), params);
+    }
+
+    /** Where messages go. JSON stands alone on the standard output. */
+    private PrintWriter words() {
+        return isJson ? new PrintWriter(System.err, true, StandardCharsets.UTF_8) : out();
+    }
+
+    private List<Path> run(final InterleavedRun interleaved) {
+        final PrintStream said = isJson ? System.err : System.out;
+        final PrintWriter words = words();
         final List<InterruptedRun> interrupted = isResumed ? interleaved.interrupted() : List.of();
         final ProgressLine progress =
                 new ProgressLine(said, !isJson && QuickCommand.isTerminal(),

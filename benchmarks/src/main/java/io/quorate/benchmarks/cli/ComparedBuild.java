@@ -1,8 +1,10 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.JvmFlags;
+import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.results.Git;
 import io.quorate.results.RunFolder;
+import io.quorate.server.BadInputException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.ZipFile;
 
 /**
  * A build of Quorate that is compared with others: a jar of benchmarks, a checkout, or a commit of
@@ -70,6 +73,15 @@ record ComparedBuild(String name, Path home, Path jar, Git git) {
         }
         require("the build", home, List.of("mvn", "-B", "-ntp", "-q", "-DskipTests", "-pl",
                 "benchmarks", "-am", "package"));
+    }
+
+    /** Returns whether the benchmarks of this prepared build have the parameter {@code links}. */
+    boolean hasLinks() {
+        try (ZipFile classes = new ZipFile(jar.toFile())) {
+            return classes.getEntry(TestHosts.class.getName().replace('.', '/') + ".class") != null;
+        } catch (final IOException e) {
+            throw new BadInputException(jar + " is no jar of benchmarks: " + e.getMessage(), e);
+        }
     }
 
     /** Runs one fork of a stage by the jar's own command line, into a run's folder. */

@@ -1,9 +1,12 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.benchmarks.deployed.DeployedCostMeter;
+import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.benchmarks.virtual.CommitCostMeter;
 import io.quorate.results.Comparison;
 import io.quorate.results.ComparisonSummary;
 import io.quorate.results.ComparisonTable;
+import io.quorate.results.Links;
 import io.quorate.results.TextTable;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
@@ -29,9 +32,10 @@ import picocli.CommandLine.Parameters;
         what is allocated and how often a command is copied, and compares them with a file: no
         statistics, no noise, and any change is one.
 
-        --deployed starts three members as processes and counts, for a thousand commits of 32 bytes
-        and of 1 KiB, how often their threads wait in the kernel, with strace their system calls,
-        and the bytes that they write with fsync. Each count has an upper limit in a file.
+        --deployed starts three members as processes on test hosts. For a thousand commits of 32
+        bytes and of 1 KiB, with 1 and with 1,024 outstanding, it counts their system calls (with
+        strace), UDP sends and received datagrams. It also counts how often their threads wait in
+        the kernel, and the bytes that they write with fsync. Each count has a limit in a file.
 
         Two recorded runs are judged by "quorate compare A B --fail-on slower"; --baseline A B does
         the same, and is inconclusive if a headline is not settled.
@@ -50,11 +54,17 @@ final class GateCommand extends Verb {
     @Option(names = "--exact", description = "Compares exact counts.")
     private boolean isExact;
 
-    @Option(names = "--deployed", description = "Counts system calls, wake-ups and writes.")
+    @Option(names = "--deployed", description = "Counts system calls, datagrams and writes.")
     private boolean isDeployed;
 
+    @Option(names = "--links", paramLabel = "LINKS", description = "With --deployed: hosts (the"
+            + " default where they can be made), loopback or loopback-64k. Datagrams are counted"
+            + " only on hosts.")
+    private String links;
+
     @Option(names = "--update", description = "With --exact: keeps today's numbers; with"
-            + " --deployed: limits half above them, for bytes a fifth.")
+            + " --deployed: limits half above them; a fifth for bytes, double for a window of"
+            + " 1,024.")
     private boolean isUpdate;
 
     @Option(names = "--baseline", paramLabel = "PATH",
@@ -75,7 +85,7 @@ final class GateCommand extends Verb {
             return exact(baselineOr("exact.properties"));
         }
         if (isDeployed) {
-            return new SyscallAndDiskGate(out(), baselineOr("deployed.properties")).run(isUpdate);
+            return deployed();
         }
         if (baseline == null || candidate == null) {
             throw new BadInputException("gate needs --exact, --deployed, or --baseline RUN and a"
@@ -91,6 +101,28 @@ final class GateCommand extends Verb {
                 : verdict == INCONCLUSIVE ? "inconclusive: run more forks" : "passed");
         out().flush();
         return verdict;
+    }
+
+    private int deployed() {
+        final Links chosen = links();
+        if (chosen == Links.HOSTS && !TestHosts.isOnClient()) {
+            return TestHostLauncher.run(DeployedCostMeter.MEMBERS, typed());
+        }
+        if (isUpdate && chosen != Links.HOSTS && baseline == null) {
+            throw new BadInputException("the project's limits are for test hosts; update them where"
+                    + " those can be made, or name a file of your own with --baseline");
+        }
+        return new SyscallAndDiskGate(out(), baselineOr("deployed.properties"), chosen)
+                .run(isUpdate);
+    }
+
+    private Links links() {
+        try {
+            final Links wanted = links == null ? Links.HOSTS : Links.ofLabel(links);
+            return wanted == Links.HOSTS ? TestHosts.orLoopback(links != null, out()) : wanted;
+        } catch (final IllegalArgumentException e) {
+            throw new BadInputException("--" + e.getMessage(), e);
+        }
     }
 
     private Path baselineOr(final String name) {

@@ -4,6 +4,8 @@ import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.results.Environment;
 import io.quorate.results.Git;
 import io.quorate.results.InterruptedRun;
+import io.quorate.results.Links;
+import io.quorate.results.NetworkSetup;
 import io.quorate.results.RunFolder;
 import io.quorate.results.RunPlan;
 import io.quorate.server.BadInputException;
@@ -12,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.IntStream;
 
@@ -86,6 +89,10 @@ final class InterleavedRun {
 
     private BenchmarkRun begin(final int side) {
         final SortedMap<String, String> settings = BenchmarkCatalogue.common(params(side));
+        if (!builds.get(side).hasLinks()) {              // it is recorded like the runs of its time
+            settings.keySet().removeAll(Set.of(Links.KEY, NetworkSetup.DATAGRAM_BYTES,
+                    NetworkSetup.DRIVER_THREADING));
+        }
         folders[side] = RunFolder.create(RunRecorder.results(),
                 new RunPlan(sides.get(side).name(), commandLine, settings, plan.seed(),
                         JmhLauncher.flags()),
@@ -129,6 +136,12 @@ final class InterleavedRun {
         sessions.forEach(BenchmarkRun::seal);
         sessions.forEach(BenchmarkRun::finish);
         return sessions.stream().map(BenchmarkRun::path).toList();
+    }
+
+    /** Returns the parameters of each benchmark of each side. */
+    List<SortedMap<String, List<String>>> params() {
+        return IntStream.range(0, sides.size()).boxed().flatMap(side -> params(side).stream())
+                .toList();
     }
 
     private List<SortedMap<String, List<String>>> params(final int side) {

@@ -6,12 +6,15 @@ import io.quorate.benchmarks.profile.ElectionPhasesProfiler;
 import io.quorate.benchmarks.profile.JfrProfiler;
 import io.quorate.server.BadInputException;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
@@ -54,8 +57,15 @@ public final class JmhLauncher {
         BenchmarkCatalogue.checkThreads(chosen, typed);
         BenchmarkCatalogue.checkProfilers(chosen, typed);
         ForkJvmProbe.of(typed).check();
+        final CommandLineOptions options = TestHostLauncher.parseWithFallback(List.of(arguments),
+                new PrintWriter(System.out, true, StandardCharsets.UTF_8));
+        final OptionalInt onHosts = TestHostLauncher.runIfNeeded(TestHostLauncher.params(options),
+                List.of(arguments));
+        if (onHosts.isPresent()) {
+            return onHosts.getAsInt();
+        }
         try {
-            new Runner(withFlags(typed, List.of()).build()).run();
+            new Runner(withFlags(options, List.of()).build()).run();
             return 0;
         } catch (final RunnerException e) {
             throw failed(e);

@@ -1,32 +1,46 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.results.Links;
 import io.quorate.results.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * The README's figures: Quorate beside Aeron Cluster, with a process for each node. They are read
- * from the tables that recorded runs of {@code quorate peers} printed. Each row is of one run.
+ * from the tables that recorded runs of {@code quorate peers} printed. Each row is of one run. Runs
+ * that state their links also have intervals and ratios.
  */
 final class ReadmeTables {
     private static final List<String> PEERS = List.of("quorate-deployed", "aeron-cluster-deployed");
     private static final List<String> DURABILITIES = List.of("page-cache", "fsync");
     private static final Map<String, String> SIZES = Map.of("32", "32 B", "1024", "1 KiB");
+    /** The column of each figure's interval. */
+    private static final Map<String, String> INTERVALS = Map.of(
+            "commits/s", "95 % interval", "commits/s ratio", "95 % interval",
+            "p50 us", "p50 interval", "p50 ratio", "p50 interval", "p50 ms", "p50 interval");
 
     private ReadmeTables() {
     }
 
     /** Formats the table, taking each row from the first of {@code runs} that has it. */
     static String of(final List<RunSummary> runs) {
+        final List<List<String>> lines = rows().stream().flatMap(row -> runs.stream()
+                .filter(run -> run.setting("durability").equals(row.durability))
+                .flatMap(run -> cells(row, run).stream()).limit(1)).toList();
         final TextTable table = new TextTable().left("").right("Quorate").right("Aeron Cluster");
-        for (final Row row : rows()) {
-            runs.stream().filter(run -> run.setting("durability").equals(row.durability))
-                    .flatMap(run -> cells(row, run).stream()).findFirst().ifPresent(table::row);
+        if (runs.stream().allMatch(run -> run.peers().isEmpty()
+                || run.setting(Links.KEY).isEmpty())) {
+            lines.forEach(line -> table.row(line.subList(0, 1 + PEERS.size())));
+            return table.markdown();
         }
-        return table.markdown();
+        table.right("Quorate relative to Aeron Cluster").left("links");
+        lines.forEach(table::row);
+        return table.markdown() + "\nFigures are geometric means of the forks, with 95 % intervals"
+                + " in brackets.\n";
     }
 
     private static List<Row> rows() {
@@ -46,9 +60,20 @@ final class ReadmeTables {
     }
 
     private static Optional<List<String>> cells(final Row row, final RunSummary run) {
-        return row.figures(TextTable.read(run.peers())).map(figures -> Stream.concat(
-                Stream.of("[" + row.title + "](" + PublishCommand.RECORDED + run.name() + ")"),
-                figures.stream()).toList());
+        final List<Map<String, String>> printed = TextTable.read(run.peers());
+        final String links = printed.stream().filter(line -> PEERS.get(0).equals(line.get("peer")))
+                .map(line -> line.get(Links.KEY)).filter(Objects::nonNull).findFirst()
+                .orElse(Links.LOOPBACK_64K.label());
+        return row.figures(printed).map(figures -> Stream.of(
+                List.of("[" + row.title + "](" + PublishCommand.RECORDED + run.name() + ")"),
+                figures, List.of(row.ratio(printed), links)).flatMap(List::stream).toList());
+    }
+
+    /** Formats a cell of a printed line, with the interval that belongs to it if there is one. */
+    private static String withInterval(final Map<String, String> line, final String column) {
+        final String interval = line.getOrDefault(INTERVALS.getOrDefault(column, ""), "");
+        return line.getOrDefault(column, "")
+                + (interval.isEmpty() ? "" : " (" + interval.replace(" .. ", " to ") + ")");
     }
 
     /**
@@ -65,9 +90,18 @@ final class ReadmeTables {
             final List<String> figures = PEERS.stream().flatMap(peer -> printed.stream()
                     .filter(line -> peer.equals(line.get(peerColumn))
                             && line.entrySet().containsAll(where.entrySet()))
-                    .map(line -> line.getOrDefault(figureColumn, ""))
+                    .map(line -> withInterval(line, figureColumn))
                     .filter(cell -> cell.matches("\\d.*")).limit(1)).toList();
             return figures.size() == PEERS.size() ? Optional.of(figures) : Optional.empty();
+        }
+
+        /** Finds the ratio of the two figures with its interval; empty if the run printed none. */
+        String ratio(final List<Map<String, String>> printed) {
+            return printed.stream()
+                    .filter(line -> PEERS.get(0).equals(line.get("relative to Aeron Cluster"))
+                            && line.entrySet().containsAll(where.entrySet()))
+                    .map(line -> withInterval(line, figureColumn.replace(" us", "") + " ratio"))
+                    .findFirst().orElse("");
         }
     }
 }

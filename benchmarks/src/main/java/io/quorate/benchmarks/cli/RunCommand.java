@@ -2,6 +2,7 @@ package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.CommitThroughputBenchmark;
 import io.quorate.benchmarks.FloorBenchmark;
+import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.benchmarks.profile.AsyncProfilerSetup;
 import io.quorate.benchmarks.profile.FlameProfiler;
 import io.quorate.benchmarks.profile.JfrProfiler;
@@ -16,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -50,6 +52,7 @@ import picocli.CommandLine.Parameters;
           quorate run Failover -prof phases
           quorate run CommitThroughput -p window=1024 --flame
           quorate run CommitThroughput --config curve-nodes
+          quorate run DeployedCommits -p links=hosts,loopback,loopback-64k
           quorate run 'Floor|CommitThroughput'     unless -p or --config says otherwise,
                                                    with all that their bars need
           quorate run --cluster examples/cluster-1.properties Commits -p window=64""")
@@ -101,12 +104,12 @@ final class RunCommand extends Verb {
             all.addAll(configured(ParameterPreset.of(config)));
         }
         final List<String> timeouts = timeoutsThatFit(all);
-        if (!timeouts.isEmpty()) {
+        if (!timeouts.isEmpty() && !TestHosts.isOnClient()) {
             out().println("# The default timeouts are too short for these heartbeats; running with "
                     + String.join(" ", timeouts));
             out().flush();
-            all.addAll(timeouts);
         }
+        all.addAll(timeouts);
         final String[] forJmh = all.toArray(String[]::new);
         final CommandLineOptions typed = JmhLauncher.parse(forJmh);
         if (JmhLauncher.isQuestion(typed)) {
@@ -118,6 +121,14 @@ final class RunCommand extends Verb {
         if (isFlame) {
             flameGraphs();                           // throws before anything is recorded
         }
+        final CommandLineOptions options = TestHostLauncher.parseWithFallback(all, out());
+        final OptionalInt onHosts =
+                TestHostLauncher.runIfNeeded(BenchmarkCatalogue.params(chosen, options), typed());
+        return onHosts.isPresent() ? onHosts.getAsInt() : record(options, chosen);
+    }
+
+    private int record(final CommandLineOptions typed, final Set<BenchmarkListEntry> chosen)
+            throws IOException {
         try (BenchmarkRun run = isResumed ? BenchmarkRun.resume(name, commandLine())
                 : new BenchmarkRun(name, commandLine(), BenchmarkCatalogue.params(chosen, typed),
                         typed)) {

@@ -6,7 +6,9 @@ import io.quorate.results.DisplayUnit;
 import io.quorate.results.ElectionModel;
 import io.quorate.results.FigureFormat;
 import io.quorate.results.HistogramFiles;
+import io.quorate.results.Links;
 import io.quorate.results.Measure;
+import io.quorate.results.NetworkSetup;
 import io.quorate.results.NoiseTable;
 import io.quorate.results.PerformanceTarget;
 import io.quorate.results.Quantile;
@@ -71,6 +73,7 @@ final class RunSummary {
         if (!peers.isEmpty()) {
             return out.append("```\n").append(peers.strip()).append("\n```\n").toString();
         }
+        out.append(links().isEmpty() ? "" : links() + "\n");
         Stream.of(trials(), throughputs(), bars()).filter(table -> !table.isEmpty())
                 .forEach(table -> out.append(table.markdown()).append('\n'));
         return out.toString();
@@ -84,6 +87,12 @@ final class RunSummary {
     /** Returns the value of one of the run's settings; empty if it has none. */
     String setting(final String name) {
         return run.info().settings().getOrDefault(name, "");
+    }
+
+    /** Describes the links that the run states, a line for each; empty if it states none. */
+    private String links() {
+        return NetworkSetup.statedLinks(run).stream().map(Links::legend)
+                .collect(Collectors.joining());
     }
 
     /** Describes the machine, and the command that reproduces the run. */
@@ -123,6 +132,9 @@ final class RunSummary {
         printThroughputs(out);
         if (hasBars) {
             printBars(out);
+        }
+        if (!links().isEmpty()) {
+            out.println(links());
         }
         final String noise = NoiseTable.render(run);
         if (!noise.isEmpty()) {
@@ -284,6 +296,7 @@ final class RunSummary {
     private static SortedMap<String, String> floorsKey(final Series series) {
         final SortedMap<String, String> key = new TreeMap<>(series.params());
         key.keySet().retainAll(FLOORS_KEY);
+        key.put(Links.KEY, series.params().getOrDefault(Links.KEY, ""));
         key.put(LEGS, series.params().getOrDefault(LEGS,
                 "network".equals(series.params().get("client")) ? "4" : "2"));
         return key;

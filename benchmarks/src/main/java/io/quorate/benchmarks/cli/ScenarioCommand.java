@@ -9,6 +9,7 @@ import io.quorate.benchmarks.scenario.ScenarioClusterFactory;
 import io.quorate.benchmarks.scenario.ScenarioFinder;
 import io.quorate.benchmarks.scenario.ScenarioOutcome;
 import io.quorate.benchmarks.scenario.ScenarioRun;
+import io.quorate.results.Links;
 import io.quorate.results.RunFolder;
 import io.quorate.results.RunPart;
 import io.quorate.results.Trial;
@@ -194,6 +195,7 @@ final class ScenarioCommand extends Verb {
         final Map<String, String> params = new TreeMap<>();
         if (where.cluster == null) {
             params.putAll(scenario.settings());
+            params.putAll(network(scenario.settings()));
         } else {
             params.put("cluster", where.cluster.getFileName().toString());
         }
@@ -208,6 +210,18 @@ final class ScenarioCommand extends Verb {
         params.put("ground", where.label());
         params.put("seed", Long.toString(seed));
         return params;
+    }
+
+    /** Names links and driver threading as benchmarks do, unless the file sets an MTU. */
+    private Map<String, String> network(final Map<String, String> settings) {
+        if (where.isVirtual || settings.containsKey("transport.aeron.mtu")) {
+            return Map.of();
+        }
+        final boolean hasDriverThread = !where.isOnProcesses
+                || settings.containsKey("transport.aeron.idle")
+                || "shared".equals(settings.get("transport.aeron.threading"));
+        return Map.of(Links.KEY, Links.LOOPBACK.label(),
+                "driver", hasDriverThread ? "own-thread" : "auto");
     }
 
     private List<String> commandLine() {

@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.deployed.DeployedCostMeter;
+import io.quorate.results.Links;
 import io.quorate.results.TextTable;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
@@ -11,34 +12,37 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Compares the system calls, wake-ups and bytes written of a commit in a deployed cluster with
- * upper limits. A busy host only lowers these counts, as members find more to do at each wake-up;
- * so this needs no quiet host.
+ * Compares the system calls, datagrams, wake-ups and bytes written of a commit in a deployed
+ * cluster with upper limits. A busy host only lowers these counts, as members find more to do at
+ * each wake-up; so this needs no quiet host.
  */
 final class SyscallAndDiskGate {
     private static final int REGRESSED = 1;
 
     private final PrintWriter out;
     private final Path file;
+    private final Links links;
 
     /** Prints to {@code out}; the limits are in {@code file}. */
-    SyscallAndDiskGate(final PrintWriter out, final Path file) {
+    SyscallAndDiskGate(final PrintWriter out, final Path file, final Links links) {
         this.out = out;
         this.file = file;
+        this.links = links;
     }
 
     int run(final boolean isUpdate) {
         try {
             final SortedMap<String, Long> limits =
                     isUpdate ? new TreeMap<>() : BaselineCountsFile.read(file);
-            out.println("three members start, and commit some 40,000 commands one at a time ...");
+            out.print(links.legend());
+            out.println("three members start, and commit with 1 and 1,024 outstanding ...");
             out.flush();
-            final SortedMap<String, Long> counts = DeployedCostMeter.systemCalls();
+            final SortedMap<String, Long> counts = DeployedCostMeter.systemCalls(links);
             out.println("three members with fsync start, and commit 48 MiB ...");
             out.flush();
-            counts.putAll(DeployedCostMeter.writtenBytes());
+            counts.putAll(DeployedCostMeter.writtenBytes(links));
             if (isUpdate) {
-                counts.replaceAll((name, count) -> count + count / (isWritten(name) ? 5 : 2));
+                counts.replaceAll(SyscallAndDiskGate::limit);
                 BaselineCountsFile.write(file,
                         "At most so much may a thousand commits cost deployed"
                                 + " members: quorate gate --deployed", counts);
@@ -52,6 +56,12 @@ final class SyscallAndDiskGate {
         } finally {
             out.flush();
         }
+    }
+
+    /** Adds headroom to a count. With a large window the batches, and so the counts, vary most. */
+    private static long limit(final String name, final long count) {
+        return count
+                + (isWritten(name) ? count / 5 : name.contains(".window_") ? count : count / 2);
     }
 
     int judge(final SortedMap<String, Long> limits, final SortedMap<String, Long> counts) {
@@ -73,6 +83,9 @@ final class SyscallAndDiskGate {
     }
 
     private static String whyNotCounted(final String name) {
+        if (name.endsWith("udp_sends") || name.endsWith("datagrams_received")) {
+            return "not counted: only a test host has counters of its own";
+        }
         return isWritten(name) ? "not counted: the kernel counts no writes here"
                 : "not counted: strace is missing or may not trace";
     }

@@ -4,13 +4,14 @@ import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.benchmarks.remote.CommitBenchmarkBase;
+import io.quorate.results.Links;
 import io.quorate.server.RemoteCluster;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * How many commands a second do members commit that are processes of this host, and how long does
- * each take? They have the settings of {@code examples/}.
+ * How many commands a second do members commit that are processes on hosts of their own, and how
+ * long does each take? They have the settings of {@code examples/}.
  *
  * <p>Expect a window of 1 to take somewhat longer with more members, as a majority is larger, and a
  * window of 1,024 to be slower by the processor time that each further follower needs.
@@ -18,7 +19,7 @@ import org.openjdk.jmh.annotations.Warmup;
  * <p>The members' JIT compilers take both processors of a small host for 15 seconds and more, so it
  * warms up for 30.
  */
-@BenchmarkQuestion("How many commands a second do members commit that are processes of this host?")
+@BenchmarkQuestion("How many commands a second do members commit that are processes of their own?")
 @Warmup(iterations = 15, time = 2)
 public class DeployedCommitsBenchmark extends CommitBenchmarkBase {
     @Param({"3"})
@@ -28,6 +29,14 @@ public class DeployedCommitsBenchmark extends CommitBenchmarkBase {
     @Param({"off"})
     public String security;
 
+    /** {@code hosts}, {@code loopback} or {@code loopback-64k}; see {@link Links}. */
+    @Param({"hosts"})
+    public String links;
+
+    /** With {@code own-thread}, each media driver has a thread of its own. */
+    @Param({"auto"})
+    public String driver;
+
     private ProcessCluster cluster;
 
     public DeployedCommitsBenchmark() {
@@ -36,7 +45,8 @@ public class DeployedCommitsBenchmark extends CommitBenchmarkBase {
 
     @Override
     protected RemoteCluster open() {
-        cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(nodes).security(security));
+        cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(nodes).security(security)
+                .links(Links.ofLabel(links)).driver(driver));
         cluster.awaitLeader();
         return cluster.remote();
     }

@@ -5,10 +5,15 @@ import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.benchmarks.remote.PutLoadTarget;
+import io.quorate.node.NodeCounter;
+import io.quorate.results.Links;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 
 /**
  * Counts what a thousand commits cost the members of a deployed cluster of three, for each length
@@ -16,33 +21,46 @@ import java.util.function.Consumer;
  * host only adds to it.
  */
 public final class DeployedCostMeter {
-    private static final int SIZE = 3;
+    /** The size of the cluster. */
+    public static final int MEMBERS = 3;
+
     private static final List<Integer> PAYLOADS = List.of(32, 1 << 10);
-    private static final int WARM_UP = 20_000;
+    private static final int WARM_UP = 10_000;
     private static final int ROUND = 1_000;
-    private static final int ROUNDS = 10;
-    private static final int TRACED_ROUNDS = 4;          // of each member; half for later lengths
-    private static final int DISK_WINDOW = 1024;
+    private static final int ROUNDS = 5;
+    private static final int WIDE_WINDOW = 1024;
+    private static final int WIDE_ROUND = 4 * WIDE_WINDOW;
     /** Bytes of commands in a round on disk: the log goes round more than once. */
     private static final int DISK_ROUND_BYTES = 8 << 20;
     private static final int DISK_ROUNDS = 3;
     private static final int BYTES_BESIDE_VALUE = 40;    // a put's head and key, about
 
     private final SortedMap<String, Long> counts = new TreeMap<>();
-    private List<MemberProcess> members;
-    private MemberProcess leader;
+    private final ProcessCluster cluster;
+    private final MemberProcess leader;
+    private final Links links;
+    private String prefix;                               // of the counts of the current load
     private int payload;
 
-    private DeployedCostMeter() {
+    private DeployedCostMeter(final ProcessCluster cluster, final Links links) {
+        this.cluster = cluster;
+        this.links = links;
+        leader = cluster.awaitLeader();
     }
 
     /**
-     * Counts system calls and wake-ups while a client sends one command at a time. System calls are
-     * omitted if strace is missing or may not trace.
+     * Counts system calls, wake-ups and datagrams with one command outstanding, and all but
+     * wake-ups with 1,024. System calls are omitted if strace is missing or may not trace, and
+     * datagrams unless the members are on test hosts.
      */
-    public static SortedMap<String, Long> systemCalls() {
-        final DeployedCostMeter meter = new DeployedCostMeter();
-        return meter.run(ProcessClusterPlan.ofExamples(SIZE), 1, meter::countCalls);
+    public static SortedMap<String, Long> systemCalls(final Links links) {
+        try (ProcessCluster cluster =
+                new ProcessCluster(ProcessClusterPlan.ofExamples(MEMBERS).links(links))) {
+            final DeployedCostMeter meter = new DeployedCostMeter(cluster, links);
+            meter.run(1, "", meter::countOneAtATime);
+            meter.run(WIDE_WINDOW, "window_" + WIDE_WINDOW + ".", meter::countWideWindow);
+            return meter.counts;
+        }
     }
 
     /**
@@ -50,54 +68,104 @@ public final class DeployedCostMeter {
      * It uses short segments, so that files are soon reused, as in a long-running member. Returns
      * no counts if the kernel keeps none, or if the directory is in memory.
      */
-    public static SortedMap<String, Long> writtenBytes() {
-        final DeployedCostMeter meter = new DeployedCostMeter();
-        return meter.run(ProcessClusterPlan.ofExamples(SIZE)
-                .set("durability", "fsync").set("storage", "mapped").set("segment", "1MiB")
-                .set("snapshot.bytes", "2MiB").set("snapshot.keep", "2000"),
-                DISK_WINDOW, meter::countBytes);
-    }
-
-    private SortedMap<String, Long> run(final ProcessClusterPlan plan, final int window,
-            final Consumer<ClosedLoop> count) {
-        try (ProcessCluster cluster = new ProcessCluster(plan)) {
-            members = cluster.members();
-            leader = cluster.awaitLeader();
-            for (final int length : PAYLOADS) {
-                payload = length;
-                try (PutLoadTarget target = new PutLoadTarget(cluster.remote(), window, payload)) {
-                    final ClosedLoop loop = new ClosedLoop(target, window, payload);
-                    count.accept(loop);
-                    loop.drain();
-                    target.verify();
-                }
-            }
-            return counts;
+    public static SortedMap<String, Long> writtenBytes(final Links links) {
+        try (ProcessCluster cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(MEMBERS)
+                .links(links).set("durability", "fsync").set("storage", "mapped")
+                .set("segment", "1MiB").set("snapshot.bytes", "2MiB")
+                .set("snapshot.keep", "2000"))) {
+            final DeployedCostMeter meter = new DeployedCostMeter(cluster, links);
+            meter.run(WIDE_WINDOW, "", meter::countBytes);
+            return meter.counts;
         }
     }
 
-    private void countCalls(final ClosedLoop loop) {
-        final boolean isFirst = counts.isEmpty();
-        loop.complete(isFirst ? WARM_UP : ROUND);
-        for (int round = 0; round < ROUNDS; round++) {
-            final long[] before = waits();
-            loop.complete(ROUND);
-            final long[] after = waits();
-            for (int i = 0; i < SIZE; i++) {
-                keepLeast(members.get(i), "waits", after[i] - before[i]);
+    private void run(final int window, final String name, final Consumer<ClosedLoop> count) {
+        for (final int length : PAYLOADS) {
+            payload = length;
+            prefix = "commits_1000.bytes_" + payload + "." + name;
+            try (PutLoadTarget target = new PutLoadTarget(cluster.remote(), window, payload)) {
+                final ClosedLoop loop = new ClosedLoop(target, window, payload);
+                count.accept(loop);
+                loop.drain();
+                target.verify();
             }
         }
-        for (int i = 0; i < SIZE * (isFirst ? TRACED_ROUNDS : TRACED_ROUNDS / 2); i++) {
-            final MemberProcess member = members.get(i % SIZE);
-            final long calls = SyscallTracer.calls(member.pid(), () -> loop.complete(ROUND));
+    }
+
+    private void countOneAtATime(final ClosedLoop loop) {
+        loop.complete(counts.isEmpty() ? WARM_UP : ROUND);
+        final Map<String, LongUnaryOperator> counters = networkCounters();
+        counters.put("waits", ProcFiles::waits);
+        count(counters, loop, ROUND);
+        trace(loop, ROUND);
+    }
+
+    private void countWideWindow(final ClosedLoop loop) {
+        loop.complete(WIDE_ROUND);
+        count(networkCounters(), loop, WIDE_ROUND);
+        trace(loop, WIDE_ROUND);
+    }
+
+    /** The counters of a host, by the id of a process on it; on loopback all hosts are one. */
+    private Map<String, LongUnaryOperator> networkCounters() {
+        return new TreeMap<>(links != Links.HOSTS ? Map.of() : Map.of(
+                "udp_sends", ProcFiles::udpSends,
+                "datagrams_received", ProcFiles::receivedDatagrams));
+    }
+
+    /**
+     * Reads the counters of members and client before and after each round. A round begins and
+     * ends with all members up to date, as a follower that lags would count too little.
+     */
+    private void count(final Map<String, LongUnaryOperator> counters, final ClosedLoop loop,
+            final int commands) {
+        for (int round = 0; round < ROUNDS && !counters.isEmpty(); round++) {
+            settle(loop);
+            final long first = loop.offered();
+            final Map<String, Long> before = read(counters);
+            loop.complete(commands);
+            settle(loop);
+            read(counters).forEach((name, count) ->
+                    keepLeast(name, count - before.get(name), loop.offered() - first));
+        }
+    }
+
+    private void settle(final ClosedLoop loop) {
+        loop.drain();
+        final long lastIndex = leader.counter(NodeCounter.LAST_INDEX);
+        cluster.await("all members have the leader's log", () -> cluster.members().stream()
+                .allMatch(member -> member.counter(NodeCounter.LAST_INDEX) >= lastIndex));
+    }
+
+    private Map<String, Long> read(final Map<String, LongUnaryOperator> counters) {
+        final Map<String, Long> values = new TreeMap<>();
+        counters.forEach((what, counter) -> {
+            for (final MemberProcess member : cluster.members()) {
+                values.put(role(member) + "." + what, counter.applyAsLong(member.pid()));
+            }
+        });
+        if (links == Links.HOSTS) {
+            networkCounters().forEach((what, counter) -> values.put("client." + what,
+                    counter.applyAsLong(ProcessHandle.current().pid())));
+        }
+        return values;
+    }
+
+    /** Counts system calls in two rounds of the leader and one of each follower. */
+    private void trace(final ClosedLoop loop, final int commands) {
+        final List<MemberProcess> traced = new ArrayList<>(cluster.members());
+        traced.add(leader);
+        for (final MemberProcess member : traced) {
+            settle(loop);
+            final long first = loop.offered();
+            final long calls = SyscallTracer.calls(member.pid(), () -> {
+                loop.complete(commands);
+                settle(loop);
+            });
             if (calls >= 0) {
-                keepLeast(member, "system_calls", calls);
+                keepLeast(role(member) + ".system_calls", calls, loop.offered() - first);
             }
         }
-    }
-
-    private long[] waits() {
-        return members.stream().mapToLong(member -> ProcFiles.waits(member.pid())).toArray();
     }
 
     private void countBytes(final ClosedLoop loop) {
@@ -105,14 +173,17 @@ public final class DeployedCostMeter {
         for (int round = 0; round < DISK_ROUNDS; round++) {
             final long before = ProcFiles.writtenBytes(leader.pid());
             loop.complete(commands);
-            keepLeast(leader, "written_bytes",
-                    (ProcFiles.writtenBytes(leader.pid()) - before) * 1000 / commands);
+            keepLeast("leader.written_bytes", ProcFiles.writtenBytes(leader.pid()) - before,
+                    commands);
         }
         counts.values().removeIf(bytes -> bytes <= 0);
     }
 
-    private void keepLeast(final MemberProcess member, final String what, final long count) {
-        counts.merge("commits_1000.bytes_" + payload
-                + (member == leader ? ".leader." : ".follower.") + what, count, Math::min);
+    private String role(final MemberProcess member) {
+        return member == leader ? "leader" : "follower";
+    }
+
+    private void keepLeast(final String name, final long count, final long commands) {
+        counts.merge(prefix + name, Math.round(1000.0 * count / commands), Math::min);
     }
 }

@@ -5,6 +5,7 @@ import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.benchmarks.trial.FailoverTrial;
 import io.quorate.benchmarks.trial.TrialRunner;
+import io.quorate.results.Links;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -52,6 +53,14 @@ public class DeployedFailoverBenchmark {
     @Param({"off"})
     public String security;
 
+    /** {@code hosts}, {@code loopback} or {@code loopback-64k}; see {@link Links}. */
+    @Param({"hosts"})
+    public String links;
+
+    /** With {@code own-thread}, each media driver has a thread of its own. */
+    @Param({"auto"})
+    public String driver;
+
     @Param({"256"})
     public int touchedMib;
 
@@ -70,7 +79,7 @@ public class DeployedFailoverBenchmark {
                     + touchedMib);
         }
         cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(nodes).security(security)
-                .touchedHeap((long) touchedMib << 20));
+                .links(Links.ofLabel(links)).driver(driver).touchedHeap((long) touchedMib << 20));
         cluster.awaitLeader();
         kills = new LeaderKillTrial(cluster, seed);
         trials = new TrialRunner(kills, params, seed);

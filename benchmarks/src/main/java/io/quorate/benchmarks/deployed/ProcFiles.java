@@ -24,6 +24,28 @@ public final class ProcFiles {
         return number(file(pid, "io"), "write_bytes:");
     }
 
+    /** Counts the UDP sends of a process's host. A send that the kernel segments counts once. */
+    static long udpSends(final long pid) {
+        return counter(file(pid, "net/snmp"), "Udp:", "OutDatagrams");
+    }
+
+    /**
+     * Counts the IP packets that a process's host has received. Unlike the other counters of IP and
+     * UDP, this one counts each segment of a packet that is still in one piece.
+     */
+    static long receivedDatagrams(final long pid) {
+        return counter(file(pid, "net/netstat"), "IpExt:", "InNoECTPkts");
+    }
+
+    /** Reads from a file that has a line of names and a line of values for each protocol. */
+    private static long counter(final Path file, final String protocol, final String name) {
+        final List<List<String>> rows = lines(file).stream()
+                .filter(line -> line.startsWith(protocol)).map(line -> List.of(line.split(" ", -1)))
+                .toList();
+        return rows.size() < 2 || !rows.get(0).contains(name) ? 0
+                : Long.parseLong(rows.get(1).get(rows.get(0).indexOf(name)));
+    }
+
     /** Returns the anonymous resident memory of a process, in bytes. */
     public static long memoryBytes(final long pid) {
         return number(file(pid, "status"), "RssAnon:") << 10;

@@ -6,6 +6,7 @@ import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.benchmarks.remote.PutLoadTarget;
+import io.quorate.results.Links;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +58,10 @@ public class RestartBenchmark {
     @Param({"64"})
     public int window;
 
+    /** {@code hosts}, {@code loopback} or {@code loopback-64k}; see {@link Links}. */
+    @Param({"hosts"})
+    public String links;
+
     private final List<Long> usualRates = new ArrayList<>();
     private ProcessCluster cluster;
     private MemberProcess restarted;
@@ -67,7 +72,7 @@ public class RestartBenchmark {
     @Setup(Level.Trial)
     public void start() throws IOException, InterruptedException {
         cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(3).set("priority.1", "3")
-                .set("priority.2", "2").set("priority.hold", "100ms")
+                .set("priority.2", "2").set("priority.hold", "100ms").links(Links.ofLabel(links))
                 .launcher(ServerLauncher.prepared("on").command()));
         restarted = cluster.member(1);
         cluster.awaitLeader();

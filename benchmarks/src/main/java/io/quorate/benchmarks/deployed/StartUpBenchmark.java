@@ -3,6 +3,7 @@ package io.quorate.benchmarks.deployed;
 import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
+import io.quorate.results.Links;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -40,6 +41,10 @@ public class StartUpBenchmark {
     @Param({"on", "off"})
     public String archive;
 
+    /** {@code hosts}, {@code loopback} or {@code loopback-64k}; see {@link Links}. */
+    @Param({"hosts"})
+    public String links;
+
     private ServerLauncher launcher;
     private ProcessCluster cluster;
 
@@ -50,8 +55,8 @@ public class StartUpBenchmark {
 
     @Benchmark
     public void firstPut() throws IOException, InterruptedException {
-        cluster = new ProcessCluster(
-                ProcessClusterPlan.ofExamples(MEMBERS).launcher(launcher.command()));
+        cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(MEMBERS)
+                .links(Links.ofLabel(links)).launcher(launcher.command()));
         launcher.run("client", cluster.remote().file().toString(), "--timeout", "60s",
                 "put", "key", "1");
     }

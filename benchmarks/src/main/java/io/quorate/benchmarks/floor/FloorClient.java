@@ -7,7 +7,7 @@ import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Sends the commands of one cycle to the leader in one datagram, and receives the commit count. */
+/** Sends the commands of one cycle to the leader in full datagrams; receives the commit count. */
 final class FloorClient {
     private static final int FRAGMENT_LIMIT = 256;
 
@@ -19,15 +19,16 @@ final class FloorClient {
     private int length;
     private long completed;
 
-    FloorClient(final ExclusivePublication requests, final Subscription counts) {
+    FloorClient(final ExclusivePublication requests, final Subscription counts,
+            final int payload) {
         this.requests = requests;
         this.counts = counts;
-        gathered = new UnsafeBuffer(new byte[requests.maxPayloadLength()]);
+        gathered = new UnsafeBuffer(new byte[requestLength(requests, payload)]);
     }
 
-    /** The longest command that fits into a datagram. */
-    int maxCommandLength() {
-        return gathered.capacity() - Integer.BYTES;
+    /** The length of the longest request: a datagram, or one command if that is longer. */
+    static int requestLength(final ExclusivePublication publication, final int payload) {
+        return Math.max(publication.maxPayloadLength(), frameLength(payload));
     }
 
     boolean isConnected() {

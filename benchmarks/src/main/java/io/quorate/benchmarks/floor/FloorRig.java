@@ -9,6 +9,7 @@ import io.aeron.driver.ThreadingMode;
 import io.quorate.benchmarks.load.LoadTarget;
 import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.node.FreePorts;
+import io.quorate.results.Links;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -36,6 +37,10 @@ public final class FloorRig implements LoadTarget {
     private static final int COUNTS = 301;
     private static final int LEGS_IN_PROCESS = 2;
     private static final int LEGS_OF_NETWORK = 4;
+    private static final int REQUEST_BYTES_MAX = 256 << 10;
+    /** The driver counts bytes as work. After that many, more datagrams are likely to wait. */
+    private static final int BUSY_BYTES = 1024;
+    private static final int DRIVER_RUNS_MAX = 256;
     private static final int CYCLES_BETWEEN_KEEPALIVES = 64;
     private static final long CONNECT_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -54,20 +59,26 @@ public final class FloorRig implements LoadTarget {
      * Starts and connects all parts.
      *
      * @param transport {@code aeron-udp} or {@code aeron-ipc}
+     * @param links     the length of a datagram
      * @param payload   bytes of each command, 1 to 1 MiB
      * @param legs      that a command takes: 2, or 4 with its client on the network too
      * @param hasDriverThread whether the media driver has a thread of its own
      * @param parent    where the logs' directory is made; it is removed by {@link #close}
      */
-    public FloorRig(final String transport, final int payload, final int legs,
+    public FloorRig(final String transport, final Links links, final int payload, final int legs,
             final boolean hasDriverThread, final Path parent) {
         if (legs != LEGS_IN_PROCESS && legs != LEGS_OF_NETWORK) {
             throw new IllegalArgumentException("legs must be 2, or 4 for a client on the network,"
                     + " not " + legs);
         }
+        if (legs == LEGS_OF_NETWORK && payload > REQUEST_BYTES_MAX) {
+            throw new IllegalArgumentException("with legs=4, payload must be up to "
+                    + REQUEST_BYTES_MAX + " bytes, not " + payload);
+        }
         final List<String> channels = channels(transport);
         directory = TempDataDirectory.in(parent, "floor");
         driver = MediaDriver.launchEmbedded(driverContext()
+                .mtuLength(links.datagramBytes())
                 .threadingMode(hasDriverThread ? ThreadingMode.SHARED
                         : ThreadingMode.INVOKER));
         invoker = driver.sharedAgentInvoker();
@@ -82,17 +93,11 @@ public final class FloorRig implements LoadTarget {
         leader = connect(channels);
         endpoint = legs == LEGS_IN_PROCESS ? null : new FloorClientEndpoint(leader,
                 aeron.addSubscription(channels.get(0), REQUESTS),
-                aeron.addExclusivePublication(channels.get(1 + FOLLOWERS), COUNTS));
+                aeron.addExclusivePublication(channels.get(1 + FOLLOWERS), COUNTS), payload);
         client = legs == LEGS_IN_PROCESS ? null : new FloorClient(
                 aeron.addExclusivePublication(channels.get(0), REQUESTS),
-                aeron.addSubscription(channels.get(1 + FOLLOWERS), COUNTS));
+                aeron.addSubscription(channels.get(1 + FOLLOWERS), COUNTS), payload);
         awaitConnections();
-        if (client != null && payload > client.maxCommandLength()) {
-            final int longest = client.maxCommandLength();
-            close();
-            throw new IllegalArgumentException("with legs=4, payload must be up to " + longest
-                    + " bytes, what a datagram holds, not " + payload);
-        }
     }
 
     private static MediaDriver.Context driverContext() {
@@ -107,7 +112,6 @@ public final class FloorRig implements LoadTarget {
                 .initialWindowLength(2 << 20)
                 .socketRcvbufLength(2 << 20)
                 .socketSndbufLength(2 << 20)
-                .mtuLength(65_504)
                 .ipcMtuLength(32 << 10);
     }
 
@@ -186,7 +190,10 @@ public final class FloorRig implements LoadTarget {
 
     private void invoke() {
         if (invoker != null) {
-            invoker.invoke();
+            int runs = 1;                                // each moves one datagram of a channel
+            while (invoker.invoke() >= BUSY_BYTES && runs < DRIVER_RUNS_MAX) {
+                runs++;
+            }
         }
         if (++turns % CYCLES_BETWEEN_KEEPALIVES == 0) {
             aeron.conductorAgentInvoker().invoke();

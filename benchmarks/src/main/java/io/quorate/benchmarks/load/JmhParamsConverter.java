@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.load;
 
+import io.quorate.results.Links;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -32,10 +33,18 @@ public final class JmhParamsConverter {
     /** A file name that differs for any two sets of parameters. */
     public static String name(final String prefix, final Map<String, String> params) {
         return prefix + new TreeMap<>(params).entrySet().stream()
-                .filter(param -> !param.getValue().equals(
-                        param.getKey().equals(DIR) ? "" : ADDED_LATER.get(param.getKey())))
+                .filter(param -> !param.getValue().equals(unnamed(param.getKey())))
                 .map(param -> "_" + param.getKey() + "=" + inName(param.getKey(), param.getValue()))
                 .collect(Collectors.joining());
+    }
+
+    /** Returns the value of a parameter that names leave out; null if there is none. */
+    private static String unnamed(final String key) {
+        return switch (key) {
+            case DIR -> "";
+            case Links.KEY -> Links.LOOPBACK.label();
+            default -> ADDED_LATER.get(key);
+        };
     }
 
     /** Returns the current and the former file name for these parameters. */

@@ -28,7 +28,8 @@ public final class MemberProcess extends ChildProcess {
     /** A member that has not started; {@link #configure} it first. */
     MemberProcess(final int id, final Path parent, final ProcessClusterPlan plan,
             final List<String> flags) {
-        super("member " + id, plan.command(flags, beside(parent, id, ".properties")),
+        super("member " + id, TestHosts.member(plan.links, id)
+                .command(plan.command(flags, beside(parent, id, ".properties"))),
                 beside(parent, id, ".log"));
         directory = beside(parent, id, "");
         file = beside(parent, id, ".properties");

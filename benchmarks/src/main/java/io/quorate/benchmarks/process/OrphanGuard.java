@@ -49,6 +49,14 @@ public final class OrphanGuard implements AutoCloseable {
                 () -> ChildProcess.awaitExit(child.destroyForcibly()), "kill -9 \"$1\"");
     }
 
+    /** Starts a guard that asks {@code child} to end, so that it can clean up after itself. */
+    public static OrphanGuard stopping(final Process child) {
+        return new OrphanGuard(Long.toString(child.pid()), () -> {
+            child.destroy();
+            ChildProcess.awaitExit(child);
+        }, "kill \"$1\"");
+    }
+
     /** Starts a guard that removes {@code directory} shortly after this JVM has ended. */
     static OrphanGuard removing(final Path directory) {
         return new OrphanGuard(directory.toAbsolutePath().toString(),

@@ -30,9 +30,10 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /**
- * Runs a cluster as processes of this host, started like {@code quorate node}. Faults are signals,
- * faked clocks, a relay that loses datagrams, and lost files; members are observed by the counters
- * that they publish. The processes end when this is closed, or at the latest with this JVM.
+ * Runs a cluster as processes of this machine, on loopback or on {@link TestHosts}, started like
+ * {@code quorate node}. Faults are signals, faked clocks, a relay that loses datagrams on loopback,
+ * and lost files; members are observed by the counters that they publish. The processes end when
+ * this is closed, or at the latest with this JVM.
  */
 public final class ProcessCluster implements ClusterUnderTest {
     private static final long IDLE_NS = TimeUnit.MICROSECONDS.toNanos(200);
@@ -97,7 +98,7 @@ public final class ProcessCluster implements ClusterUnderTest {
     }
 
     private String address(final int id) {
-        return "127.0.0.1:" + ports.get(id - 1);
+        return TestHosts.member(plan.links, id).address() + ":" + ports.get(id - 1);
     }
 
     private String addressForMembers(final int id) {

@@ -1,6 +1,8 @@
 package io.quorate.benchmarks.process;
 
 import io.quorate.benchmarks.cluster.Fault;
+import io.quorate.benchmarks.rig.ParameterLabels;
+import io.quorate.results.Links;
 import io.quorate.security.KeyList;
 import io.quorate.security.OwnKey;
 import io.quorate.security.Right;
@@ -28,6 +30,7 @@ public final class ProcessClusterPlan {
     private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
 
     Predicate<Fault> isPlanned = fault -> false;
+    Links links = Links.LOOPBACK;
     Path directory;                                      // null for a temporary one
     Duration timeout = Duration.ofMinutes(3);            // a busy host needs more than one
 
@@ -63,6 +66,18 @@ public final class ProcessClusterPlan {
     public ProcessClusterPlan set(final String key, final String value) {
         common.put(key, value);
         return this;
+    }
+
+    /** Puts the members on these links, and sets the datagram length of members and clients. */
+    public ProcessClusterPlan links(final Links chosen) {
+        links = chosen;
+        return set("transport.aeron.mtu", chosen.datagramBytes() + "B");
+    }
+
+    /** Leaves the media drivers at their default ({@code auto}), or gives each a thread. */
+    public ProcessClusterPlan driver(final String mode) {
+        return ParameterLabels.require("driver", mode, "auto", "own-thread").equals("auto") ? this
+                : set("transport.aeron.threading", "shared");
     }
 
     /** Sets {@code security}. Unless that is off, members and clients get new keys. */

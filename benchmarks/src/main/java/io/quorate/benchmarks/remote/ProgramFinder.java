@@ -6,14 +6,16 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds programs on the PATH. */
+/** Finds programs on the PATH, or in the system directories that a user's PATH often lacks. */
 public final class ProgramFinder {
     private ProgramFinder() {
     }
 
     /** The path of a program, if it is installed. */
     public static Optional<Path> find(final String name) {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+        return Stream.concat(
+                Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator)),
+                Stream.of("/usr/sbin", "/sbin"))
                 .map(directory -> Path.of(directory, name)).filter(Files::isExecutable)
                 .findFirst();
     }

@@ -7,6 +7,7 @@ import io.quorate.detector.DetectorSettings;
 import io.quorate.detector.ElectionSettings;
 import io.quorate.node.Threading;
 import io.quorate.port.Durability;
+import io.quorate.results.Links;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -35,13 +36,14 @@ import java.util.concurrent.TimeUnit;
  * @param hasDriverThread      whether Aeron's media driver has a thread that only yields, and so
  *                             needs a core for itself
  * @param roundTripMs          added to each round trip between members, 0 to 1000
+ * @param links                how long datagrams are; members of one JVM are always on loopback
  * @param hasBreakers          whether members have a node's default circuit breakers
  */
 public record RigConfig(int nodes, int observers, int spares, int heartbeatMs,
         int electionTimeoutMinMs, int electionTimeoutMaxMs, String transport, String storage,
         Durability durability, Threading threading, int payload, long ballastBytes, Path parent,
         long seed, Detection detection, boolean hasLinks, boolean hasDriverThread, int roundTripMs,
-        boolean hasBreakers) {
+        Links links, boolean hasBreakers) {
 
     /** Refuses values that are out of range or contradict each other, naming the remedy. */
     public RigConfig {
@@ -101,6 +103,7 @@ public record RigConfig(int nodes, int observers, int spares, int heartbeatMs,
                 isOn(params, "evidence", "timeout", "connection"),
                 isOn(params, "driver", "auto", "own-thread"),
                 number(params, "roundTripMs", 0),
+                Links.ofOneJvm(params.getOrDefault(Links.KEY, Links.LOOPBACK.label())),
                 isOn(params, "breakers", "off", "on"));
     }
 
@@ -151,6 +154,12 @@ public record RigConfig(int nodes, int observers, int spares, int heartbeatMs,
             throw new IllegalArgumentException(
                     key + " must be a whole number, not '" + text + "'", e);
         }
+    }
+
+    /** The transport's options, for members and clients: over UDP, the length of a datagram. */
+    Map<String, String> transportOptions() {
+        return transport.equals("aeron-udp") ? Map.of("aeron.mtu", links.datagramBytes() + "B")
+                : Map.of();
     }
 
     /** The number of voters and observers; observers have the highest ids. */

@@ -91,6 +91,7 @@ final class RigResources implements AutoCloseable {
         final ClientBuilder client = QuorateClient.builder(clusterId)
                 .transport(config.transport(), transports)
                 .link(config.hasLinks() ? "tcp" : NodeConfig.Wire.NO_LINK);
+        config.transportOptions().forEach(client::option);
         peers.forEach(peer -> client.member(peer.id(), peer.address()));
         return client;
     }
@@ -145,7 +146,8 @@ final class RigResources implements AutoCloseable {
     /** Opens a member's transport, which loses and delays messages only if that was asked for. */
     Transport transport(final int member) {
         final Transport bare = transports.open(new TransportFactory.Settings(config.transport(),
-                clusterId, member, peers, Map.of(), EntryFrame.frameLength(longestPayload())));
+                clusterId, member, peers, config.transportOptions(),
+                EntryFrame.frameLength(longestPayload())));
         final Transport lossy = customizer.hasFaults() ? network.over(member, bare) : bare;
         return config.roundTripMs() == 0 ? lossy
                 : new DelayedLink(lossy, TimeUnit.MILLISECONDS.toNanos(config.roundTripMs()) / 2);

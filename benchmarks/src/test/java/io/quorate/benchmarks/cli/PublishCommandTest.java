@@ -49,6 +49,22 @@ class PublishCommandTest {
     }
 
     @Test
+    void aFigureAndItsRatioCarryTheirIntervals() {
+        final ReadmeTables.Row row = new ReadmeTables.Row("commits/s", "fsync",
+                Map.of("window", "1"), "peer", "commits/s");
+        final List<Map<String, String>> printed = List.of(
+                Map.of("window", "1", "peer", "quorate-deployed", "commits/s", "18.00k",
+                        "95 % interval", "17.00k .. 19.06k"),
+                commits("aeron-cluster-deployed", "1", "9000"),
+                Map.of("window", "1", "relative to Aeron Cluster", "quorate-deployed",
+                        "commits/s ratio", "2.00", "95 % interval", "1.60 .. 2.50"));
+
+        assertEquals(Optional.of(List.of("18.00k (17.00k to 19.06k)", "9000")),
+                row.figures(printed));
+        assertEquals("2.00 (1.60 to 2.50)", row.ratio(printed));
+    }
+
+    @Test
     void theReadmeHasNoVerdictOnABar() throws IOException {
         final String readme = Files.readString(HOME.resolve("README.md"));
         assertFalse(readme.contains("wanted") || readme.contains("Bars"), readme);

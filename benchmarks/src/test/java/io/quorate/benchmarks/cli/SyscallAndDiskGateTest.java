@@ -3,6 +3,7 @@ package io.quorate.benchmarks.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.results.Links;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ class SyscallAndDiskGateTest {
 
     private int judge(final Map<String, Long> counts) {
         final PrintWriter writer = new PrintWriter(out);
-        final int code = new SyscallAndDiskGate(writer, Path.of("limits"))
+        final int code = new SyscallAndDiskGate(writer, Path.of("limits"), Links.HOSTS)
                 .judge(LIMITS, new TreeMap<>(counts));
         writer.flush();
         return code;

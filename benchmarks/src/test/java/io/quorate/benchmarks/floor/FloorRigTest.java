@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.load.ClosedLoop;
+import io.quorate.results.Links;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,7 +18,8 @@ class FloorRigTest {
         "aeron-udp,2,true", "aeron-udp,4,true"})
     void whatIsOfferedIsCountedByTheMajority(final String transport, final int legs,
             final boolean hasDriverThread, @TempDir final Path parent) {
-        try (FloorRig rig = new FloorRig(transport, 32, legs, hasDriverThread, parent)) {
+        try (FloorRig rig =
+                new FloorRig(transport, Links.LOOPBACK, 32, legs, hasDriverThread, parent)) {
             final ClosedLoop client = new ClosedLoop(rig, 512, 32);   // more than a datagram holds
             client.complete(10_000);
             client.drain();
@@ -27,11 +29,21 @@ class FloorRigTest {
     }
 
     @Test
+    void aCommandMayBeLongerThanADatagram(@TempDir final Path parent) {
+        try (FloorRig rig = new FloorRig("aeron-udp", Links.LOOPBACK, 16_384, 4, false, parent)) {
+            final ClosedLoop client = new ClosedLoop(rig, 16, 16_384);
+            client.complete(200);
+            client.drain();
+            assertEquals(client.offered(), rig.completed());
+        }
+    }
+
+    @Test
     void legsAndCommandsThatCannotBeAreRefused(@TempDir final Path parent) {
         assertThrows(IllegalArgumentException.class,
-                () -> new FloorRig("aeron-udp", 32, 3, false, parent));
+                () -> new FloorRig("aeron-udp", Links.LOOPBACK, 32, 3, false, parent));
         assertThrows(IllegalArgumentException.class,
-                () -> new FloorRig("aeron-udp", 64 << 10, 4, false, parent));
-        new FloorRig("aeron-udp", 64 << 10, 2, false, parent).close();
+                () -> new FloorRig("aeron-udp", Links.LOOPBACK, 1 << 20, 4, false, parent));
+        new FloorRig("aeron-udp", Links.LOOPBACK, 1 << 20, 2, false, parent).close();
     }
 }

@@ -28,8 +28,7 @@ public final class AeronClusterPeer extends LocallyStartedPeer<AeronMember> {
     public AeronClusterPeer(final PeerConfig config, final String layoutLabel) {
         final AeronThreadingLayout layout = AeronThreadingLayout.of(layoutLabel);
         driver = MediaDriver.launch(MediaDriverSettings.ofMembers(config, layout));
-        cycle = layout.isOneThread() ? new SharedAgentThread(driver, layout.driverRuns(), "members")
-                : null;
+        cycle = layout.isOneThread() ? new SharedAgentThread(driver, layout, "members") : null;
         final List<Integer> ports = FreePorts.find(AeronMember.ports(NODES));
         for (int node = 0; node < NODES; node++) {
             start(new AeronMember(config, node, driver, ports, ServiceStatusCounters.inMemory(),
@@ -48,6 +47,11 @@ public final class AeronClusterPeer extends LocallyStartedPeer<AeronMember> {
     @Override
     public void poll(final LongConsumer onAnswer) {
         client.poll(onAnswer);
+    }
+
+    @Override
+    public boolean isCaughtUp() {
+        return nodes.stream().mapToLong(AeronMember::applied).distinct().count() == 1;
     }
 
     @Override

@@ -79,13 +79,18 @@ final class AeronMember implements PeerNode {
         return members * PORTS;
     }
 
-    private static String endpoint(final List<Integer> ports, final int member, final int which) {
-        return "localhost:" + ports.get(member * PORTS + which);
+    private static String endpoint(final PeerConfig config, final List<Integer> ports,
+            final int member, final int which) {
+        return config.host(member).address() + ":" + ports.get(member * PORTS + which);
     }
 
     /** The address at which a member accepts commands. */
-    static String ingress(final List<Integer> ports, final int member) {
-        return endpoint(ports, member, 0);
+    static String ingress(final PeerConfig config, final List<Integer> ports, final int member) {
+        return endpoint(config, ports, member, 0);
+    }
+
+    private String replicationChannel() {
+        return "aeron:udp?endpoint=" + config.host(node).address() + ":0";
     }
 
     private String members() {
@@ -93,7 +98,7 @@ final class AeronMember implements PeerNode {
         for (int i = 0; i < ports.size() / PORTS; i++) {
             text.append(i);
             for (int which = 0; which < PORTS; which++) {
-                text.append(',').append(endpoint(ports, i, which));
+                text.append(',').append(endpoint(config, ports, i, which));
             }
             text.append('|');
         }
@@ -147,10 +152,10 @@ final class AeronMember implements PeerNode {
         return new Archive.Context()
                 .aeronDirectoryName(driverDirectory)
                 .archiveDir(directory.resolve("archive").toFile())
-                .controlChannel("aeron:udp?endpoint=" + endpoint(ports, node, 4))
+                .controlChannel("aeron:udp?endpoint=" + endpoint(config, ports, node, 4))
                 .localControlChannel("aeron:ipc?term-length=64k")
                 .localControlStreamId(stream(11))
-                .replicationChannel("aeron:udp?endpoint=localhost:0")
+                .replicationChannel(replicationChannel())
                 .recordingEventsEnabled(false)
                 .threadingMode(ArchiveThreadingMode.SHARED)
                 .idleStrategySupplier(YieldingIdleStrategy::new)
@@ -183,10 +188,10 @@ final class AeronMember implements PeerNode {
                 .clusterId(node)                    // tells the members' counters apart
                 .clusterMemberId(node)
                 .clusterMembers(members())
-                .ingressChannel("aeron:udp?term-length=1m")
-                .logChannel("aeron:udp?term-length=1m")
+                .ingressChannel("aeron:udp?" + MediaDriverSettings.termLength(config))
+                .logChannel("aeron:udp?" + MediaDriverSettings.termLength(config))
                 .ingressFragmentLimit(FRAGMENTS).logFragmentLimit(FRAGMENTS)
-                .replicationChannel("aeron:udp?endpoint=localhost:0")
+                .replicationChannel(replicationChannel())
                 .replayChannel("aeron:ipc").replayStreamId(stream(103))
                 .serviceStreamId(stream(104)).consensusModuleStreamId(stream(105))
                 .snapshotStreamId(stream(107))

@@ -28,8 +28,8 @@ final class AeronProcess extends ChildProcess implements PeerNodeProcess {
 
     private AeronProcess(final PeerConfig config, final AeronThreadingLayout layout, final int node,
             final List<Integer> ports, final String driverDirectory) {
-        super("node " + node, java(FLAGS, MemberMain.class,
-                MemberMain.arguments(config, layout, node, ports, driverDirectory)),
+        super("node " + node, config.host(node).command(java(FLAGS, MemberMain.class,
+                MemberMain.arguments(config, layout, node, ports, driverDirectory))),
                 config.directory().resolve("node-" + node + ".log"));
         this.driverDirectory = driverDirectory;
         directory = config.directory(node);

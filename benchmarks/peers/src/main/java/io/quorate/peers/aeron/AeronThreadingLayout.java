@@ -3,33 +3,37 @@ package io.quorate.peers.aeron;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.agrona.concurrent.AgentInvoker;
 
 /** How the agents of Aeron Cluster share threads and media drivers. */
 enum AeronThreadingLayout {
     /** Each agent has a thread. */
-    THREADS("threads", false, false, 1),
+    THREADS("threads", false, false, Integer.MAX_VALUE),
     /**
      * One thread runs a media driver, and the archives and consensus modules of the members on it.
-     * The client's thread runs a driver of the client's own.
+     * The client's thread runs a driver of the client's own. A driver runs again within a cycle
+     * only after it has moved a full datagram.
      */
-    ONE_THREAD("one-thread", true, true, 1),
+    ONE_THREAD("one-thread", true, true, 1024),
     /**
-     * The same for many commands at once: the driver, which receives one datagram of each channel
-     * at a time, runs up to eight times in a cycle, and the client's thread runs none.
+     * The same for many commands at once: the driver runs again within a cycle after any work, and
+     * the client's thread runs none.
      */
-    BATCHES("one-thread-batches", true, false, 8);
+    BATCHES("one-thread-batches", true, false, 1);
+
+    private static final int DRIVER_RUNS_MAX = 64;
 
     private final String label;
     private final boolean isOneThread;
     private final boolean isClientInline;
-    private final int driverRuns;
+    private final int workForAnotherRun;                 // the driver counts bytes as work
 
     AeronThreadingLayout(final String label, final boolean isOneThread,
-            final boolean isClientInline, final int driverRuns) {
+            final boolean isClientInline, final int workForAnotherRun) {
         this.label = label;
         this.isOneThread = isOneThread;
         this.isClientInline = isClientInline;
-        this.driverRuns = driverRuns;
+        this.workForAnotherRun = workForAnotherRun;
     }
 
     /** The layout of that name. */
@@ -57,8 +61,17 @@ enum AeronThreadingLayout {
         return isClientInline;
     }
 
-    /** Returns how often, at most, the shared thread runs a busy media driver in one duty cycle. */
-    int driverRuns() {
-        return driverRuns;
+    /**
+     * Runs a media driver for one duty cycle, and returns its work count. Each run moves only one
+     * datagram of each channel, so a busy driver runs several times.
+     */
+    int runDriver(final AgentInvoker driver) {
+        int newWork = driver.invoke();
+        int work = newWork;
+        for (int runs = 1; runs < DRIVER_RUNS_MAX && newWork >= workForAnotherRun; runs++) {
+            newWork = driver.invoke();
+            work += newWork;
+        }
+        return work;
     }
 }

@@ -5,6 +5,7 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.peers.ConditionWaiter;
 import io.quorate.peers.Peer;
 import io.quorate.peers.PeerConfig;
@@ -24,6 +25,7 @@ final class ClusterClient implements AutoCloseable {
 
     private final MediaDriver driver;                    // null: that of the members
     private final AgentInvoker driverInvoker;            // null: its driver has a thread
+    private final AeronThreadingLayout layout;
     private final AeronCluster cluster;
     private LongConsumer onAnswer = number -> {};
     private long keptAliveNs = System.nanoTime();
@@ -36,6 +38,7 @@ final class ClusterClient implements AutoCloseable {
      */
     ClusterClient(final PeerConfig config, final AeronThreadingLayout layout,
             final List<Integer> ports, final String membersDriver) {
+        this.layout = layout;
         final boolean isInline = layout.isClientInline();
         driver = !isInline && membersDriver != null ? null
                 : MediaDriver.launch(MediaDriverSettings.context(config).threadingMode(
@@ -48,7 +51,7 @@ final class ClusterClient implements AutoCloseable {
                     .clientLock(NoOpLock.INSTANCE);
         }
         final String endpoints = IntStream.range(0, Peer.NODES)
-                .mapToObj(node -> node + "=" + AeronMember.ingress(ports, node))
+                .mapToObj(node -> node + "=" + AeronMember.ingress(config, ports, node))
                 .collect(Collectors.joining(","));
         final EgressListener listener = (session, timestamp, buffer, offset, length, header) ->
                 onAnswer.accept(buffer.getLong(offset));
@@ -56,9 +59,10 @@ final class ClusterClient implements AutoCloseable {
                 .aeron(Aeron.connect(aeron))
                 .ownsAeronClient(true)
                 .agentInvoker(driverInvoker)
-                .ingressChannel("aeron:udp?term-length=1m")
+                .ingressChannel("aeron:udp?" + MediaDriverSettings.termLength(config))
                 .ingressEndpoints(endpoints)
-                .egressChannel("aeron:udp?endpoint=localhost:0|term-length=1m")
+                .egressChannel("aeron:udp?endpoint=" + TestHosts.client(config.links()).address()
+                        + ":0|" + MediaDriverSettings.termLength(config))
                 .messageTimeoutNs(TimeUnit.SECONDS.toNanos(ConditionWaiter.SECONDS))
                 .newLeaderTimeoutNs(TimeUnit.SECONDS.toNanos(ConditionWaiter.SECONDS))
                 .egressListener(listener));
@@ -73,7 +77,7 @@ final class ClusterClient implements AutoCloseable {
         onAnswer = listener;
         int work = cluster.pollEgress();
         if (driverInvoker != null) {
-            work += driverInvoker.invoke()
+            work += layout.runDriver(driverInvoker)
                     + cluster.context().aeron().conductorAgentInvoker().invoke();
         }
         if (work == 0) {

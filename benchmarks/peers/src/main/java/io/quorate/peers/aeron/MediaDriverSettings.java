@@ -6,16 +6,24 @@ import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.quorate.peers.PeerConfig;
+import io.quorate.results.Links;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 /** The settings that the media drivers of all members and clients have. */
 final class MediaDriverSettings {
-    private static final int MTU = 65_504;
     private static final int SOCKET_BYTES = 2 << 20;
     private static final long TIMER_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private MediaDriverSettings() {
+    }
+
+    /**
+     * Returns the channel parameter for ingress, egress and log. With short datagrams the slower
+     * follower lags by more than a term of 1 MiB, drops out of the log and has to join again.
+     */
+    static String termLength(final PeerConfig config) {
+        return "term-length=" + (config.links() == Links.LOOPBACK_64K ? "1m" : "16m");
     }
 
     /**
@@ -39,7 +47,7 @@ final class MediaDriverSettings {
                 .performStorageChecks(false)
                 .timerIntervalNs(config.keepsLog() ? TIMER_NS : DEFAULT_TIMER_INTERVAL_NS)
                 .spiesSimulateConnection(true)
-                .mtuLength(MTU)
+                .mtuLength(config.links().datagramBytes())
                 .socketSndbufLength(SOCKET_BYTES).socketRcvbufLength(SOCKET_BYTES)
                 .initialWindowLength(SOCKET_BYTES)
                 .errorHandler(error -> {});

@@ -14,7 +14,7 @@ import org.agrona.concurrent.IdleStrategy;
 final class SharedAgentThread implements IdleStrategy, Runnable {
     private static final int DRIVER = 0;
 
-    private final int driverRuns;
+    private final AeronThreadingLayout layout;
     private final Thread thread;
     private volatile Entry[] entries;                    // replaced when an agent is added
     private volatile boolean isStopped;
@@ -29,14 +29,10 @@ final class SharedAgentThread implements IdleStrategy, Runnable {
         }
     }
 
-    /**
-     * Starts a thread that runs the driver.
-     *
-     * @param driverRuns how often the driver runs in a cycle at most, while it has work: it
-     *                   receives one datagram of each channel at a time
-     */
-    SharedAgentThread(final MediaDriver driver, final int driverRuns, final String name) {
-        this.driverRuns = driverRuns;
+    /** Starts a thread that runs the driver as the layout says. */
+    SharedAgentThread(final MediaDriver driver, final AeronThreadingLayout layout,
+            final String name) {
+        this.layout = layout;
         entries = new Entry[] {new Entry(driver.sharedAgentInvoker())};
         thread = new Thread(this, name);
         thread.setDaemon(true);
@@ -95,19 +91,9 @@ final class SharedAgentThread implements IdleStrategy, Runnable {
         for (int i = 0; i < all.length; i++) {
             if (!all[i].isRunning) {
                 all[i].isRunning = true;
-                work += i == DRIVER ? runDriver(all[i].agent) : all[i].agent.invoke();
+                work += i == DRIVER ? layout.runDriver(all[i].agent) : all[i].agent.invoke();
                 all[i].isRunning = false;
             }
-        }
-        return work;
-    }
-
-    private int runDriver(final AgentInvoker driver) {
-        int work = 0;
-        int newWork = 1;
-        for (int n = 0; n < driverRuns && newWork > 0; n++) {
-            newWork = driver.invoke();
-            work += newWork;
         }
         return work;
     }

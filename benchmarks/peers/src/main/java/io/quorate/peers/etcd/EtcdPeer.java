@@ -44,7 +44,7 @@ public final class EtcdPeer implements Peer {
             members.add(new EtcdProcess(config, node, ports));
             members.get(node).start();
             channels.add(NettyChannelBuilder
-                    .forAddress("127.0.0.1", EtcdProcess.clientPort(ports, node))
+                    .forAddress(config.host(node).address(), EtcdProcess.clientPort(ports, node))
                     .usePlaintext().directExecutor().build());
         }
         ConditionWaiter.await("a leader of etcd", () -> leader() >= 0);

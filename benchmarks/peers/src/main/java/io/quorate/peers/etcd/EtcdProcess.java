@@ -18,7 +18,7 @@ final class EtcdProcess extends ChildProcess {
 
     /** A member that does not run yet; {@code ports} are those of all members. */
     EtcdProcess(final PeerConfig config, final int node, final List<Integer> ports) {
-        super("etcd's node " + node, words(config, node, ports),
+        super("etcd's node " + node, config.host(node).command(words(config, node, ports)),
                 config.directory().resolve("node-" + node + ".log"));
     }
 
@@ -36,20 +36,22 @@ final class EtcdProcess extends ChildProcess {
         return ports.get(node * PORTS);
     }
 
-    private static String peerUrl(final List<Integer> ports, final int node) {
-        return "http://127.0.0.1:" + ports.get(node * PORTS + 1);
+    private static String peerUrl(final PeerConfig config, final List<Integer> ports,
+            final int node) {
+        return "http://" + config.host(node).address() + ":" + ports.get(node * PORTS + 1);
     }
 
     private static List<String> words(final PeerConfig config, final int node,
             final List<Integer> ports) {
-        final String clients = "http://127.0.0.1:" + clientPort(ports, node);
+        final String clients =
+                "http://" + config.host(node).address() + ":" + clientPort(ports, node);
         final List<String> words = new ArrayList<>(List.of(program().orElseThrow().toString(),
                 "--name", "n" + node, "--data-dir", config.directory(node).toString(),
                 "--listen-client-urls", clients, "--advertise-client-urls", clients,
-                "--listen-peer-urls", peerUrl(ports, node),
-                "--initial-advertise-peer-urls", peerUrl(ports, node),
+                "--listen-peer-urls", peerUrl(config, ports, node),
+                "--initial-advertise-peer-urls", peerUrl(config, ports, node),
                 "--initial-cluster", IntStream.range(0, ports.size() / PORTS)
-                        .mapToObj(member -> "n" + member + "=" + peerUrl(ports, member))
+                        .mapToObj(member -> "n" + member + "=" + peerUrl(config, ports, member))
                         .collect(Collectors.joining(",")),
                 "--initial-cluster-state", "new",
                 "--heartbeat-interval", Integer.toString(config.heartbeatMs()),

@@ -17,6 +17,11 @@ record DeployedNode(MemberProcess process) implements PeerNodeProcess {
     }
 
     @Override
+    public long position() {
+        return process.counter(NodeCounter.APPLIED_INDEX);
+    }
+
+    @Override
     public long applied() {
         return process.counter(NodeCounter.EXECUTED);
     }

@@ -80,6 +80,7 @@ public final class QuorateMultiGroupPeer extends MultiGroupPeer {
                 .set("election-timeout",
                         ELECTION_TIMEOUT_MS + "ms.." + 2 * ELECTION_TIMEOUT_MS + "ms")
                 .set("priority.hold", "1s").set("max-reply", "0B")
+                .set("transport.aeron.mtu", config.links().datagramBytes() + "B")
                 .set("shards", Integer.toString(groups));
         peers.forEach(peer -> builder.member(peer.id(), peer.address()));
         if (groups == 1) {

@@ -33,12 +33,8 @@ public final class QuorateMultiProcessPeer extends MultiProcessPeer<DeployedNode
     private final UnsafeBuffer put;
 
     /** Starts the processes, waits for a leader, and connects the client. */
-    public QuorateMultiProcessPeer(final PeerConfig config) {
-        cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(NODES).defaultHeap()
-                .in(config.directory()).set("durability", config.durability().label())
-                .set("heartbeat", config.heartbeatMs() + "ms").set("election-timeout",
-                        config.electionTimeoutMs() + "ms.." + 2 * config.electionTimeoutMs()
-                                + "ms"));
+    public QuorateMultiProcessPeer(final PeerConfig config, final QuorateVariant variant) {
+        cluster = new ProcessCluster(plan(config, variant));
         cluster.members().forEach(member -> nodes.add(new DeployedNode(member)));
         awaitLeader("Quorate's processes");
         commands = new PendingCommandCounter(config.window());
@@ -48,6 +44,18 @@ public final class QuorateMultiProcessPeer extends MultiProcessPeer<DeployedNode
                 .inline(this::onAnswer);
         client = cluster.connect(
                 config.keepsLog() ? builder : builder.responseTimeout(LOAD_TIMEOUT));
+    }
+
+    private static ProcessClusterPlan plan(final PeerConfig config, final QuorateVariant variant) {
+        final int timeoutMs = config.electionTimeoutMs();
+        final ProcessClusterPlan plan = ProcessClusterPlan.ofExamples(NODES).defaultHeap()
+                .links(config.links()).in(config.directory()).jvm(variant.jvmFlags())
+                .security(variant.settings().getOrDefault("security", "off"))
+                .set("durability", config.durability().label())
+                .set("heartbeat", config.heartbeatMs() + "ms")
+                .set("election-timeout", timeoutMs + "ms.." + 2 * timeoutMs + "ms");
+        variant.settings().forEach(plan::set);
+        return plan;
     }
 
     private void onAnswer(final long number, final Outcome outcome, final long index,

@@ -7,19 +7,17 @@ import io.quorate.benchmarks.rig.RigCustomizer;
 import io.quorate.peers.Peer;
 import io.quorate.peers.PeerConfig;
 import io.quorate.port.Durability;
+import io.quorate.results.Links;
 import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Quorate's members, without a client. Under load they live in the caller's loop, which on few
- * cores is by far the fastest, and their media driver on a thread of its own if there are two, as
- * other systems use all cores; but in the loop too where logs are synced, since syncs want a core.
- * For failovers each has a thread of its own, as a pause of one loop would let the timeouts of all
- * survivors run out together.
+ * Quorate's members, without a client. Under load they live in the caller's loop, and their media
+ * driver has a thread of its own, as other systems use several cores too. Where logs are synced the
+ * driver runs in the loop, since syncs want a core. For failovers each member has a thread, as a
+ * pause of one loop would let the timeouts of all survivors run out together.
  */
 abstract class QuoratePeer implements Peer {
-    private static final int CORES = Runtime.getRuntime().availableProcessors();
-
     final ClusterRig rig;
 
     /**
@@ -49,8 +47,9 @@ abstract class QuoratePeer implements Peer {
                 "payload", Integer.toString(config.payload()),
                 "window", Integer.toString(config.window()),
                 "dir", config.directory().toString()));
+        params.put(Links.KEY, config.links().label());
         params.put("evidence", hasLinks(config, transport) ? "connection" : "timeout");
-        final boolean isDriverApart = CORES > 1 && !config.isSynced() && !config.keepsLog();
+        final boolean isDriverApart = !config.isSynced() && !config.keepsLog();
         params.put("driver", isDriverApart ? "own-thread" : "auto");
         return params;
     }

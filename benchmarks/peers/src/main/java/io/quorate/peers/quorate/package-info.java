@@ -8,8 +8,9 @@
  * heartbeat 10 ms, timeout 50 to 100 ms.
  *
  * <p><b>Deployed.</b> {@code quorate node} with the settings of
- * {@code examples/cluster-N.properties}, of which only ports, directories, durability and timing
- * differ, and the JVM flags of {@code ./quorate node}. The client has the defaults, but a response
- * timeout of 5 s under load. A command puts its bytes for one key.
+ * {@code examples/cluster-N.properties}, of which only addresses, directories, durability and
+ * timing differ, and the JVM flags of {@code ./quorate node}. The client has the defaults, but a
+ * response timeout of 5 s under load. A command puts its bytes for one key. {@link QuorateVariant}
+ * lists the variants.
  */
 package io.quorate.peers.quorate;

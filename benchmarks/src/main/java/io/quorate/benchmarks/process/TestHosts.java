@@ -1,0 +1,140 @@
+package io.quorate.benchmarks.process;
+
+import io.quorate.results.Links;
+import io.quorate.server.BadInputException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Test hosts for a client and some members: a network namespace each, with an Ethernet link of MTU
+ * 1500 to a bridge in one more namespace. Nothing changes in the machine's own network.
+ *
+ * <p>A running JVM cannot move to another namespace. So one JVM creates the hosts and starts a
+ * second one {@link #onClient on the client's host}. That one, and every process that it starts,
+ * finds the hosts with {@link #client} and {@link #member}.
+ */
+public final class TestHosts implements AutoCloseable {
+    /** Lists the processes that hold the hosts: the client's, then those of the members. */
+    private static final String VARIABLE = "QUORATE_TEST_HOSTS";
+    private static final int CLIENT = 0;
+    private static final int MTU = 1500;
+
+    private final NetworkNamespace bridge;
+    private final List<NetworkNamespace> hosts = new ArrayList<>();
+
+    /** A test host, as seen from another one. */
+    private record TestHost(String address, long pid) implements Host {
+        @Override
+        public List<String> command(final List<String> program) {
+            try {
+                return NetworkNamespace.entering(pid, false, program);
+            } catch (final IOException e) {
+                throw new UncheckedIOException(e.getMessage(), e);
+            }
+        }
+    }
+
+    /**
+     * Creates hosts for a client and that many members.
+     *
+     * @throws IOException with the reason, if this user cannot create namespaces on this machine
+     */
+    public TestHosts(final int members) throws IOException {
+        bridge = NetworkNamespace.create();
+        try {
+            bridge.configure("link add name bridge0 type bridge", "link set dev bridge0 up");
+            for (int number = CLIENT; number <= members; number++) {
+                add(number);
+            }
+        } catch (final IOException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private void add(final int number) throws IOException {
+        final NetworkNamespace host = bridge.createSibling();
+        hosts.add(host);
+        bridge.configure("link add name port" + number + " mtu " + MTU
+                + " type veth peer name eth0 mtu " + MTU + " netns " + host.pid(),
+                "link set dev port" + number + " master bridge0 up");
+        host.configure("address add " + address(number) + "/24 dev eth0", "link set dev eth0 up",
+                "link set dev lo up");
+    }
+
+    private static String address(final int number) {
+        return "10.232.0." + (number == CLIENT ? 254 : number);
+    }
+
+    /**
+     * Chooses the links of a run. The default is test hosts, or loopback if they cannot be made.
+     *
+     * @param isAsked whether the user has asked for test hosts
+     * @param out     hears why the run falls back to loopback
+     * @throws BadInputException if test hosts were asked for and cannot be made
+     */
+    public static Links orLoopback(final boolean isAsked, final PrintWriter out) {
+        try {
+            if (!isOnClient()) {
+                new TestHosts(1).close();
+            }
+            return Links.HOSTS;
+        } catch (final IOException e) {
+            final String why = "test hosts cannot be made here (" + e.getMessage() + ")";
+            if (isAsked) {
+                throw new BadInputException(why + "; run as root, allow user namespaces, or ask"
+                        + " for the links 'loopback'", e);
+            }
+            out.println("note: " + why + ", so this run uses " + Links.LOOPBACK.description());
+            out.flush();
+            return Links.LOOPBACK;
+        }
+    }
+
+    /** Prepares a process that runs {@code program} on the client's host. */
+    public ProcessBuilder onClient(final List<String> program) throws IOException {
+        final ProcessBuilder builder = new ProcessBuilder(hosts.get(CLIENT).command(program));
+        builder.environment().put(VARIABLE, hosts.stream().map(host -> Long.toString(host.pid()))
+                .collect(Collectors.joining(",")));
+        return builder;
+    }
+
+    /** Returns whether this JVM was started on the client's host, or by a process that was. */
+    public static boolean isOnClient() {
+        return System.getenv(VARIABLE) != null;
+    }
+
+    /** Returns the host of the client, which is the one that the measuring JVM runs on. */
+    public static Host client(final Links links) {
+        return member(links, CLIENT);
+    }
+
+    /**
+     * Returns the host of a member.
+     *
+     * @param id from 1
+     * @throws IllegalStateException if the links need a test host that this JVM was not given
+     */
+    public static Host member(final Links links, final int id) {
+        if (links != Links.HOSTS) {
+            return Host.LOOPBACK;
+        }
+        final String[] pids = isOnClient() ? System.getenv(VARIABLE).split(",", -1) : new String[0];
+        if (id >= pids.length) {
+            throw new IllegalStateException("links=hosts needs test host " + id + ", which this JVM"
+                    + " was not given; start it with ./quorate, or set links=loopback");
+        }
+        return new TestHost(address(id), Long.parseLong(pids[id]));
+    }
+
+    /** Gives up the hosts. Each one goes away when the last process on it has ended. */
+    @Override
+    public void close() {
+        hosts.forEach(NetworkNamespace::close);
+        bridge.close();
+    }
+}

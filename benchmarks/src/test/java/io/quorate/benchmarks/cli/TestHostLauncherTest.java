@@ -1,0 +1,114 @@
+package io.quorate.benchmarks.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.quorate.benchmarks.Main;
+import io.quorate.benchmarks.process.ChildProcess;
+import io.quorate.benchmarks.process.TestHosts;
+import io.quorate.results.Links;
+import io.quorate.results.RecordedRun;
+import io.quorate.server.BadInputException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.openjdk.jmh.runner.options.CommandLineOptions;
+
+@Timeout(300)
+class TestHostLauncherTest {
+    private static final String SHORT_RUN = "run DeployedCommits -p window=64 -f 1 -wi 0 -i 1 -r 1";
+
+    @TempDir
+    private Path home;
+    private String output;
+
+    /** Runs the suite in a JVM of its own; {@code unshare} is the script that stands in for it. */
+    private int quorate(final String typed, final String unshare)
+            throws IOException, InterruptedException {
+        final ProcessBuilder builder = new ProcessBuilder(ChildProcess.java(
+                List.of("-Dquorate.home=" + home, "-Djmh.ignoreLock=true"), Main.class,
+                List.of(typed.split(" ")))).redirectErrorStream(true);
+        if (!unshare.isEmpty()) {
+            assertTrue(Files.writeString(home.resolve("unshare"), "#!/bin/sh\n" + unshare).toFile()
+                    .setExecutable(true));
+            builder.environment().merge("PATH", home.toString(), (path, own) -> own + ":" + path);
+        }
+        final Process process = builder.start();
+        output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return process.waitFor();
+    }
+
+    private Map<String, String> recordedSettings() {
+        return RecordedRun.open(home.resolve("results/runs/latest")).info().settings();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DeployedCommits, true", "DeployedFailover, true", "RestartBenchmark, true",
+        "StartUp, true", "ShardsFailover, true", "DeployedCommits -p links=loopback, false",
+        "CommitThroughput, false", "FloorBenchmark, false"})
+    void benchmarksOfProcessesNeedTestHostsByDefault(final String typed, final boolean needsHosts) {
+        assertEquals(needsHosts, TestHostLauncher.needHosts(
+                TestHostLauncher.params(JmhLauncher.parse(typed.split(" ")))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FloorBenchmark -p links=hosts, links=hosts needs a process for each member",
+        "DeployedCommits -p links=wifi, links must be hosts"})
+    void linksThatABenchmarkCannotHaveAreRefused(final String words, final String refusal) {
+        final CommandLineOptions typed = JmhLauncher.parse(words.split(" "));
+        final String message = assertThrows(BadInputException.class, () -> BenchmarkCatalogue.check(
+                BenchmarkCatalogue.matching(typed.getIncludes(), List.of()), typed, List.of()))
+                .getMessage();
+        assertTrue(message.startsWith(refusal), message);
+    }
+
+    @Test
+    void aRunRecordsItsLinksDatagramLengthsAndThreading() {
+        final Map<String, String> settings = BenchmarkCatalogue.common(BenchmarkCatalogue.params(
+                BenchmarkCatalogue.matching(List.of("DeployedCommits"), List.of()),
+                JmhLauncher.parse("-p", "links=hosts,loopback-64k", "-p", "driver=own-thread")));
+
+        assertEquals(List.of("hosts,loopback-64k", "1408,65504", "shared"),
+                List.of(settings.get("links"), settings.get("datagram_bytes"),
+                        settings.get("driver_threading")));
+    }
+
+    @Test
+    void hostsThatWereAskedForAndCannotBeMadeAreRefusedWithTheReason() throws Exception {
+        assertEquals(2, quorate("gate --deployed --links hosts", "echo not permitted; exit 1"));
+        assertTrue(output.startsWith("quorate: test hosts cannot be made here (not permitted); "),
+                output);
+    }
+
+    @Test
+    @Tag("long")
+    void withoutNamespacesARunUsesLoopbackAndSaysWhy() throws Exception {
+        assertEquals(0, quorate(SHORT_RUN, "echo not permitted; exit 1"), output);
+        assertTrue(output.contains("(not permitted), so this run uses loopback"), output);
+        assertEquals("loopback", recordedSettings().get("links"));
+    }
+
+    @Test
+    @Tag("long")
+    void aDeployedBenchmarkRunsBetweenTestHosts() throws Exception {
+        final StringWriter why = new StringWriter();
+        assumeTrue(TestHosts.orLoopback(false, new PrintWriter(why)) == Links.HOSTS, why::toString);
+
+        assertEquals(0, quorate(SHORT_RUN, ""), output);
+        assertTrue(output.contains("links hosts: "), output);
+        assertEquals("hosts", recordedSettings().get("links"));
+    }
+}

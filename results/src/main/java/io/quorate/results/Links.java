@@ -1,0 +1,77 @@
+package io.quorate.results;
+
+import java.util.stream.Stream;
+
+/** What connects the members and the client of a benchmark, and how long a datagram is on it. */
+public enum Links {
+    /** Each process has a network namespace of its own, with an Ethernet link of MTU 1500. */
+    HOSTS("hosts", 1408, "a test host for each member and the client (network namespaces, MTU"
+            + " 1500), datagrams of 1,408 bytes"),
+    /** All share the loopback interface, but send only datagrams that an Ethernet carries. */
+    LOOPBACK("loopback", 1408, "loopback, datagrams of 1,408 bytes"),
+    /** The longest datagrams that UDP has. No real network carries them in one piece. */
+    LOOPBACK_64K("loopback-64k", 65_504, "loopback, datagrams of 64 KiB (a laboratory set-up)");
+
+    /** The name of the benchmarks' parameter, and of a run's setting. */
+    public static final String KEY = "links";
+
+    private final String label;
+    private final int datagramBytes;
+    private final String description;
+
+    Links(final String label, final int datagramBytes, final String description) {
+        this.label = label;
+        this.datagramBytes = datagramBytes;
+        this.description = description;
+    }
+
+    /**
+     * Returns the links with that label.
+     *
+     * @throws IllegalArgumentException if there are none; the message lists the labels
+     */
+    public static Links ofLabel(final String label) {
+        return Stream.of(values()).filter(links -> links.label.equals(label)).findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "links must be hosts, loopback or loopback-64k, not '" + label + "'"));
+    }
+
+    /**
+     * Returns the links with that label, for members that share a JVM.
+     *
+     * @throws IllegalArgumentException if there are none, or if they need several hosts
+     */
+    public static Links ofOneJvm(final String label) {
+        final Links links = ofLabel(label);
+        if (links == HOSTS) {
+            throw new IllegalArgumentException("links=hosts needs a process for each member, and"
+                    + " these members share a JVM: set links=loopback, or run DeployedCommits");
+        }
+        return links;
+    }
+
+    /** The name on the command line, in tables and in recorded runs. */
+    public String label() {
+        return label;
+    }
+
+    /** The length of the longest datagram that Aeron sends, in bytes. */
+    public int datagramBytes() {
+        return datagramBytes;
+    }
+
+    /** Describes the links for a reader. */
+    public String description() {
+        return description;
+    }
+
+    /** Returns the line below a table that explains the label. */
+    public String legend() {
+        return "links " + label + ": " + description + "\n";
+    }
+
+    /** The nearest links that members can have if they share one JVM. */
+    public Links inOneJvm() {
+        return this == HOSTS ? LOOPBACK : this;
+    }
+}
