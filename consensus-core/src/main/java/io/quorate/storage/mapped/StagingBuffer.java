@@ -15,6 +15,12 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class StagingBuffer implements AutoCloseable {
     private static final int FIRST_BYTES = 1 << 20;
+    private static final int PAGE = 4 << 10;
+    /** Room behind a batch: for the next batch's length, and for zeros to the end of its page. */
+    private static final int TAIL_BYTES = Integer.BYTES + PAGE;
+    private static final byte[] ZEROS = new byte[TAIL_BYTES];
+    /** Where the bytes behind a batch's length begin. */
+    private static final int BODY = Batch.LENGTH + Integer.BYTES;
 
     private final UnsafeBuffer batch = new UnsafeBuffer(0, 0);
     private ByteBuffer bytes = ByteBuffer.allocateDirect(0);
@@ -22,13 +28,13 @@ final class StagingBuffer implements AutoCloseable {
 
     /** Starts a batch with room for at least {@code leastBytes} and at most {@code mostBytes}. */
     void begin(final int leastBytes, final int mostBytes) {
-        if (bytes.capacity() < leastBytes + Integer.BYTES) {
+        if (bytes.capacity() < leastBytes + TAIL_BYTES) {
             BufferUtil.free(bytes);
-            bytes = ByteBuffer.allocateDirect(Integer.BYTES
+            bytes = ByteBuffer.allocateDirect(TAIL_BYTES
                     + Math.max(FIRST_BYTES, BitUtil.findNextPositivePowerOfTwo(leastBytes)));
         }
         room = mostBytes;
-        batch.wrap(bytes, 0, Math.min(bytes.capacity() - Integer.BYTES, mostBytes));
+        batch.wrap(bytes, 0, Math.min(bytes.capacity() - TAIL_BYTES, mostBytes));
     }
 
     /** The memory of the batch last begun. */
@@ -44,11 +50,23 @@ final class StagingBuffer implements AutoCloseable {
     void write(final int length, final UninterruptibleFile file, final int position)
             throws IOException {
         batch.putInt(Batch.LENGTH, length, ByteOrder.LITTLE_ENDIAN);
-        bytes.clear().putInt(length + Batch.LENGTH, 0);
-        final int body = Batch.LENGTH + Integer.BYTES;
-        file.write(bytes.limit(Math.min(length + body, room)).position(body), position + body);
-        file.write(bytes.limit(body).position(Batch.LENGTH), position);
+        final int end = Math.min(endOfWrite(position, length) - position, room);
+        bytes.clear().put(length, ZEROS, 0, end - length);
+        file.write(bytes.limit(end).position(BODY), position + BODY);
+        file.write(bytes.limit(BODY).position(Batch.LENGTH), position);
         bytes.clear();
+    }
+
+    /**
+     * Returns the position in the file at which the write of a batch ends. A write that enters a
+     * new page covers all of it. The kernel may have dropped that page from its cache since the
+     * file was made, and to change only a part of it, it would first read it from the disk while
+     * the log's thread waits.
+     */
+    private static int endOfWrite(final int position, final int length) {
+        final int end = position + length + BODY;
+        final boolean entersPage = end > BitUtil.align(position + BODY, PAGE);
+        return entersPage ? BitUtil.align(end, PAGE) : end;
     }
 
     /** Frees the memory. */

@@ -34,7 +34,8 @@
  * of the process. So with {@code fsync} batches are collected in memory and written to the file
  * ({@code ChannelWriteSegment}); with {@code page-cache} they are stored through the mapping
  * ({@code MappingWriteSegment}). An interrupt that closes the channel stops no write: it is opened
- * again ({@code UninterruptibleFile}).
+ * again ({@code UninterruptibleFile}). A write that enters a new page fills the rest of it with
+ * zeros, so the kernel never reads a page that has left its cache only to have it overwritten.
  *
  * <p>On file systems that may copy on write, XFS among them, batches and counters are always
  * written: a store that finds no block raises a signal, possibly after the batch was acknowledged.

@@ -3,6 +3,7 @@ package io.quorate.storage.mapped;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.port.Durability;
 import io.quorate.storage.segment.Batch;
@@ -21,6 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** A segment that is written through its channel and read through its mapping. */
 class ChannelWriteSegmentTest {
     private static final int BYTES = 8 << 20;
+    private static final int PAGE = 4 << 10;
+    /** About the length of a batch with one command of 1 KiB. */
+    private static final int KIB_BATCH = 1_144;
+    /** What an earlier segment has left in the file. */
+    private static final byte OLD = 0x55;
+    private static final Path COUNTS = Path.of("/proc/thread-self/io");
 
     @TempDir
     private Path directory;
@@ -51,7 +58,12 @@ class ChannelWriteSegmentTest {
     private void requirePublished(final int at, final int length, final int value) {
         final UnsafeBuffer memory = segment.memory();
         assertEquals(length, memory.getInt(at + Batch.LENGTH, ByteOrder.LITTLE_ENDIAN));
-        for (int i = at + Integer.BYTES; i < at + length; i++) {
+        requireBytes(at + Integer.BYTES, at + length, value);
+    }
+
+    private void requireBytes(final int from, final int to, final int value) {
+        final UnsafeBuffer memory = segment.memory();
+        for (int i = from; i < to; i++) {
             if (memory.getByte(i) != value) {
                 assertEquals(value, memory.getByte(i), "byte " + i);
             }
@@ -86,6 +98,53 @@ class ChannelWriteSegmentTest {
         publish(BYTES - 256, 1);
         segment.begin(64);
         assertEquals(256, segment.batch().capacity());
+    }
+
+    @Test
+    void aBatchThatEntersAPageWritesAllOfThatPageAndNoMore() {
+        segment.memory().setMemory(0, 4 * PAGE, OLD);
+        publish(PAGE - 64, 1);
+        publish(128, 2);
+        requireBytes(PAGE + 64, 2 * PAGE, 0);
+        requireBytes(2 * PAGE, 4 * PAGE, OLD);
+
+        publish(PAGE - 64, 3);                           // only the next length enters the page
+        requireBytes(2 * PAGE, 3 * PAGE, 0);
+        requireBytes(3 * PAGE, 4 * PAGE, OLD);
+        requirePublished(0, PAGE - 64, 1);
+        requirePublished(PAGE - 64, 128, 2);
+        requirePublished(PAGE + 64, PAGE - 64, 3);
+    }
+
+    @Test
+    void aBatchWithinAPageWritesOnlyItselfAndTheNextLength() {
+        segment.memory().setMemory(0, PAGE, OLD);
+        publish(64, 1);
+        requireBytes(64, 64 + Integer.BYTES, 0);
+        requireBytes(64 + Integer.BYTES, PAGE, OLD);
+    }
+
+    @Test
+    void aFileThatHasLeftThePageCacheIsNotReadInOrderToBeWritten() throws Exception {
+        assumeTrue(Files.isReadable(COUNTS), "the kernel does not count a thread's reads");
+        publish(KIB_BATCH, 1);
+        segment.force();
+        final Process drop = new ProcessBuilder("dd", "if=" + segment.file(), "iflag=nocache",
+                "count=0").start();
+        assumeTrue(drop.waitFor() == 0, "dd cannot drop a file from the page cache");
+
+        final long before = bytesRead();
+        while (segment.room() >= KIB_BATCH) {
+            publish(KIB_BATCH, 2);
+        }
+        // Only the first page is read, but the count also has the JVM's own files.
+        final long read = bytesRead() - before;
+        assertTrue(read < BYTES / 8, read + " bytes were read to write " + BYTES);
+    }
+
+    private static long bytesRead() throws IOException {
+        return Files.readAllLines(COUNTS).stream().filter(line -> line.startsWith("read_bytes"))
+                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", ""))).sum();
     }
 
     @Test

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Takes the files of deleted segments again, as they are. */
 class UsedFilesTest {
     private static final int BYTES = 64 << 10;
+    private static final int PAGE = 4 << 10;
     private static final int OLD = 0x0707_0707;
 
     @TempDir
@@ -59,9 +60,12 @@ class UsedFilesTest {
             useAndDelete(segments, 1);
             try (OpenSegment segment = segments.reuse(2)) {
                 int next = 0;
-                for (final int length : new int[] {64, 4032, BYTES - 4096}) {
+                for (final int length : new int[] {64, PAGE - 64, BYTES - PAGE}) {
                     assertEquals(0, segment.memory().getInt(next));
-                    assertEquals(OLD, segment.memory().getInt(next + Integer.BYTES));
+                    // A write that enters a page fills it with zeros; a store does not.
+                    final boolean isFilled = next == PAGE && !segment.isStoredTo();
+                    assertEquals(isFilled ? 0 : OLD, segment.memory().getInt(next + Integer.BYTES));
+                    assertEquals(OLD, segment.memory().getInt(next + PAGE));
                     segment.begin(length);
                     segment.batch().setMemory(Integer.BYTES, length - Integer.BYTES, (byte) 1);
                     segment.publish(length);
