@@ -1,14 +1,18 @@
 package io.quorate.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.JvmFlags;
 import io.quorate.node.FreePorts;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,6 +58,18 @@ final class MixedBuilds implements AutoCloseable {
         }
     }
 
+    /**
+     * Returns the folder of a released build, which that variable of the environment names. Without
+     * it the test is skipped, or fails in CI.
+     */
+    static Path released(final String variable, final String commit) {
+        final String folder = System.getenv(variable);
+        final String remedy = "set " + variable + "=$(.ci/released " + commit + ")";
+        assertFalse(folder == null && "true".equals(System.getenv("CI")), remedy);
+        assumeTrue(folder != null, remedy);
+        return Path.of(folder);
+    }
+
     private String settings(final int self) {
         final StringBuilder text = new StringBuilder();
         text.append("cluster.id = " + clusterId + "\nmember.id = " + self + "\n");
@@ -78,7 +94,7 @@ final class MixedBuilds implements AutoCloseable {
         return read(directory.resolve(id + ".out"));
     }
 
-    private static String read(final Path file) {
+    static String read(final Path file) {
         try {
             return Files.readString(file);
         } catch (final IOException e) {
@@ -88,7 +104,20 @@ final class MixedBuilds implements AutoCloseable {
 
     /** Starts a member, and does not wait for it. */
     void start(final int id, final Build build) throws IOException {
-        members.put(id, launch(build, directory.resolve(id + ".out"), "node", file(id).toString()));
+        start(id, build, file(id));
+    }
+
+    /** Starts a member with other settings than those of {@link #file}. */
+    void start(final int id, final Build build, final Path settings) throws IOException {
+        members.put(id, launch(build, directory.resolve(id + ".out"), "node", settings.toString()));
+    }
+
+    /** Starts a program of the tests that uses the libraries of that build; the caller ends it. */
+    Process startProgram(final Build build, final Class<?> main, final Path output,
+            final String... arguments) throws IOException, URISyntaxException {
+        final Path tests =
+                Path.of(main.getProtectionDomain().getCodeSource().getLocation().toURI());
+        return launch(build, main, List.of(tests.toString()), output, arguments);
     }
 
     /** Stops a member as a service manager does. */
@@ -115,17 +144,23 @@ final class MixedBuilds implements AutoCloseable {
 
     private Process launch(final Build build, final Path output, final String... arguments)
             throws IOException {
+        return launch(build, Main.class, List.of(), output, arguments);
+    }
+
+    private Process launch(final Build build, final Class<?> main, final List<String> moreClasses,
+            final Path output, final String... arguments) throws IOException {
+        final List<String> classPath = new ArrayList<>(moreClasses);
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(LIGHT);
         if (build == Build.RELEASED) {
-            command.addAll(List.of("@" + released.resolve("lib/jvm.flags"), "-jar",
-                    released.resolve("lib/quorate-server.jar").toString()));
+            command.add("@" + released.resolve("lib/jvm.flags"));
+            classPath.add(released.resolve("lib/quorate-server.jar").toString());
         } else {
             command.addAll(JvmFlags.list());
-            command.addAll(List.of("-cp", System.getProperty("java.class.path"),
-                    Main.class.getName()));
+            classPath.add(System.getProperty("java.class.path"));
         }
+        command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath), main.getName()));
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command).redirectErrorStream(true)
                 .redirectOutput(output.toFile()).start();

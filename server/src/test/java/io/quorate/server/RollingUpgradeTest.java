@@ -2,9 +2,7 @@ package io.quorate.server;
 
 import static io.quorate.server.MixedBuilds.FOUNDERS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
@@ -30,9 +28,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Members of the last release become members of today's build, one by one and under load; go back;
- * come forward again; and are upgraded. The variable {@code QUORATE_RELEASED} names the folder that
- * {@code .ci/released} has printed.
+ * Members of 0e15c26a become members of today's build, one by one and under load; go back; come
+ * forward again; and are upgraded. The variable {@code QUORATE_RELEASED} names the folder that
+ * {@code .ci/released} has printed. {@link RollingUpgradeFromLastReleaseTest} has the last release.
  */
 @Timeout(600)
 class RollingUpgradeTest {
@@ -62,11 +60,8 @@ class RollingUpgradeTest {
 
     @BeforeEach
     void findTheReleasedBuild() throws IOException {
-        final String released = System.getenv("QUORATE_RELEASED");
-        final String remedy = "set QUORATE_RELEASED=$(.ci/released 0e15c26a)";
-        assertFalse(released == null && "true".equals(System.getenv("CI")), remedy);
-        assumeTrue(released != null, remedy);
-        builds = new MixedBuilds(Path.of(released), directory, SETTINGS);
+        builds = new MixedBuilds(MixedBuilds.released("QUORATE_RELEASED", "0e15c26a"), directory,
+                SETTINGS);
         cluster = RemoteCluster.of(builds.file(1));
     }
 

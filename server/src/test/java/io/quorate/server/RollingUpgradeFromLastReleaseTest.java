@@ -1,0 +1,280 @@
+package io.quorate.server;
+
+import static io.quorate.server.MixedBuilds.FOUNDERS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.client.QuorateClient;
+import io.quorate.node.MemberStatus;
+import io.quorate.node.ReadLevel;
+import io.quorate.node.UpgradeState;
+import io.quorate.port.TransportFactory.Peer;
+import io.quorate.server.MixedBuilds.Build;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A cluster that b527f619 has founded goes to today's build and back, member by member. All the
+ * while, a client of each build writes and reads values of 32 bytes to 200 KiB. The variable
+ * {@code QUORATE_LAST_RELEASE} names the folder that {@code .ci/released} has printed.
+ */
+@Timeout(600)
+class RollingUpgradeFromLastReleaseTest {
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final String ETHERNET = "transport.aeron.mtu = 1408B\n";
+    /**
+     * The log is short, so that a member that was stopped needs a snapshot from the leader. The
+     * election timeout is long, because it also limits a transfer of leadership on a busy host.
+     */
+    private static final String SETTINGS = """
+            storage = mapped
+            segment = 1MiB
+            snapshot.entries = 200
+            snapshot.keep = 200
+            election-timeout = 4s..5s
+            """;
+
+    private final Map<Build, Process> loads = new EnumMap<>(Build.class);
+    private final Map<Integer, QuorateClient> observers = new HashMap<>();
+
+    @TempDir
+    Path directory;
+
+    private MixedBuilds builds;
+    private String releasedSettings = "";
+    private boolean hasKeys;
+
+    @BeforeEach
+    void findTheReleasedBuild() throws IOException {
+        builds = new MixedBuilds(MixedBuilds.released("QUORATE_LAST_RELEASE", "b527f619"),
+                directory, SETTINGS);
+    }
+
+    @AfterEach
+    void endAllProcesses() {
+        loads.values().forEach(load -> load.destroyForcibly().onExit().join());
+        observers.values().forEach(QuorateClient::close);
+        if (builds != null) {
+            builds.close();
+        }
+    }
+
+    @Test
+    void aMemberOfTodayFollowsAndLeadsMembersOfTheRelease() throws Exception {
+        releasedSettings = ETHERNET;
+        startTheRelease();
+        restart(1, Build.TODAY);
+        lead(1);
+        endLoads();
+        requireValuesOnEachMember();
+    }
+
+    @Test
+    @Tag("long")
+    void membersGoForwardAndBackWhileTheReleaseSendsDatagramsOf1408Bytes() throws Exception {
+        releasedSettings = ETHERNET;
+        rollForwardAndBack();
+    }
+
+    @Test
+    @Tag("long")
+    void membersGoForwardAndBackWhileTheReleaseSendsDatagramsOf64KiB() throws Exception {
+        rollForwardAndBack();                            // its default on loopback
+    }
+
+    @Test
+    @Tag("long")
+    void membersWithKeysGoForwardAndBackWhileTheReleaseSendsDatagramsOf1408Bytes()
+            throws Exception {
+        releasedSettings = ETHERNET;
+        makeKeys();
+        rollForwardAndBack();
+    }
+
+    @Test
+    @Tag("long")
+    void membersWithKeysGoForwardAndBackWhileTheReleaseSendsDatagramsOf64KiB() throws Exception {
+        makeKeys();
+        rollForwardAndBack();
+    }
+
+    private void startTheRelease() throws Exception {
+        for (int id = 1; id <= FOUNDERS; id++) {
+            builds.start(id, Build.RELEASED, file(id, "member" + id, Build.RELEASED));
+        }
+        for (final Build build : Build.values()) {
+            startLoad(build);
+        }
+        awaitRounds();
+        assertEquals(UpgradeState.UPGRADED, status(leader()).upgrade());
+    }
+
+    private void rollForwardAndBack() throws Exception {
+        startTheRelease();
+        for (final Build build : List.of(Build.TODAY, Build.RELEASED)) {
+            for (int id = 1; id <= FOUNDERS; id++) {
+                restart(id, build);
+                lead(id);
+            }
+        }
+        endLoads();
+        requireValuesOnEachMember();
+    }
+
+    /** Restarts a member once the leader has purged what it lacks, and waits until it has all. */
+    private void restart(final int id, final Build build) throws Exception {
+        final QuorateClient observer = observers.remove(id);
+        if (observer != null) {
+            observer.close();
+        }
+        builds.stop(id);
+        final int other = id % FOUNDERS + 1;
+        final int third = other % FOUNDERS + 1;
+        final long missed = 1 + Math.max(status(other).positions().last(),
+                status(third).positions().last());
+        await("the log to be purged", () -> status(other).positions().first() > missed
+                && status(third).positions().first() > missed);
+
+        builds.start(id, build, file(id, "member" + id, build));
+        await("member " + id + " to start", () -> builds.output(id).contains("member's files"));
+        final long committed = status(other).positions().commit();
+        await("member " + id + " to catch up", () -> status(id).positions().applied() >= committed);
+        awaitRounds();
+    }
+
+    /** Lets a member lead for some rounds, so that each build leads members of the other. */
+    private void lead(final int id) {
+        final Run transfer = Run.client(file(1, "admin", Build.TODAY),
+                "transfer " + id + " --timeout " + TIMEOUT.toSeconds() + "s");
+        assertEquals(ExitCode.OK, transfer.code(), transfer.toString());
+        awaitRounds();
+    }
+
+    private int leader() {
+        await("a leader", () -> status(1).leaderId() > 0);
+        return status(1).leaderId();
+    }
+
+    private void startLoad(final Build build) throws IOException, URISyntaxException {
+        loads.put(build, builds.startProgram(build, MixedLengthLoad.class, output(build),
+                file(1, "admin", build).toString(), build.name(),
+                Files.createFile(roundsFile(build)).toString()));
+    }
+
+    private void endLoads() throws IOException, InterruptedException {
+        for (final Build build : Build.values()) {
+            final Process load = loads.get(build);
+            load.getOutputStream().write('\n');
+            load.getOutputStream().flush();
+            assertTrue(load.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS), "a load does not end");
+            assertEquals(0, load.exitValue(), MixedBuilds.read(output(build)));
+            loads.remove(build);
+        }
+    }
+
+    private void requireValuesOnEachMember() {
+        final long committed = status(leader()).positions().commit();
+        for (int id = 1; id <= FOUNDERS; id++) {
+            final int member = id;
+            await("member " + id + " to catch up",
+                    () -> status(member).positions().applied() >= committed);
+            for (final Build build : Build.values()) {
+                new MixedLengthLoad(observer(id), build.name())
+                        .requireValues(rounds(build), ReadLevel.LOCAL);
+            }
+        }
+    }
+
+    /** Waits until each client has completed a round that began after this call. */
+    private void awaitRounds() {
+        final long released = rounds(Build.RELEASED) + 2;
+        final long today = rounds(Build.TODAY) + 2;
+        await("more rounds", () -> rounds(Build.RELEASED) >= released
+                && rounds(Build.TODAY) >= today);
+    }
+
+    private long rounds(final Build build) {
+        return roundsFile(build).toFile().length();
+    }
+
+    private Path roundsFile(final Build build) {
+        return directory.resolve(build + ".rounds");
+    }
+
+    private Path output(final Build build) {
+        return directory.resolve(build + ".out");
+    }
+
+    private void await(final String what, final BooleanSupplier condition) {
+        Eventually.until(what, () -> {
+            builds.requireAlive();
+            loads.forEach((build, load) -> assertTrue(load.isAlive(),
+                    () -> "the client " + build + " has ended: "
+                            + MixedBuilds.read(output(build))));
+            return condition.getAsBoolean();
+        });
+    }
+
+    private MemberStatus status(final int id) {
+        return observer(id).status().join();
+    }
+
+    /** A client of today's build that asks only this member. */
+    private QuorateClient observer(final int id) {
+        return observers.computeIfAbsent(id, member -> RemoteCluster.connect(
+                RemoteCluster.of(file(1, "admin", Build.TODAY)).client().callTimeout(TIMEOUT)
+                        .onlyListedMembers(),
+                List.of(new Peer(member, builds.address(member)))));
+    }
+
+    private void makeKeys() throws IOException {
+        hasKeys = true;
+        for (int id = 1; id <= FOUNDERS; id++) {
+            makeKey("member" + id, "member", Integer.toString(id));
+        }
+        makeKey("admin", "admin");
+    }
+
+    private void makeKey(final String name, final String... right) throws IOException {
+        final Run run = Run.of(Stream.concat(
+                Stream.of("keygen", directory.resolve(name + ".key").toString()), Stream.of(right))
+                .toArray(String[]::new));
+        assertEquals(ExitCode.OK, run.code(), run.toString());
+        Files.writeString(directory.resolve("keys"), run.out(), StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
+    }
+
+    /** Returns the file of member {@code id} for a process of that build that holds that key. */
+    private Path file(final int id, final String key, final Build build) {
+        final Path file = directory.resolve(key + "-" + build + ".properties");
+        final String security = "security = required\nsecurity.key = "
+                + directory.resolve(key + ".key") + "\nsecurity.keys = "
+                + directory.resolve("keys") + "\n";
+        try {
+            return Files.exists(file) ? file
+                    : Files.writeString(file, Files.readString(builds.file(id))
+                            + (hasKeys ? security : "")
+                            + (build == Build.RELEASED ? releasedSettings : ""));
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
