@@ -34,8 +34,8 @@ final class Network {
                 + " 'mount --bind hosts-" + host + " /etc/hosts && exec \"$@\"' -";
     }
 
-    /** Starts members 1 to 3 on the hosts of their numbers; later commands run on host 1. */
-    Members startMembers(final String settings) {
+    /** Writes the files of members 1 to 3, for the hosts of their numbers. */
+    Members configure(final String settings) {
         final Members members = new Members(router, 3, "");
         for (final int id : members.ids()) {
             router.write(id + ".properties", "cluster.id = 7\nmember.id = " + id + "\n"
@@ -43,8 +43,14 @@ final class Network {
                     + "member.3 = h3:" + PORT + "\n"
                     + "directory = data-" + id + "\ndurability = page-cache\nbootstrap = true\n"
                     + settings);
-            start(members, id);
         }
+        return members;
+    }
+
+    /** Starts members 1 to 3 on the hosts of their numbers; later commands run on host 1. */
+    Members startMembers(final String settings) {
+        final Members members = configure(settings);
+        members.ids().forEach(id -> start(members, id));
         members.await("a leader", () -> members.term() > 0);
         members.ids().stream().filter(id -> id != members.leader())
                 .forEach(id -> members.awaitLog(id, "follower of member", 1));
