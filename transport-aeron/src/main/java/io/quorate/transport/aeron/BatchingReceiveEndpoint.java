@@ -2,6 +2,7 @@ package io.quorate.transport.aeron;
 
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
+import io.aeron.driver.media.ImageConnection;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.driver.status.SystemCounterDescriptor;
@@ -46,6 +47,7 @@ abstract class BatchingReceiveEndpoint extends ReceiveChannelEndpoint {
     private final NanoClock clock;
     private final AtomicCounter bytesReceived;
     private final AtomicCounter invalidPackets;
+    private final RecentLoss losses = new RecentLoss();
     private final UnsafeBuffer frame = new UnsafeBuffer(0, 0);
     private final DataHeaderFlyweight data = new DataHeaderFlyweight();
     private final SetupFlyweight setup = new SetupFlyweight();
@@ -144,6 +146,25 @@ abstract class BatchingReceiveEndpoint extends ReceiveChannelEndpoint {
             onRttMeasurement(roundTrip, frame, length, from, 0);
         }
         return false;
+    }
+
+    @Override
+    public final void sendNakMessage(final ImageConnection[] senders, final int sessionId,
+            final int streamId, final int termId, final int offset, final int length) {
+        losses.onLoss();
+        if (streams.isRepairDue(sessionId, streamId, termId, offset, length, clock.nanoTime())) {
+            super.sendNakMessage(senders, sessionId, streamId, termId, offset, length);
+        }
+    }
+
+    /** Sends it twice on a link that loses datagrams, because the sender may be waiting for it. */
+    @Override
+    public final void sendStatusMessage(final ImageConnection[] senders, final int sessionId,
+            final int streamId, final int termId, final int offset, final int window,
+            final short flags) {
+        for (int copies = losses.guardsNext() ? 2 : 1; copies > 0; copies--) {
+            super.sendStatusMessage(senders, sessionId, streamId, termId, offset, window, flags);
+        }
     }
 
     @Override

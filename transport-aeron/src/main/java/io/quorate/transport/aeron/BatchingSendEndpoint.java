@@ -8,6 +8,7 @@ import io.aeron.driver.media.UdpChannel;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
+import io.aeron.protocol.NakFlyweight;
 import io.aeron.protocol.RttMeasurementFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
 import java.io.IOException;
@@ -38,6 +39,9 @@ abstract class BatchingSendEndpoint extends SendChannelEndpoint {
             new Long2ObjectHashMap<>();
     private final UnsafeBuffer datagram = new UnsafeBuffer(0, 0);
     private final DataHeaderFlyweight data = new DataHeaderFlyweight();
+    private final DataHeaderFlyweight heartbeat =
+            new DataHeaderFlyweight(ByteBuffer.allocateDirect(DataHeaderFlyweight.HEADER_LENGTH));
+    private final RecentLoss losses = new RecentLoss();
     private final StatusMessageFlyweight status = new StatusMessageFlyweight();
     private final RttMeasurementFlyweight roundTrip = new RttMeasurementFlyweight();
     private DriverConductorProxy conductor;      // Aeron reveals it with the first status message
@@ -48,6 +52,8 @@ abstract class BatchingSendEndpoint extends SendChannelEndpoint {
         super(channel, indicator, context);
         this.streams = streams;
         this.usesOffload = usesOffload;
+        heartbeat.version(HeaderFlyweight.CURRENT_VERSION).headerType(HeaderFlyweight.HDR_TYPE_DATA)
+                .flags(DataHeaderFlyweight.BEGIN_AND_END_FLAGS);
         sender = new SegmentingSender(new SegmentingSender.Socket() {
             @Override
             public int write(final ByteBuffer bytes) throws IOException {
@@ -91,22 +97,58 @@ abstract class BatchingSendEndpoint extends SendChannelEndpoint {
         }
         final int length = buffer.remaining();
         data.wrap(buffer, buffer.position(), length);
-        final boolean isData = data.headerType() == HeaderFlyweight.HDR_TYPE_DATA
-                || data.headerType() == HeaderFlyweight.HDR_TYPE_PAD;
-        final OutgoingStreams.Stream stream = !isData ? null
-                : streamById.get(Hashing.compoundKey(data.sessionId(), data.streamId()));
-        if (stream != null) {
-            stream.onSent();
-        }
-        final boolean isContinued = stream != null && usesOffload
-                && (data.flags() & FrameDescriptor.END_FRAG_FLAG) == 0;
         try {
-            return sender.send(buffer, stream,
-                    isContinued ? stream.receiverWindow / RUNS_PER_WINDOW : 0) ? length : 0;
+            final OutgoingStreams.Stream stream = streamOfData();
+            return (stream == null ? sender.send(buffer, null, 0) : sendData(buffer, stream))
+                    ? length : 0;
         } catch (final IOException failure) {
             report(failure);
             return 0;
         }
+    }
+
+    /** Returns the stream of the datagram that is being sent; null if that is no data frame. */
+    private OutgoingStreams.Stream streamOfData() {
+        final boolean isData = data.headerType() == HeaderFlyweight.HDR_TYPE_DATA
+                || data.headerType() == HeaderFlyweight.HDR_TYPE_PAD;
+        return isData ? streamById.get(Hashing.compoundKey(data.sessionId(), data.streamId()))
+                : null;
+    }
+
+    /** Sends Aeron's heartbeat, or the part of a term buffer from its position to its limit. */
+    private boolean sendData(final ByteBuffer term, final OutgoingStreams.Stream stream)
+            throws IOException {
+        final int end = term.limit();
+        final boolean isContinued =
+                usesOffload && (data.flags() & FrameDescriptor.END_FRAG_FLAG) == 0;
+        if (!sender.send(term, stream, isContinued ? stream.receiverWindow / RUNS_PER_WINDOW : 0)) {
+            return false;
+        }
+        if (data.frameLength() != 0) {
+            final boolean isTermFull = end == term.capacity();
+            stream.onSent(isTermFull ? data.termId() + 1 : data.termId(), isTermFull ? 0 : end);
+        }
+        return true;
+    }
+
+    /**
+     * On a link that loses datagrams, sends Aeron's heartbeat right behind a burst. It tells where
+     * the burst ends, so the receiver asks at once for what is missing.
+     */
+    final void onBurstEnded(final NetworkPublication publication, final int termId,
+            final int offset) {
+        if (losses.guardsNext()) {
+            heartbeat.sessionId(publication.sessionId()).streamId(publication.streamId())
+                    .termId(termId).termOffset(offset);
+            send(heartbeat.byteBuffer().clear());
+        }
+    }
+
+    @Override
+    public final void onNakMessage(final NakFlyweight message, final UnsafeBuffer buffer,
+            final int length, final InetSocketAddress from) {
+        losses.onLoss();
+        super.onNakMessage(message, buffer, length, from);
     }
 
     /** False for what only an application's own channels have: several receivers, time stamps. */

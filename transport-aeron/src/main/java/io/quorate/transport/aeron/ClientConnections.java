@@ -123,7 +123,7 @@ final class ClientConnections implements AeronResources {
             tend(System.nanoTime());
         }
         handler = frameHandler;
-        work += pollLinks(limit);
+        work += invocations.read(pollLinks(limit));
         if (thrown != null) {
             LangUtil.rethrowUnchecked(thrown);
         }

@@ -83,13 +83,21 @@ final class DriverInvocationPolicy {
         return isTaken;
     }
 
+    /** Records that a poll has read that many fragments; returns {@code fragments}. */
+    int read(final int fragments) {
+        if (fragments > 0) {
+            runner.onRead();
+        }
+        return fragments;
+    }
+
     /** Waits for messages; the next poll runs the driver. False if it can't wait. */
     boolean await(final long timeoutNs) {
         if (isRefused) {
             isRefused = false;
             return false;
         }
-        if (runner.isInvoked() ? !runner.isSettled() : runner.hasToSend()) {
+        if (!runner.isSettled() || runner.hasToSend()) {
             runner.send();                       // else it would wait for the next message
         }
         final boolean isIdle = !runner.hasToSend() && !runner.isBusy();

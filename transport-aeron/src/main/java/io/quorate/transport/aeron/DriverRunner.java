@@ -91,6 +91,7 @@ final class DriverRunner {
     private void wakeDriverThread() {
         if (!isInvoked) {
             hasToSend = false;
+            isSettled = true;
             selector.wake();
         }
     }
@@ -164,7 +165,15 @@ final class DriverRunner {
         return runs.getAcquire();
     }
 
-    /** Returns whether the driver's last cycle did no work, so that it has nothing left to send. */
+    /**
+     * Records that a transport has read from its streams. The senders may be waiting for the room
+     * that this has made, and only the driver's next cycle tells them.
+     */
+    void onRead() {
+        isSettled = false;
+    }
+
+    /** Whether the driver has nothing left to send, as far as the threads that poll can tell. */
     boolean isSettled() {
         return isSettled;
     }

@@ -2,7 +2,6 @@ package io.quorate.transport.aeron;
 
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.media.ImageConnection;
 import io.aeron.driver.media.UdpChannel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -290,15 +289,6 @@ final class DriverSocketWaiter implements AutoCloseable {
             final long nowNs = clock.nanoTime();
             return isEmpty(socket, nowNs) ? null
                     : received(socket, nowNs, super.receiveOne(buffer), buffer);
-        }
-
-        @Override
-        public void sendNakMessage(final ImageConnection[] senders, final int sessionId,
-                final int streamId, final int termId, final int offset, final int length) {
-            if (streams.isRepairDue(sessionId, streamId, termId, offset, length,
-                    clock.nanoTime())) {
-                super.sendNakMessage(senders, sessionId, streamId, termId, offset, length);
-            }
         }
 
         @Override

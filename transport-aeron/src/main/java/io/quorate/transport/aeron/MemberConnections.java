@@ -183,7 +183,7 @@ final class MemberConnections implements AeronResources {
     }
 
     int pollClients(final ClientHandler clientHandler, final int limit) {
-        return clients.poll(clientHandler, limit);
+        return invocations.read(clients.poll(clientHandler, limit));
     }
 
     boolean reply(final long client, final Message message, final DirectBuffer body,
@@ -201,7 +201,7 @@ final class MemberConnections implements AeronResources {
         int work = invocations.beforePoll();
         tendLinks();
         handler = frameHandler;
-        work += pollLinks(limit);
+        work += invocations.read(pollLinks(limit));
         if (thrown != null) {
             LangUtil.rethrowUnchecked(thrown);
         }

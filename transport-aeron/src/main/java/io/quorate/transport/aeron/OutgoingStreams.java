@@ -32,6 +32,10 @@ final class OutgoingStreams {
         private final BatchingSendEndpoint socket;
         private boolean isActive;
         private boolean isEnded;
+        private boolean hasSent;
+        private boolean hasNewData;                      // since the last drain
+        private int endTermId;                           // where the newest datagram ends
+        private int endOffset;
         int receiverWindow;                              // in bytes, by the newest status message
 
         Stream(final NetworkPublication publication, final BatchingSendEndpoint socket) {
@@ -39,8 +43,17 @@ final class OutgoingStreams {
             this.socket = socket;
         }
 
-        /** Records that the stream has sent data, so that more may be waiting. */
-        void onSent() {
+        /**
+         * Records that the stream has sent data up to that place, for the first time or again. More
+         * may be waiting.
+         */
+        void onSent(final int termId, final int offset) {
+            if (!hasSent || termId - endTermId > 0 || termId == endTermId && offset > endOffset) {
+                hasSent = true;
+                hasNewData = true;
+                endTermId = termId;
+                endOffset = offset;
+            }
             if (!isActive) {
                 isActive = true;
                 active.add(this);
@@ -58,6 +71,18 @@ final class OutgoingStreams {
                 sent = sendNext(publication, nowNs);
             }
             return bytes;
+        }
+
+        /** Sends what the socket has collected; returns false if that must wait for room. */
+        private boolean endBurst() {
+            if (!socket.flush()) {
+                return false;
+            }
+            if (hasNewData) {
+                hasNewData = false;
+                socket.onBurstEnded(publication, endTermId, endOffset);
+            }
+            return true;
         }
     }
 
@@ -102,7 +127,7 @@ final class OutgoingStreams {
             } catch (final RuntimeException failure) {
                 driver.countedErrorHandler().onError(failure);
             }
-            stream.isActive = !stream.isEnded && !stream.socket.flush();
+            stream.isActive = !stream.isEnded && !stream.endBurst();
             if (stream.isActive) {
                 active.set(blocked++, stream);
             }

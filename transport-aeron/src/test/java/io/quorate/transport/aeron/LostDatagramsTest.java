@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.protocol.StatusMessageFlyweight;
 import io.quorate.Await;
 import io.quorate.node.FreePorts;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
 import io.quorate.wire.AppendEntries;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -120,6 +123,86 @@ class LostDatagramsTest {
         relay.lose(datagram -> false);
         awaitAll();
         assertEquals(sent, received);
+    }
+
+    /** Aeron alone notices it by its next heartbeat, after 100 ms. */
+    @Test
+    void onceALinkHasLostADatagramTheLossOfABurstsLastOneIsNoticedAtOnce() {
+        loseOneAndRepairIt();
+        final int naks = relay.naks();
+
+        relay.lose(datagram -> datagram.remaining() > BODY);
+        send();
+
+        Await.until("the request, without another run of the sender", () -> {
+            receive();
+            relay.pass();
+            return relay.naks() > naks;
+        });
+    }
+
+    @Test
+    void onceALinkHasLostADatagramEachStatusMessageIsSentTwice() {
+        loseOneAndRepairIt();
+        final List<ByteBuffer> statuses = recordStatusMessages();
+
+        Await.until("a status message", () -> {
+            runAll();
+            return statuses.size() > 1;
+        });
+
+        assertEquals(statuses.get(0), statuses.get(1));
+    }
+
+    @Test
+    void aLinkThatLosesNothingCarriesOneDatagramForAShortMessage() {
+        final List<Integer> lengths = new ArrayList<>();
+        runAll();
+        relay.lose(datagram -> !lengths.add(datagram.remaining()));
+
+        send();
+
+        assertTrue(lengths.get(lengths.size() - 1) > BODY, lengths::toString);
+    }
+
+    /** A batch may be longer than the window, so no reply is due that would run the driver. */
+    @Test
+    void aReceiverReportsTheRoomThatItsReadingHasMadeBeforeItWaits() {
+        final int messages = AdaptiveReceiverWindow.FIRST / 2 / BODY;
+        for (int i = 0; i < messages; i++) {
+            send();
+        }
+        Await.until("the driver to have taken all",
+                () -> ofReceiver.runner().run() == 0 && ofReceiver.runner().isSettled());
+        final List<ByteBuffer> statuses = recordStatusMessages();
+        receiver.poll(DEAF, 2 * messages);
+
+        receiver.await(0);
+
+        Await.until("the status message, without another run of the driver", () -> {
+            relay.pass();
+            return statuses.stream().anyMatch(status -> new StatusMessageFlyweight(status)
+                    .consumptionTermOffset() > messages * BODY);
+        });
+    }
+
+    private void loseOneAndRepairIt() {
+        makeGap();
+        relay.lose(datagram -> false);
+        awaitAll();
+        relay.pass();
+    }
+
+    private List<ByteBuffer> recordStatusMessages() {
+        final List<ByteBuffer> statuses = new ArrayList<>();
+        relay.lose(datagram -> {
+            if (UdpRelay.isStatus(datagram)) {
+                statuses.add(ByteBuffer.allocate(datagram.remaining()).put(datagram.duplicate())
+                        .flip());
+            }
+            return false;
+        });
+        return statuses;
     }
 
     @Test

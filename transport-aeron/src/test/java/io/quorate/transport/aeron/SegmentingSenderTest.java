@@ -69,6 +69,7 @@ class SegmentingSenderTest {
         private int segment;
 
         @Override
+        @SuppressWarnings("ReferenceEquality")   // the same buffer, whatever it holds
         public int write(final ByteBuffer bytes) throws IOException {
             final int length = bytes.remaining();
             assertTrue(length <= ANY && (segment == 0 || length <= 64 * segment));

@@ -97,6 +97,10 @@ final class UdpRelay implements AutoCloseable {
         return frame.getShort(TYPE_OFFSET) == HeaderFlyweight.HDR_TYPE_NAK;
     }
 
+    static boolean isStatus(final ByteBuffer frame) {
+        return frame.getShort(TYPE_OFFSET) == HeaderFlyweight.HDR_TYPE_SM;
+    }
+
     /** Passes on all datagrams that wait. */
     void pass() {
         try {
