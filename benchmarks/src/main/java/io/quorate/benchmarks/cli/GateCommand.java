@@ -63,7 +63,7 @@ final class GateCommand extends Verb {
     private String links;
 
     @Option(names = "--update", description = "With --exact: keeps today's numbers; with"
-            + " --deployed: limits half above them; a fifth for bytes, double for a window of"
+            + " --deployed: limits half above them; a fifth for bytes, more for a window of"
             + " 1,024.")
     private boolean isUpdate;
 

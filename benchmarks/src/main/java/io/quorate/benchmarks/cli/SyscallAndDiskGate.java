@@ -18,6 +18,7 @@ import java.util.TreeMap;
  */
 final class SyscallAndDiskGate {
     private static final int REGRESSED = 1;
+    private static final int TIMER_ALLOWANCE = 20;
 
     private final PrintWriter out;
     private final Path file;
@@ -58,10 +59,15 @@ final class SyscallAndDiskGate {
         }
     }
 
-    /** Adds headroom to a count. With a large window the batches, and so the counts, vary most. */
-    private static long limit(final String name, final long count) {
-        return count
-                + (isWritten(name) ? count / 5 : name.contains(".window_") ? count : count / 2);
+    /**
+     * Adds headroom to a count. With a large window the batches, and so the counts, vary most, and
+     * some are so small that the datagrams of timers matter.
+     */
+    static long limit(final String name, final long count) {
+        if (isWritten(name)) {
+            return count + count / 5;
+        }
+        return name.contains(".window_") ? 2 * count + TIMER_ALLOWANCE : count + count / 2;
     }
 
     int judge(final SortedMap<String, Long> limits, final SortedMap<String, Long> counts) {

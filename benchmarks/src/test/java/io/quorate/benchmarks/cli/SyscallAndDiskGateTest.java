@@ -34,6 +34,13 @@ class SyscallAndDiskGateTest {
     }
 
     @Test
+    void countsOfALargeWindowGetTheMostHeadroom() {
+        assertEquals(120, SyscallAndDiskGate.limit("leader.written_bytes", 100));
+        assertEquals(150, SyscallAndDiskGate.limit("leader.udp_sends", 100));
+        assertEquals(24, SyscallAndDiskGate.limit("bytes_32.window_1024.leader.udp_sends", 2));
+    }
+
+    @Test
     void whatAHostCannotCountIsSaidAndDoesNotFail() {
         assertEquals(0, judge(Map.of("leader.waits", 1L)));
         assertTrue(out.toString().contains("strace is missing"), out.toString());
