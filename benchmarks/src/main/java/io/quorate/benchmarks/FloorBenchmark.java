@@ -29,10 +29,13 @@ import org.openjdk.jmh.infra.IterationParams;
  * term, an index, a checksum or a state machine, all in one loop.
  *
  * <p>Expect microseconds at window 1, nearly all of them the kernel's for four datagrams; and
- * millions of commands a second at window 1024, where one datagram carries dozens. No protocol
- * reaches it: a good one reaches a good part of it. With four {@code legs} the client is on the
- * network too, as {@link CommitThroughputBenchmark} has it by {@code client=network}, and as there
- * {@code driver=own-thread} takes the media driver out of the loop.
+ * millions of commands a second at window 1024, where one datagram carries dozens. With datagrams
+ * of 64 KiB no protocol reaches it; with shorter ones Quorate can, because the floor does not use
+ * the kernel's segmentation offload.
+ *
+ * <p>With four {@code legs} the client is on the network too, as {@link CommitThroughputBenchmark}
+ * has it by {@code client=network}, and as there {@code driver=own-thread} takes the media driver
+ * out of the loop.
  */
 @BenchmarkQuestion("How fast could any three-node majority log over Aeron be?")
 @State(Scope.Benchmark)

@@ -19,6 +19,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -90,6 +92,16 @@ class TestHostLauncherTest {
     void hostsThatWereAskedForAndCannotBeMadeAreRefusedWithTheReason() throws Exception {
         assertEquals(2, quorate("gate --deployed --links hosts", "echo not permitted; exit 1"));
         assertTrue(output.startsWith("quorate: test hosts cannot be made here (not permitted); "),
+                output);
+    }
+
+    @Test
+    void aBuildThatKnowsNoLinksIsNotComparedOnOthersThanItsOwn() throws Exception {
+        final Path old = home.resolve("old.jar");
+        new JarOutputStream(Files.newOutputStream(old), new Manifest()).close();
+
+        assertEquals(2, quorate("compare " + old + " " + old + " -p links=loopback", ""), output);
+        assertTrue(output.contains("old can only measure on loopback, datagrams of 64 KiB"),
                 output);
     }
 
