@@ -39,8 +39,8 @@ final class ReadmeTables {
         }
         table.right("Quorate relative to Aeron Cluster").left("links");
         lines.forEach(table::row);
-        return table.markdown() + "\nFigures are geometric means of the forks, with 95 % intervals"
-                + " in brackets.\n";
+        return table.markdown() + "\nBrackets hold the 95 % interval of a figure, which is then"
+                + " the geometric mean of the forks.\n";
     }
 
     private static List<Row> rows() {
