@@ -30,7 +30,7 @@ abstract class BatchingSendEndpoint extends SendChannelEndpoint {
      * A run is at most this part of the receiver's window. A queue passes a run on as a whole, so
      * on a slow link, where the window is short, long runs would hold up heartbeats.
      */
-    private static final int RUNS_PER_WINDOW = 8;
+    static final int RUNS_PER_WINDOW = 8;
 
     private final OutgoingStreams streams;
     private final boolean usesOffload;

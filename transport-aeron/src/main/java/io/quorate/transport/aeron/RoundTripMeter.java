@@ -9,7 +9,9 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>A long round trip alone proves no queue: the sender or the receiver may have paused. But a
  * queue delivers its datagrams one after the other, all through the round trip, and pauses leave a
- * few long silences. So the {@value #PAUSES} longest silences do not count as busy.
+ * few long silences. So the {@value #PAUSES} longest silences count only as much as the next longest
+ * one. That is next to nothing after pauses, and all of them if a queue delivers runs of datagrams
+ * at even intervals.
  */
 final class RoundTripMeter {
     /** How long data may wait in the link's queue, beyond half of a round trip. */
@@ -17,7 +19,7 @@ final class RoundTripMeter {
     private static final long REPLY_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final int PAUSES = 3;
 
-    private final long[] longestSilencesNs = new long[PAUSES];
+    private final long[] longestSilencesNs = new long[PAUSES + 1];
     private long distanceNs;              // the round trip without a queue; 0 while unknown
     private long idleRttNs;               // the newest in which the link was mostly idle
     private long newestNs;
@@ -42,7 +44,7 @@ final class RoundTripMeter {
      */
     private long keepIfLongest(final long silenceNs) {
         long shorterNs = silenceNs;
-        for (int i = 0; i < PAUSES; i++) {
+        for (int i = 0; i <= PAUSES; i++) {
             final long keptNs = longestSilencesNs[i];
             longestSilencesNs[i] = Math.max(keptNs, shorterNs);
             shorterNs = Math.min(keptNs, shorterNs);
@@ -62,7 +64,7 @@ final class RoundTripMeter {
     void onReply(final long rttNs) {
         isUnderWay = false;
         newestNs = Math.max(0, rttNs);
-        busyNs = Math.min(busyNs, newestNs);
+        busyNs = Math.min(busyNs + (PAUSES + 1) * longestSilencesNs[PAUSES], newestNs);
         if (busyNs < newestNs / 2) {
             // The distance is the same each time, and a pause is not.
             distanceNs = Math.abs(newestNs - idleRttNs) < newestNs / 8 ? newestNs : distanceNs;

@@ -22,6 +22,16 @@ class AdaptiveReceiverWindowTest {
         assertTrue(link.longestWaitMs() < 75 + delayMs, link::toString);
     }
 
+    @ParameterizedTest(name = "{0} Mbit/s, {1} ms each way")
+    @CsvSource({"2, 5", "20, 1", "20, 10", "100, 1"})
+    void aQueueThatPassesRunsOfDatagramsAsAWholeStaysShortToo(final int mbits, final int delayMs) {
+        final VirtualLink link = new VirtualLink(mbits, 10_000, delayMs).keepingRuns().run(3_000);
+        link.resetFigures().run(3_000);
+
+        assertTrue(link.utilization() > 0.8, link::toString);
+        assertTrue(link.longestWaitMs() < 75 + delayMs, link::toString);
+    }
+
     @Test
     void aFastLinkGetsTheLongestWindowWithinMilliseconds() {
         assertEquals(VirtualLink.LONGEST, new VirtualLink(10_000, 10_000, 0).run(20).window());

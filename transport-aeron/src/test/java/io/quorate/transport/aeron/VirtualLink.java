@@ -37,6 +37,7 @@ final class VirtualLink {
     private final long delayNs;
     private SplittableRandom random = new SplittableRandom(0);
     private double lossRate;
+    private boolean keepsRuns;
     private int datagram = MTU;
     private int mbits;
     private long nowNs;
@@ -70,6 +71,12 @@ final class VirtualLink {
 
     VirtualLink datagram(final int bytes) {
         datagram = bytes;
+        return this;
+    }
+
+    /** Lets the link pass each run of datagrams on as a whole, as a shaper in the sender does. */
+    VirtualLink keepingRuns() {
+        keepsRuns = true;
         return this;
     }
 
@@ -122,18 +129,22 @@ final class VirtualLink {
         at(freeAtNs + delayNs, true, onArrival);
     }
 
-    private void send(final int number) {
-        carry(datagram, () -> {
-            repeated += received.get(number) ? 1 : 0;
-            received.set(number);
+    private void send(final int number, final int count) {
+        carry(count * datagram, () -> {
+            repeated += received.get(number, number + count).cardinality();
+            received.set(number, number + count);
             track();
         });
     }
 
     /** Sends what the receiver has granted, and later a heartbeat that reveals a lost tail. */
-    private void onStatus(final long limit) {
+    private void onStatus(final long limit, final int granted) {
+        final int run = !keepsRuns ? 1 : Math.min(SegmentingSender.RUN_BYTES_MAX,
+                granted / BatchingSendEndpoint.RUNS_PER_WINDOW) / datagram;
         while ((sent + 1L) * datagram <= limit) {
-            send(sent++);
+            final int count = (int) Math.min(run, limit / datagram - sent);
+            send(sent, count);
+            sent += count;
         }
         final int last = sent - 1;
         at(nowNs + 100 * MS, false, () -> {
@@ -156,7 +167,7 @@ final class VirtualLink {
         if (granted != reportedWindow || position > reported + granted / 4) {
             reported = position;
             reportedWindow = granted;
-            at(nowNs + delayNs, false, () -> onStatus(position + granted));
+            at(nowNs + delayNs, false, () -> onStatus(position + granted, granted));
         }
         if (gapAt >= 0) {
             askFor(gapAt, received.length() > gapAt ? received.nextSetBit(gapAt) : highest);
@@ -170,7 +181,7 @@ final class VirtualLink {
         if (repairs.isDue(0, from, to - from, window.rttNs(), nowNs)) {
             at(nowNs + delayNs, false, () -> {
                 for (int number = from; number < to; number++) {
-                    send(number);
+                    send(number, 1);
                 }
             });
         }
