@@ -3,8 +3,11 @@ package io.quorate.server.hosts;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.ClusterConfig;
+import io.quorate.node.ReadLevel;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -14,6 +17,7 @@ import java.util.stream.IntStream;
  * A client process for tests on a {@link Network}; a call that fails ends it with an error.
  * <pre>
  *   fill COUNT       writes that many values of 1 KiB
+ *   check COUNT      writes that many values of up to 100 KB, and reads each back
  *   write            writes one every 20 ms and prints a line for each, for five minutes at most
  *   await ID INDEX   waits until that member has that entry
  * </pre>
@@ -41,6 +45,8 @@ final class Caller {
                 "1.properties"))).window(BATCH).callTimeout(Duration.ofMinutes(1)).connect()) {
             if (words[0].equals("fill")) {
                 fill(client, Integer.parseInt(words[1]));
+            } else if (words[0].equals("check")) {
+                check(client, Integer.parseInt(words[1]));
             } else {
                 write(client);
             }
@@ -52,6 +58,25 @@ final class Caller {
             IntStream.range(0, Math.min(BATCH, count - done))
                     .mapToObj(key -> client.submit(KeyValue.put("key" + key, VALUE))).toList()
                     .forEach(CompletableFuture::join);
+        }
+    }
+
+    private static void check(final QuorateClient client, final int count) {
+        final SplittableRandom random = new SplittableRandom(count);
+        for (int done = 0; done < count; done += BATCH) {
+            final List<String> values = IntStream.range(done, done + BATCH)
+                    .mapToObj(number -> (number + ",")
+                            .repeat(random.nextInt(number % 20 == 0 ? 20_000 : 400)))
+                    .toList();
+            IntStream.range(0, BATCH)
+                    .mapToObj(key -> client.submit(KeyValue.put("key" + key, values.get(key))))
+                    .toList().forEach(CompletableFuture::join);
+            final List<String> read = IntStream.range(0, BATCH)
+                    .mapToObj(key -> client.read(ReadLevel.LINEARIZABLE, KeyValue.get("key" + key)))
+                    .toList().stream().map(reply -> KeyValue.text(reply.join().bytes())).toList();
+            if (!read.equals(values)) {
+                throw new AssertionError("other values were read after write " + done);
+            }
         }
     }
 
