@@ -57,7 +57,7 @@
               <useUniqueVersions>false</useUniqueVersions>
             </manifest>
             <manifestEntries>
-              <Add-Opens>java.base/jdk.internal.misc java.base/java.util.zip</Add-Opens>
+              <Add-Opens>java.base/jdk.internal.misc java.base/java.util.zip java.base/sun.nio.ch</Add-Opens>
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
             </manifestEntries>
           </archive>

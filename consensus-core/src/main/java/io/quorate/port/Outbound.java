@@ -30,8 +30,8 @@ public interface Outbound {
     boolean send(int to, Message message, DirectBuffer body, int offset, int length);
 
     /**
-     * The longest message with its body that travels as one frame, in bytes. Longer ones are
-     * accepted too, but must be split and reassembled.
+     * The length in bytes up to which entries are joined into one message, header included. It need
+     * not be that of a datagram. Longer messages are accepted too.
      */
     int frameCapacity();
 }

@@ -32,7 +32,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * </pre>
  */
 public final class Proposer {
-    /** Four such frames fill a datagram of 8 KiB, and sixteen one of 32 KiB. */
+    /** Short enough that whole frames fill a message to a follower almost completely. */
     private static final int FRAME_BYTES_MAX = 2_000;
 
     private final Raft raft;

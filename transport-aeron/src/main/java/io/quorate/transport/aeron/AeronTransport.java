@@ -20,8 +20,8 @@ import org.agrona.DirectBuffer;
  * nothing is received, and what is sent is lost. If they cannot be opened for a minute,
  * {@link #poll} throws a {@link TransportException}.
  *
- * <p>Longer frames than the MTU are split and reassembled on arrival. A body must not be longer
- * than the limit with which the transport was opened.
+ * <p>Frames that are longer than a datagram are split and reassembled on arrival. A body must not
+ * be longer than the limit with which the transport was opened.
  */
 public final class AeronTransport implements Transport {
     private final ConnectionReopener<MemberConnections> reopener;

@@ -9,9 +9,9 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>A long round trip alone proves no queue: the sender or the receiver may have paused. But a
  * queue delivers its datagrams one after the other, all through the round trip, and pauses leave a
- * few long silences. So the {@value #PAUSES} longest silences count only as much as the next longest
- * one. That is next to nothing after pauses, and all of them if a queue delivers runs of datagrams
- * at even intervals.
+ * few long silences. So the {@value #PAUSES} longest silences count only as much as the next
+ * longest one. That is next to nothing after pauses, and all of them if a queue delivers runs of
+ * datagrams at even intervals.
  */
 final class RoundTripMeter {
     /** How long data may wait in the link's queue, beyond half of a round trip. */

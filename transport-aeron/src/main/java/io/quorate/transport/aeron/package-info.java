@@ -19,6 +19,13 @@
  * <p>For users: {@link io.quorate.transport.aeron.AeronTransportFactory}, and
  * {@link io.quorate.transport.aeron.AeronDriver} to share a media driver. The rest is internal.
  *
+ * <p><b>A batch spans many datagrams.</b> A frame of up to 64 KiB is one Aeron message, which Aeron
+ * cuts into fragments of one datagram each. The embedded driver moves them together: after each of
+ * its cycles {@code OutgoingStreams} sends all that waits, {@code SegmentingSender} hands the
+ * fragments of a message to the kernel in one call, and {@code BatchingReceiveEndpoint} reads until
+ * the socket is empty. The wire carries Aeron's ordinary datagrams, so the other end may be any
+ * build or an external driver.
+ *
  * <p><b>Undeliverable frames count as sent.</b> A frame to an absent peer is dropped and counted;
  * only back pressure refuses a frame. Otherwise a dead peer would cause endless retries. Exception:
  * entries for a peer that has just returned are refused until its connection is open.
@@ -35,7 +42,8 @@
  * <p><b>A receiver's window follows losses and the queue's delay</b>
  * ({@code AdaptiveReceiverWindow}). Aeron's static window overruns slow links, and its CUBIC reacts
  * to losses alone, which leaves a long queue in front of heartbeats. A gap is asked for in the
- * cycle after it was found, then once a round trip ({@code NakTiming}).
+ * cycle after it was found, then once a round trip ({@code NakTiming}). After a loss, the ends
+ * of bursts are guarded by a second datagram ({@code RecentLoss}).
  *
  * <p><b>Connections are reopened together.</b> If the media driver or Aeron client fails, or the
  * driver's files are removed or replaced, the transport closes everything and starts as a new
@@ -43,8 +51,8 @@
  * ({@code StaleAeronClientRemover}), since their unread data would block the stream.
  *
  * <p><b>A shared invoked driver runs once per need.</b> Where members of one loop share a driver, a
- * poll runs it only if it received nothing while something is expected. One run takes one message
- * from each socket. A commit at a window of 1 takes two runs.
+ * poll runs it only if it received nothing while something is expected. One run takes one short
+ * message from each socket. A commit at a window of 1 takes two runs.
  *
  * <p><b>A crowd of clients is paced.</b> Clients and members send to the same socket. So a
  * driver with many streams empties it in each run ({@code BatchingReceiveEndpoint}), and accepts
@@ -57,11 +65,10 @@
  *
  * <p><b>A member with a driver of its own sends within the cycle.</b> {@code Transport.flush} runs
  * the driver once after the messages to members and once after the replies, and such a run reads no
- * socket. One cycle of a driver sends one datagram of each stream, so a run goes on until nothing
- * is left to send; otherwise the rest would wait for the next message. Sockets without a datagram
- * are left out for 60 us after a wait has shown that, and for 20 us after a read. So all a follower
- * does in the kernel for a commit is to wait, to receive and to send. Shards flush once a round, so
- * that messages of all groups share datagrams.
+ * socket. A run goes on until nothing is left to send; otherwise the rest would wait for the next
+ * message. Sockets without a datagram are left out for 60 us after a wait has shown that, and for
+ * 20 us after a read. So all a follower does in the kernel for a commit is to wait, to receive and
+ * to send. Shards flush once a round, so that messages of all groups share datagrams.
  *
  * <p><b>Wall-clock steps are harmless.</b> An embedded driver and its clients use a clock that
  * starts at wall-clock time and continues monotonically. Programs that clean up after killed
@@ -71,12 +78,17 @@
  * thread, and no lock is needed. Connections to the members of the previous configuration, and to
  * those in the node's file, stay open, so removed and returning members learn what happened.
  *
- * <p><b>Waiting.</b> Where one thread runs a member (or a client) and its media driver
- * ({@code transport.aeron.threading = invoker}, the default on fewer than four processors), it
- * waits in a {@code Selector} for the driver's sockets. {@code DriverSocketWaiter} registers each
- * socket when the driver opens it. {@code WaitingIdleStrategy} sets a flag before it looks at the
- * request queue, and a submitter reads the flag after it has written to the queue, so no wake-up is
- * lost. A wait lasts until the next deadline, 20 ms at most, because the driver has timers of its
- * own. While datagrams follow each other closely, it begins with polls ({@code PollBeforeSleep}).
+ * <p><b>The member's thread runs the driver</b>, on any number of processors, because a hand-over
+ * to another thread takes longer than sending a datagram. While that thread is stalled, a
+ * {@code DriverThread} stands in, so that the streams stay open. With
+ * {@code transport.aeron.threading = shared} the {@code DriverThread} runs the driver all the time;
+ * a flush wakes it, and it wakes the member's thread through an {@code InputSignal}.
+ *
+ * <p><b>Waiting.</b> The thread that runs the driver of one member (or client) waits in a
+ * {@code Selector} for the driver's sockets. {@code DriverSocketWaiter} registers each socket when
+ * the driver opens it. {@code WaitingIdleStrategy} sets a flag before it looks at the request
+ * queue, and a submitter reads the flag after it has written to the queue, so no wake-up is lost. A
+ * wait lasts until the next deadline, 20 ms at most, because the driver has timers of its own.
+ * While datagrams follow each other closely, it begins with polls ({@code PollBeforeSleep}).
  */
 package io.quorate.transport.aeron;
