@@ -87,12 +87,18 @@ final class FrameCipher {
             return REJECTED;
         }
         rehearseFor(length);
-        makeRoom(buffers.input, length);
         makeRoom(buffers.output, length);
-        buffers.input.putBytes(0, frame, offset + TEXT, length - TEXT);
+        byte[] input = frame.byteArray();        // a frame of several datagrams is on the heap
+        int inputOffset = frame.wrapAdjustment() + offset + TEXT;
+        if (input == null) {
+            makeRoom(buffers.input, length);
+            buffers.input.putBytes(0, frame, offset + TEXT, length - TEXT);
+            input = buffers.input.byteArray();
+            inputOffset = 0;
+        }
         try {
             init(Cipher.DECRYPT_MODE, number);
-            final int plainLength = cipher.doFinal(buffers.input.byteArray(), 0, length - TEXT,
+            final int plainLength = cipher.doFinal(input, inputOffset, length - TEXT,
                     buffers.output.byteArray(), 0);
             nextNumber = number + 1;
             return plainLength;
