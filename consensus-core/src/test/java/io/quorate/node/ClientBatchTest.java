@@ -190,7 +190,9 @@ class ClientBatchTest {
         }
         batch.flush();
         assertEquals(all, told);
-        assertEquals(1 + 1 + 2 + 10, transport.batches());
+        final int inSixteenKib = ((16 << 10) - ClientReplies.allocated().fixedLength())
+                / ClientReplies.lengthOf(8);
+        assertEquals(1 + 1 + (2_982 + inSixteenKib - 1) / inSixteenKib + 10, transport.batches());
     }
 
     private OutgoingReply committed(final long index, final int length) {

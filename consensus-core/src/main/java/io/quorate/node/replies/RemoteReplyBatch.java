@@ -7,7 +7,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Joins consecutive replies to the same client into one message, as many as fit into a frame. */
 public final class RemoteReplyBatch {
-    private static final int BYTES_MAX = 64 << 10;
+    /**
+     * A client sees no reply until the whole message has arrived, and gives up on a member that is
+     * silent for a second. A link of 150 kbit/s carries this much in that time.
+     */
+    private static final int BYTES_MAX = 16 << 10;
 
     private final ReplyOutbox outbox;
     private final ClientReplies message;
