@@ -1,6 +1,8 @@
 package io.quorate.shard;
 
 import io.quorate.port.Wakeable;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -10,9 +12,17 @@ import java.util.concurrent.locks.LockSupport;
  * at a time may use the transport, so the loop that goes idle last waits for it, and the others
  * park. A loop that runs reads the transport for all, and wakes those for which frames have come.
  * When a parked loop resumes, it ends the other one's wait, because it will need the transport.
+ *
+ * <p>A loop that runs may be busy for long, as in a slow {@code apply}, and read nothing meanwhile.
+ * So loops park for long only while one waits for the transport. Each loop that resumes alerts a
+ * parked one, which then takes its turn at reading unless the wait is soon taken up again.
  */
 final class IdleLoops {
+    /** How long the transport may go unread while a loop is idle. */
+    private static final long UNREAD_NS = 50_000;
+
     private final Wakeable transport;
+    private final List<Loop> loops = new CopyOnWriteArrayList<>();
     private final AtomicInteger running = new AtomicInteger();
     private final AtomicReference<Loop> atTransport = new AtomicReference<>();
 
@@ -23,13 +33,27 @@ final class IdleLoops {
     /** Adds the loop that {@code thread} runs. It counts as running until it waits or leaves. */
     Loop add(final Thread thread) {
         running.incrementAndGet();
-        return new Loop(thread);
+        final Loop loop = new Loop(thread);
+        loops.add(loop);
+        return loop;
+    }
+
+    private void alertOne() {
+        for (int i = 0; i < loops.size(); i++) {
+            final Loop loop = loops.get(i);
+            if (loop.reliesOnWaiter) {
+                loop.reliesOnWaiter = false;
+                LockSupport.unpark(loop.thread);
+                return;
+            }
+        }
     }
 
     /** Where one loop waits. */
     final class Loop implements Wakeable {
         private final Thread thread;
         private volatile boolean isWoken;
+        private volatile boolean reliesOnWaiter;
 
         private Loop(final Thread thread) {
             this.thread = thread;
@@ -41,9 +65,7 @@ final class IdleLoops {
                 if (running.decrementAndGet() == 0) {
                     return awaitTransport(timeoutNs);
                 }
-                if (!isWoken) {
-                    LockSupport.parkNanos(this, timeoutNs);
-                }
+                park(timeoutNs);
                 return true;
             } finally {
                 isWoken = false;                 // the caller now looks for its work
@@ -51,6 +73,27 @@ final class IdleLoops {
                 if (atTransport.get() != null) {
                     transport.wake();
                 }
+                alertOne();
+            }
+        }
+
+        /** Parks until it is woken, the timeout expires, or nobody waits for the transport. */
+        private void park(final long timeoutNs) {
+            final long startNs = System.nanoTime();
+            long leftNs = timeoutNs;
+            while (!isWoken && leftNs > 0) {
+                reliesOnWaiter = true;           // before it reads whether there is one
+                if (atTransport.get() != null && running.get() == 0) {
+                    LockSupport.parkNanos(this, leftNs);
+                    reliesOnWaiter = false;
+                } else {
+                    reliesOnWaiter = false;
+                    LockSupport.parkNanos(this, Math.min(leftNs, UNREAD_NS));
+                    if (atTransport.get() == null) {
+                        return;
+                    }
+                }
+                leftNs = timeoutNs - (System.nanoTime() - startNs);
             }
         }
 

@@ -41,6 +41,8 @@ class IdleLoopsTest {
             wakeUps.release();
         }
     });
+    private final Semaphore blocker = new Semaphore(0);
+    private volatile boolean isBlocking;
     private final List<Worker> workers = Stream.generate(Worker::new).limit(4).toList();
 
     /** A loop whose jobs need the transport. */
@@ -48,6 +50,7 @@ class IdleLoopsTest {
         private final Thread thread = new Thread(this::run);
         private final IdleLoops.Loop place = idleLoops.add(thread);
         private final Semaphore jobs = new Semaphore(0);
+        private final AtomicInteger rounds = new AtomicInteger();
         private volatile boolean isClosed;
 
         Worker() {
@@ -56,7 +59,11 @@ class IdleLoopsTest {
 
         private void run() {
             while (!isClosed) {
+                rounds.incrementAndGet();
                 if (jobs.tryAcquire()) {
+                    if (isBlocking) {
+                        blocker.acquireUninterruptibly();
+                    }
                     transportLock.acquireUninterruptibly();
                     transportLock.release();
                     done.release();
@@ -90,6 +97,24 @@ class IdleLoopsTest {
                 .stream().filter(worker -> worker.thread.getState() == Thread.State.TIMED_WAITING)
                 .count() == 3);
         assertEquals(0, done.availablePermits());
+    }
+
+    @Test
+    void whileAllLoopsButOneAreBusyThatOneKeepsReading() {
+        workers.forEach(worker -> worker.thread.start());
+        Await.until("one to wait", () -> atTransport.get() == 1);
+        final Worker idle = workers.get(3);
+
+        isBlocking = true;
+        workers.subList(0, 3).forEach(Worker::give);
+        Await.until("three to be busy", () -> blocker.getQueueLength() == 3);
+        final int rounds = idle.rounds.get();
+
+        try {
+            Await.until("the idle one to go on", () -> idle.rounds.get() > rounds + 10);
+        } finally {
+            blocker.release(3);
+        }
     }
 
     @Test
