@@ -22,10 +22,10 @@ class ConfigurationPageTest {
 
             | key | range | default | meaning |
             |---|---|---|---|
-            | `transport.aeron.mtu` | 256B to 65504B, a multiple of 32B | `1408B` | Bytes of a \
-            datagram. The default fits any Ethernet. On a network with jumbo frames, `8KiB` \
-            saves work for each byte. It does not limit a batch of entries or commands, which \
-            has up to 64 KiB. |
+            | `transport.aeron.mtu` | 256B to 65504B, a multiple of 32B | `1408B`; with \
+            `aeron-ipc` `32KiB` | Bytes of a datagram. The default fits any Ethernet. On a \
+            network with jumbo frames, `8KiB` saves work for each byte. It does not limit a \
+            batch of entries or commands, which has up to 64 KiB. |
             | `transport.aeron.offload` | auto or off | `auto` | Whether one system call sends \
             or receives many datagrams, where Linux and the network device can do that. The \
             datagrams on the wire are the same. It needs the JVM flag \
@@ -37,7 +37,7 @@ class ConfigurationPageTest {
             the member's thread. Setting `transport.aeron.idle` selects `shared`. |
             | `transport.aeron.idle` | backoff or yield or spin | `backoff` | What the driver's \
             own thread does while there is no work. With `backoff` it sleeps until a datagram \
-            arrives or a message is to be sent. |
+            arrives or a message is to be sent, and for 1 ms at most. |
             | `transport.aeron.directory` | a path |  | The directory of a media driver that runs \
             by itself. Unless given, one is embedded. |
             """;

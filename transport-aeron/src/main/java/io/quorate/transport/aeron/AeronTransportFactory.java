@@ -66,13 +66,13 @@ public final class AeronTransportFactory implements TransportFactory {
         final TransportCounters counters = new TransportCounters();
         return new AeronTransport(new ConnectionReopener<>(() -> {
             final MemberAddresses endpoints = new MemberAddresses(settings);
-            return new MemberTransportStartup(settings, options, endpoints, lease(options),
-                    counters).open();
+            return new MemberTransportStartup(settings, options, endpoints,
+                    lease(options, endpoints), counters).open();
         }, given == null ? REOPEN_NS : 0, new AeronErrors(MemberTransportStartup.name(settings)),
                 SystemNanoClock.INSTANCE), counters);
     }
 
-    private DriverLease lease(final AeronOptions options) {
+    private DriverLease lease(final AeronOptions options, final MemberAddresses endpoints) {
         if (given != null) {
             requireUsable(options);
             return new DriverLease(given, () -> {});
@@ -81,7 +81,7 @@ public final class AeronTransportFactory implements TransportFactory {
             final AeronDriver external = AeronDriver.external(options.directory());
             return new DriverLease(external, external::close);
         }
-        final AeronDriver shared = SharedDrivers.acquire(options);
+        final AeronDriver shared = SharedDrivers.acquire(options, !endpoints.isUdp());
         return new DriverLease(shared, () -> SharedDrivers.release(shared));
     }
 
@@ -107,7 +107,8 @@ public final class AeronTransportFactory implements TransportFactory {
         final AeronOptions options = AeronOptions.of(settings);
         return new AeronClientTransport(new ConnectionReopener<>(() -> {
             final MemberAddresses endpoints = new MemberAddresses(settings);
-            return new ClientTransportStartup(settings, options, endpoints, lease(options)).open();
+            return new ClientTransportStartup(settings, options, endpoints,
+                    lease(options, endpoints)).open();
         }, Long.MAX_VALUE, new AeronErrors(ClientTransportStartup.name(settings)),
                 SystemNanoClock.INSTANCE));
     }

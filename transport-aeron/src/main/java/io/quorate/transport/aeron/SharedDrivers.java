@@ -2,6 +2,7 @@ package io.quorate.transport.aeron;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The embedded media drivers that the transports of this JVM share: one for each setting of
@@ -9,15 +10,19 @@ import java.util.List;
  * last. A driver that has died is replaced for later transports.
  */
 final class SharedDrivers {
+    private static final String INVOKER = "invoker";
     private static final List<Shared> DRIVERS = new ArrayList<>();
 
     private static final class Shared {
-        private final String key;
+        private final String threading;
+        private final boolean usesOffload;
         private final AeronDriver driver;
         private int users;
+        private boolean servesIpc;
 
-        Shared(final String key, final AeronDriver driver) {
-            this.key = key;
+        Shared(final String threading, final boolean usesOffload, final AeronDriver driver) {
+            this.threading = threading;
+            this.usesOffload = usesOffload;
             this.driver = driver;
         }
     }
@@ -25,19 +30,38 @@ final class SharedDrivers {
     private SharedDrivers() {
     }
 
-    /** A driver with these options; starts one if needed. {@link #release} it after use. */
-    static synchronized AeronDriver acquire(final AeronOptions options) {
-        final String key = (options.isInvoked() ? "invoker" : options.idle().label())
-                + (options.usesOffload() ? "" : " without offload");
-        Shared shared = DRIVERS.stream()
-                .filter(known -> known.key.equals(key) && known.driver.whyDead() == null)
-                .findFirst().orElse(null);
+    /**
+     * A driver with these options; starts one if needed. {@link #release} it after use.
+     *
+     * @param isForIpc whether the transport is {@code aeron-ipc}, which reaches only those on its
+     *                 own driver. It joins the driver that others of its kind use, whatever the
+     *                 options.
+     */
+    static synchronized AeronDriver acquire(final AeronOptions options, final boolean isForIpc) {
+        final String threading = options.isInvoked() ? INVOKER : options.idle().label();
+        Shared shared = isForIpc ? find(known -> known.servesIpc) : null;
+        if (shared != null && !threading.equals(INVOKER) && !threading.equals(shared.threading)) {
+            AeronErrors.warn("transport.aeron.threading and transport.aeron.idle have no effect"
+                    + " here, because all of aeron-ipc in a JVM uses the media driver that started"
+                    + " first; give all its members and clients the same values");
+        }
         if (shared == null) {
-            shared = new Shared(key, AeronDriver.of(options, DriverSettings.SILENCE_NS));
+            shared = find(known -> known.threading.equals(threading)
+                    && known.usesOffload == options.usesOffload());
+        }
+        if (shared == null) {
+            shared = new Shared(threading, options.usesOffload(),
+                    AeronDriver.of(options, DriverSettings.SILENCE_NS));
             DRIVERS.add(shared);
         }
+        shared.servesIpc |= isForIpc;
         shared.users++;
         return shared.driver;
+    }
+
+    private static Shared find(final Predicate<Shared> suits) {
+        return DRIVERS.stream().filter(known -> known.driver.whyDead() == null).filter(suits)
+                .findFirst().orElse(null);
     }
 
     /**

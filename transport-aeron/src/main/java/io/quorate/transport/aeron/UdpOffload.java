@@ -42,8 +42,7 @@ final class UdpOffload {
             AeronErrors.warn("each UDP datagram takes a system call of its own; for about twice"
                     + " the throughput with long commands, start java with"
                     + " --add-opens=java.base/sun.nio.ch="
-                    + (own.isNamed() ? own.getName() : "ALL-UNNAMED")
-                    + ", or set transport.aeron.offload = off to go without");
+                    + (own.isNamed() ? own.getName() : "ALL-UNNAMED"));
             return null;
         } catch (final ReflectiveOperationException unknownJdk) {
             return null;

@@ -207,7 +207,7 @@ class LostDriverTest {
     void aMemberWhoseDriversFilesAreRemovedServesNewClients(final String removed) {
         final Map<String, String> invoked = Map.of("aeron.threading", "invoker");
         final Transport member = kept(new AeronTransportFactory().open(settings(1, invoked)));
-        final AeronDriver driver = SharedDrivers.acquire(AeronOptions.parse(invoked));
+        final AeronDriver driver = SharedDrivers.acquire(AeronOptions.parse(invoked), false);
         toClose.push(() -> SharedDrivers.release(driver));   // a second user, which never polls
         IoUtil.delete(new File(driver.directory(), removed), false);
 
