@@ -18,8 +18,10 @@ import java.util.concurrent.locks.LockSupport;
  * parked one, which then takes its turn at reading unless the wait is soon taken up again.
  */
 final class IdleLoops {
-    /** How long the transport may go unread while a loop is idle. */
-    private static final long UNREAD_NS = 50_000;
+    /** How long the transport may go unread while a loop is idle that has just had work. */
+    private static final long UNREAD_NS_MIN = 50_000;
+    /** That time doubles up to this one while the loop finds no work. */
+    private static final long UNREAD_NS_MAX = 800_000;
 
     private final Wakeable transport;
     private final List<Loop> loops = new CopyOnWriteArrayList<>();
@@ -54,6 +56,7 @@ final class IdleLoops {
         private final Thread thread;
         private volatile boolean isWoken;
         private volatile boolean reliesOnWaiter;
+        private long unreadNs = UNREAD_NS_MIN;
 
         private Loop(final Thread thread) {
             this.thread = thread;
@@ -88,7 +91,8 @@ final class IdleLoops {
                     reliesOnWaiter = false;
                 } else {
                     reliesOnWaiter = false;
-                    LockSupport.parkNanos(this, Math.min(leftNs, UNREAD_NS));
+                    LockSupport.parkNanos(this, Math.min(leftNs, unreadNs));
+                    unreadNs = Math.min(2 * unreadNs, UNREAD_NS_MAX);
                     if (atTransport.get() == null) {
                         return;
                     }
@@ -117,6 +121,11 @@ final class IdleLoops {
             } else {
                 LockSupport.unpark(thread);
             }
+        }
+
+        /** Records that the loop has had work, so that more is likely to follow soon. */
+        void onWork() {
+            unreadNs = UNREAD_NS_MIN;
         }
 
         /** Records that the loop has ended. */

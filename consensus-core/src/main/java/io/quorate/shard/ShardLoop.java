@@ -120,6 +120,9 @@ final class ShardLoop implements AutoCloseable {
         }
         Thread.interrupted();                            // only close() ends the thread
         transport.flush();
+        if (work > 0) {
+            place.onWork();
+        }
         return work;
     }
 
