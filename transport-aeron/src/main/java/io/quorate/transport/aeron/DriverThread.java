@@ -22,9 +22,10 @@ final class DriverThread implements AutoCloseable {
     private static final long STAND_IN_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(5);
     /**
      * When a stand-in gives up. The driver would else take its stalled clients for dead; while
-     * nobody runs it, its clock stands still.
+     * nobody runs it, its clock stands still. That clock runs at twice the speed while it catches
+     * up after an earlier stall, so half of the timeout would be too long.
      */
-    private static final long STAND_IN_NS_MAX = DriverSettings.EMBEDDED_TIMEOUT_NS / 2;
+    private static final long STAND_IN_NS_MAX = DriverSettings.EMBEDDED_TIMEOUT_NS / 3;
     /** So often within the time after which peers drop a silent stream, a stand-in looks. */
     private static final int LOOKS_PER_SILENCE = 5;
 

@@ -10,7 +10,7 @@ import org.agrona.collections.ArrayUtil;
 /**
  * The streams that an embedded media driver receives, each with its {@link AdaptiveReceiverWindow}
  * and its {@link NakTiming}. It decides whether a new one is accepted. Only the thread that runs
- * the driver uses it.
+ * the driver uses it, but a waiting thread may call {@link #hasGap}.
  */
 final class IncomingStreams {
     /** How often the driver looks whether a gap must be asked for again. */
@@ -18,7 +18,7 @@ final class IncomingStreams {
 
     private final NewClientPacer pacer = new NewClientPacer(System.nanoTime());
     private ClientFlowControl clients;
-    private Stream[] streams = {};
+    private volatile Stream[] streams = {};
 
     /** One Aeron image. */
     private final class Stream {
