@@ -45,9 +45,13 @@ final class ComparabilityCheck {
      * then asked for every difference between them.
      */
     private boolean wereConfiguredTogether() {
+        return areSidesOfOneComparison() && a.info().git().equals(b.info().git());
+    }
+
+    private boolean areSidesOfOneComparison() {
         final List<String> command = a.info().commandLine();
         return command != null && command.indexOf("compare") == 0
-                && command.equals(b.info().commandLine()) && a.info().git().equals(b.info().git())
+                && command.equals(b.info().commandLine())
                 && !a.info().name().equals(b.info().name());
     }
 
@@ -57,8 +61,10 @@ final class ComparabilityCheck {
             final NetworkSetup ofA = NetworkSetup.of(a, pair.a());
             final NetworkSetup ofB = NetworkSetup.of(b, pair.b());
             unequal("the links are", ofA.links().label(), ofB.links().label(), obstacles);
-            unequal("the media driver's threading is", ofA.driverThreading(), ofB.driverThreading(),
-                    obstacles);
+            if (!areSidesOfOneComparison()) {    // a build's default is part of what is compared
+                unequal("the media driver's threading is", ofA.driverThreading(),
+                        ofB.driverThreading(), obstacles);
+            }
         }
     }
 

@@ -214,6 +214,14 @@ class ComparisonTest {
     }
 
     @Test
+    void buildsOfOneCommandMayDifferInTheirDefaultThreading() {
+        runs.fact("cpu", "available_to_jvm", "8").typed("compare", "b527f619", "HEAD");
+        final Path today = runWith("b", Map.of("window", "1", "links", "loopback-64k"));
+        runs.builtAt("b527f619".repeat(5));
+        assertEquals(1, compare(runWith("a", Map.of("window", "1")), today).rows().size());
+    }
+
+    @Test
     void unequalStorageIsRefused() {
         final Path a = commitRun("a", 4, 100_000);
         runs.fact("log_directory", "file_system", "tmpfs");

@@ -24,6 +24,7 @@ final class Runs {
     private final Map<String, Map<String, String>> facts = new LinkedHashMap<>();
     private final Map<String, String> settings = new TreeMap<>(Map.of("durability", "page-cache"));
     private List<String> commandLine = List.of("run", "Failover");
+    private Git git = COMMIT_ID;
     private Random random = new Random(1);
 
     Runs(final Path results) {
@@ -55,6 +56,12 @@ final class Runs {
         return this;
     }
 
+    /** The commit of the next runs. */
+    Runs builtAt(final String commit) {
+        git = new Git(commit, "main", false);
+        return this;
+    }
+
     Runs seed(final long seed) {
         random = new Random(seed);
         return this;
@@ -64,7 +71,7 @@ final class Runs {
         final Map<String, Map<String, String>> copy = new LinkedHashMap<>();
         facts.forEach((section, of) -> copy.put(section, new TreeMap<>(of)));
         final RunPlan plan = new RunPlan(name, commandLine, settings, 42, List.of("-Xmx1g"));
-        return RunFolder.create(results, plan, new Environment(copy), COMMIT_ID, START);
+        return RunFolder.create(results, plan, new Environment(copy), git, START);
     }
 
     /** Trials of failover around a centre, from as many JVMs as there are forks. */
