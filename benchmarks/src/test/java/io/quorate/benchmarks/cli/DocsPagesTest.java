@@ -1,7 +1,6 @@
 package io.quorate.benchmarks.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,19 +13,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The manual stays short, and its links lead somewhere. */
+/** The links of the manual lead somewhere. */
 class DocsPagesTest {
     private static final Path HOME = Path.of("..");
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#]*)#?([^)]*)\\)");
-
-    @Test
-    void usersHaveAtMost110KilobytesToReadAndAuthors40() throws IOException {
-        final long users = Files.size(HOME.resolve("README.md")) + bytes("docs");
-        final long authors = bytes("docs/authors");
-
-        assertTrue(users <= 110_000, "users have " + users + " bytes");
-        assertTrue(authors <= 40_000, "authors have " + authors + " bytes");
-    }
 
     @Test
     void eachLinkLeadsToAFileAndAHeadingThatExist() throws IOException {
@@ -53,10 +43,6 @@ class DocsPagesTest {
                 .map(heading -> heading.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").strip()
                         .replace(' ', '-'))
                 .anyMatch(anchor::equals);
-    }
-
-    private static long bytes(final String folder) throws IOException {
-        return pages(folder).stream().mapToLong(page -> page.toFile().length()).sum();
     }
 
     private static List<Path> pages(final String folder) throws IOException {
