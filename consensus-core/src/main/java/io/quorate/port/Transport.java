@@ -21,7 +21,9 @@ public interface Transport extends Outbound, Wakeable, AutoCloseable {
     }
 
     /**
-     * Passes on the frames that have arrived, those of the control stream first.
+     * Passes on the frames that have arrived, those of the control stream first. Each stream keeps
+     * the order in which one process has sent. The last frames of a member's earlier process may
+     * come behind those of its next: only the node can tell them from the frames of a clone.
      *
      * @param limit the maximum number of frames, over all streams
      * @return the amount of work done; 0 if there was none, and the caller may idle

@@ -14,6 +14,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2LongHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -37,20 +38,28 @@ final class TransportTestCluster {
     private final AppendReply controlIn = new AppendReply();
     private final AppendEntries bulkIn = new AppendEntries();
     private final UnsafeBuffer noise = new UnsafeBuffer(new byte[2 << 20]);
+    private final int[] lives = new int[MEMBERS + 1];     // sent as the incarnation
     private int framesReceived;
 
-    /** Counts the messages of one kind, control or bulk, from one member to another. */
+    /**
+     * Counts the messages of one kind, control or bulk, from one member to another. Each life of
+     * the sender has its own order, as {@link Transport#poll} promises.
+     */
     private static final class Stream {
+        private final Long2LongHashMap receivedOfLife = new Long2LongHashMap(0);
         private long sent;
         private long received;
         private boolean mayLose = true;   // until both ends are connected
 
-        void receive(final long number) {
-            final boolean isNext = mayLose ? number > received : number == received + 1;
+        void receive(final long number, final long life, final boolean isOfEarlierLife) {
+            final long before = isOfEarlierLife ? receivedOfLife.get(life) : received;
+            final boolean isNext =
+                    mayLose || isOfEarlierLife ? number > before : number == before + 1;
             if (!isNext) {
-                throw new AssertionError("after message " + received + " came message " + number);
+                throw new AssertionError("after message " + before + " came message " + number);
             }
-            received = number;
+            receivedOfLife.put(life, number);
+            received = Math.max(received, number);
         }
     }
 
@@ -72,6 +81,7 @@ final class TransportTestCluster {
     TransportTestCluster open(final int... members) {
         for (final int member : members) {
             transports[member] = opening.apply(member);
+            lives[member]++;
             for (int other = 1; other <= MEMBERS; other++) {
                 mayLose(member, other, true);
                 mayLose(other, member, true);
@@ -147,7 +157,7 @@ final class TransportTestCluster {
 
     boolean trySendControl(final int from, final int to) {
         final Stream stream = controlStreams[from][to];
-        control.speaker(CLUSTER_ID, from, 1);
+        control.speaker(CLUSTER_ID, from, lives[from]);
         control.round(stream.sent + 1);
         final boolean taken = transports[from].send(to, control);
         stream.sent += taken ? 1 : 0;
@@ -157,7 +167,7 @@ final class TransportTestCluster {
     boolean trySendBulk(final int from, final int to, final int length) {
         final Stream stream = bulkStreams[from][to];
         final int offset = (int) (stream.sent % 999);
-        bulk.speaker(CLUSTER_ID, from, 1);
+        bulk.speaker(CLUSTER_ID, from, lives[from]);
         bulk.round(stream.sent + 1).prev(Crc32c.of(noise, offset, length), length);
         final boolean taken = transports[from].send(to, bulk, noise, offset, length);
         stream.sent += taken ? 1 : 0;
@@ -290,10 +300,12 @@ final class TransportTestCluster {
         assertEquals(Message.Validity.SOUND, Message.validate(buffer, offset, length, CLUSTER_ID));
         if (Message.typeOf(buffer, offset) == MessageType.APPEND_REPLY) {
             controlIn.wrap(buffer, offset, length);
-            controlStreams[controlIn.from()][to].receive(controlIn.round());
+            controlStreams[controlIn.from()][to].receive(controlIn.round(), controlIn.incarnation(),
+                    controlIn.incarnation() < lives[controlIn.from()]);
         } else {
             bulkIn.wrap(buffer, offset, length);
-            bulkStreams[bulkIn.from()][to].receive(bulkIn.round());
+            bulkStreams[bulkIn.from()][to].receive(bulkIn.round(), bulkIn.incarnation(),
+                    bulkIn.incarnation() < lives[bulkIn.from()]);
             final int bodyLength = bulkIn.bodyLength();
             assertEquals(bulkIn.prevTerm(), bodyLength);
             assertEquals((int) bulkIn.prevIndex(),
