@@ -56,6 +56,16 @@ public abstract class ForwardingVotes implements VoteStore {
     }
 
     @Override
+    public boolean markUpgraded(final int version) {
+        return votes.markUpgraded(version);
+    }
+
+    @Override
+    public long lossTerm() {
+        return votes.lossTerm();
+    }
+
+    @Override
     public boolean isDurable() {
         return votes.isDurable();
     }

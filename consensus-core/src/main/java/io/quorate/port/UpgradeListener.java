@@ -15,4 +15,15 @@ public interface UpgradeListener {
      *              than the log, all remaining commands have a higher index
      */
     void onUpgrade(long index);
+
+    /**
+     * Called like {@link #onUpgrade(long)}, but for each upgrade, in ascending order. The first is
+     * that to version 5. Later builds bring later versions, and a cluster may take several at one
+     * entry.
+     *
+     * @param version the wire version that all members read from {@code index} on
+     */
+    default void onUpgrade(final int version, final long index) {
+        // most state machines care for the first upgrade at most
+    }
 }

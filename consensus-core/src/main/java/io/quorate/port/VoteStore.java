@@ -58,6 +58,27 @@ public interface VoteStore extends AutoCloseable {
         return true;
     }
 
+    /**
+     * Marks the storage as {@link #markUpgraded()} does, so that every build refuses it that does
+     * not read wire version {@code version}. The mark never falls.
+     *
+     * @param version 5 or more
+     * @return whether the mark is durable
+     */
+    default boolean markUpgraded(final int version) {
+        return markUpgraded();
+    }
+
+    /**
+     * The term that {@link StorageFactory#openDespiteLoss} stored last; 0 if it was never called.
+     * It is higher than any term that this member has known before, even one that it has lost.
+     * Until its log has an entry of this term or a later one, the member may lack entries that it
+     * has acknowledged.
+     */
+    default long lossTerm() {
+        return 0;
+    }
+
     /** Whether everything stored so far is durable at the configured durability level. */
     boolean isDurable();
 
