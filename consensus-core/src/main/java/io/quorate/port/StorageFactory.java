@@ -43,7 +43,8 @@ public interface StorageFactory {
 
     /**
      * Opens damaged storage, accepting the loss of the entries that cannot be recovered. Whatever
-     * is cut off the log is saved in a file beside it.
+     * is cut off the log is saved in a file beside it. Before anything is repaired, the term rises
+     * durably to a new {@link VoteStore#lossTerm}, without a vote.
      *
      * @throws StorageException if the directory belongs to another node or cluster, is in use or
      *         empty, or if nothing in it can be used

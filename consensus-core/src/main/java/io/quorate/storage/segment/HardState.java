@@ -43,8 +43,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>{@code highest} is the highest number of a segment that was ever written to; it never falls.
  *
  * <p>Version 3 ends before {@code newest}, versions 4 and 5 before {@code highest}; the fields
- * after the end count as 0. Versions 5 and 6 mark a directory that may hold the formats of an
- * upgraded cluster, so that old builds refuse it.
+ * after the end count as 0. Versions from 5 on mark a directory that may hold the formats of an
+ * upgraded cluster, so that older builds refuse it. Version 6 stands for wire version 5, version 7
+ * for wire version 6, and so on: raise {@link #NEWEST_VERSION} to add one.
  *
  * <p>Other classes read the fields, and change them only through the methods, which keep {@code
  * sequence} rising. Not thread safe.
@@ -56,8 +57,10 @@ final class HardState {
     static final int MAX_NAME_LENGTH = 16;
     /** The version of this record that is written until the cluster is upgraded. */
     static final int VERSION = 4;
-    /** The version that is written from then on, and the newest that is read. */
+    /** The version that is written from the first upgrade on. */
     static final int UPGRADED_VERSION = 6;
+    /** The newest version that is read and written. */
+    static final int NEWEST_VERSION = 7;
     /** The newest version of the segment format; see {@link Batch}. */
     static final int LOG_VERSION = 2;
 
@@ -80,7 +83,8 @@ final class HardState {
     private static final Stop[] STOPS = Stop.values();
 
     final TermAndVote termAndVote = new TermAndVote();
-    boolean isUpgraded;
+    /** The version in which the record is written next. */
+    int version = VERSION;
     int memberId;
     long sequence;
     long clusterId;
@@ -107,15 +111,15 @@ final class HardState {
      */
     static HardState read(final DirectBuffer file, final int at) {
         final int version = version(file, at);
-        if (version < OLDEST_VERSION || version > UPGRADED_VERSION) {
+        if (version < OLDEST_VERSION || version > NEWEST_VERSION) {
             return null;
         }
         final HardState state = new HardState();
         state.record.putBytes(0, file, at, lengthOf(version));
-        if (state.bytes.getInt(CRC) != state.checksum(version)) {
+        if (state.bytes.getInt(CRC) != checksum(state.record, version)) {
             return null;
         }
-        state.isUpgraded = version > VERSION;
+        state.version = version > VERSION ? Math.max(version, UPGRADED_VERSION) : VERSION;
         state.decodeFields();
         return state;
     }
@@ -145,7 +149,6 @@ final class HardState {
     /** Returns the record, which is valid until the next call. Allocates nothing. */
     @SuppressWarnings("EnumOrdinal")
     DirectBuffer encode() {
-        final int version = isUpgraded ? UPGRADED_VERSION : VERSION;
         bytes.position(FIELDS).putInt(memberId).putLong(sequence).putLong(clusterId)
                 .putLong(identity).putInt(incarnation).putInt(termAndVote.votedFor())
                 .putLong(termAndVote.term()).putLong(termAndVote.promiseNs())
@@ -153,7 +156,8 @@ final class HardState {
                 .putLong(bootId.getMostSignificantBits()).putLong(bootId.getLeastSignificantBits())
                 .put(name).putInt(newestSegment).putInt(syncedSegment).putLong(keptIndex)
                 .putLong(endIndex).putInt(stop.ordinal()).putInt(logHolder).putInt(highestSegment);
-        bytes.putLong(0, (long) version << VERSION_SHIFT | MAGIC).putInt(CRC, checksum(version));
+        bytes.putLong(0, (long) version << VERSION_SHIFT | MAGIC)
+                .putInt(CRC, checksum(record, version));
         return record;
     }
 
@@ -164,12 +168,27 @@ final class HardState {
     }
 
     /**
-     * Computes the record's checksum. The checksum does not cover the version field, so an upgraded
-     * record inverts it instead.
+     * Computes a record's checksum. The version field is not among the bytes that it covers, so the
+     * result is changed in a different way for each version of the same length.
      */
-    private int checksum(final int version) {
+    static int checksum(final DirectBuffer record, final int version) {
         final int crc = Crc32c.of(record, FIELDS, lengthOf(version) - FIELDS);
-        return version > VERSION ? ~crc : crc;
+        return version > VERSION ? ~crc ^ Math.max(0, version - UPGRADED_VERSION) : crc;
+    }
+
+    /**
+     * Returns the version that only builds read which know that wire version.
+     *
+     * @throws IllegalArgumentException if this build has no such version
+     */
+    static int versionFor(final int wireVersion) {
+        final int version = wireVersion + 1;
+        if (version < UPGRADED_VERSION || version > NEWEST_VERSION) {
+            throw new IllegalArgumentException("the hard state has marks for wire versions "
+                    + (UPGRADED_VERSION - 1) + " to " + (NEWEST_VERSION - 1) + ", not for "
+                    + wireVersion);
+        }
+        return version;
     }
 
     /** The version of a slot; -1 if no hard state was ever written there. */
@@ -193,8 +212,8 @@ final class HardState {
      * Permanently raises the version of the hard state, so that old builds refuse the file. Also
      * raises the log's format version to {@code newLogVersion}.
      */
-    void setUpgraded(final int newLogVersion) {
-        isUpgraded = true;
+    void setUpgraded(final int newVersion, final int newLogVersion) {
+        version = Math.max(newVersion, version);
         logVersion = Math.max(newLogVersion, logVersion());
         sequence++;
     }

@@ -3,6 +3,7 @@ package io.quorate.storage.segment;
 import io.quorate.port.Durability;
 import io.quorate.port.StorageException;
 import io.quorate.port.VoteStore;
+import io.quorate.storage.Disk;
 import io.quorate.storage.segment.HardState.Stop;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,13 +12,16 @@ import org.agrona.CloseHelper;
 
 /**
  * Stores a member's term and vote and its storage's identity, in {@link HardStateSlots}. With
- * {@code durability = page-cache} the node's thread writes the file itself; with {@code fsync} a
- * background thread writes and syncs it.
+ * {@code fsync} a background thread writes and syncs the file. With {@code page-cache} the node's
+ * thread writes it, and the background thread syncs only what no power failure may take back: the
+ * mark of an upgrade, and a term that enters a new block (see {@link LossTermFile}).
  *
  * <p>If log and snapshots were closed with everything on the disk, closing this file marks a clean
  * stop, whatever the durability. The next opening removes the mark before anything is appended.
  */
 final class HardStateFile implements VoteStore, LogEndRecorder {
+    private static final int FIRST_UPGRADE = 5;          // its wire version
+
     private final Path file;
     private final FailureLatch failure;
     private final int upgradedLogVersion;
@@ -26,10 +30,15 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     /** The newest state; guarded by itself. */
     private final HardState state;
     private long storedSequence;             // sequence of the newest term and vote
-    private long upgradedSequence;           // sequence of the mark of the upgrade, if of this run
-    private volatile long durableSequence;   // sequence of the newest state in both slots
-    private volatile boolean isFormat2;      // as both slots have it
-    private StorageThread sync;              // null without fsync
+    private long upgradedSequence;           // sequence of the newest mark of an upgrade
+    private volatile long mustSyncSequence;  // sequence that must be synced with any durability
+    private volatile long writtenSequence;   // sequence of the newest state in both slots
+    private volatile long syncedSequence;    // the same, on the disk
+    private volatile boolean isFormat2Written;
+    private volatile boolean isFormat2;      // as both slots have it on the disk
+    private long lossTerm;
+    private boolean isEachWriteSynced;
+    private StorageThread sync;              // null until the run starts
     private boolean isStarted;
     private boolean isLogSynced;                        // these three decide how it is closed
     private boolean areSnapshotsSynced;
@@ -51,12 +60,26 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
         this.directoryLock = directoryLock;
         failure = new FailureLatch("the hard state in " + file);
         state = HardStateSlots.read(file, advice);
+        lossTerm = LossTermFile.read(file, state);
         slots = new HardStateSlots(file);
     }
 
     /** The state as it was read from the file. */
     HardState state() {
         return state;
+    }
+
+    /**
+     * Durably moves to a term that this member has never known, and records it as the {@link
+     * #lossTerm}. Every reason to refuse the directory stays, so call it before any repair.
+     *
+     * @param highestTerm the highest term in the log and the snapshots
+     */
+    void raiseTermAfterLoss(final long highestTerm) throws IOException {
+        lossTerm = LossTermFile.nextBlock(Math.max(term(), highestTerm));
+        state.setTermAndVote(lossTerm, NOBODY, promiseNs());
+        write(true);
+        LossTermFile.write(file, state.identity, lossTerm);
     }
 
     /**
@@ -92,16 +115,16 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     void startRun(final Durability durability, final UUID bootId, final int syncedSegment)
             throws IOException {
         state.countOpening(durability, bootId);
-        if (state.isUpgraded) {
-            state.setUpgraded(upgradedLogVersion);       // an earlier build may have marked it
+        if (state.version > HardState.VERSION) {         // an earlier build may have marked it
+            state.setUpgraded(state.version, upgradedLogVersion);
         }
         state.setLogEnd(state.newestSegment, syncedSegment, state.keptIndex);
         storedSequence = state.sequence;
         write(true);
         isStarted = true;
-        if (durability == Durability.FSYNC) {
-            sync = StorageThread.start("quorate-vote " + file, failure, () -> write(true));
-        }
+        isEachWriteSynced = durability == Durability.FSYNC;
+        sync = StorageThread.start("quorate-vote " + file, failure,
+                isEachWriteSynced ? () -> write(true) : this::syncIfNeeded);
     }
 
     /** Writes the newest state to both slots unless they hold it; returns whether it did. */
@@ -111,14 +134,32 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
         synchronized (state) {
             sequence = state.sequence;
             logVersion = state.logVersion();
-            if (sequence == durableSequence) {
+            if (sequence == (isForced ? syncedSequence : writtenSequence)) {
                 return false;
             }
             slots.prepare(state);
         }
         slots.write(isForced);
-        isFormat2 = logVersion == 2;
-        durableSequence = sequence;
+        isFormat2Written = logVersion == 2;
+        writtenSequence = sequence;
+        if (isForced) {
+            isFormat2 = isFormat2Written;
+            syncedSequence = sequence;
+        }
+        return true;
+    }
+
+    /** Syncs what the node's thread has written, if that is needed; returns whether it did. */
+    private boolean syncIfNeeded() throws IOException {
+        final long needed = mustSyncSequence;
+        final long sequence = writtenSequence;
+        if (syncedSequence >= needed || sequence < needed) {
+            return false;
+        }
+        final boolean hasFormat2 = isFormat2Written;
+        Disk.force(file);
+        isFormat2 = hasFormat2;
+        syncedSequence = sequence;
         return true;
     }
 
@@ -150,11 +191,20 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     @Override
     public void store(final long term, final int votedFor, final long promiseNs) {
         failure.check();
+        final boolean entersBlock = LossTermFile.blockOf(term) > LossTermFile.blockOf(term());
         synchronized (state) {
             state.setTermAndVote(term, votedFor, promiseNs);
             storedSequence = state.sequence;
         }
+        if (entersBlock) {
+            mustSyncSequence = storedSequence;
+        }
         save();
+    }
+
+    @Override
+    public long lossTerm() {
+        return lossTerm;
     }
 
     @Override
@@ -174,22 +224,30 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
 
     @Override
     public boolean markUpgraded() {
+        return markUpgraded(FIRST_UPGRADE);
+    }
+
+    @Override
+    public boolean markUpgraded(final int wireVersion) {
         failure.check();
-        if (!state.isUpgraded) {
+        final int version = HardState.versionFor(wireVersion);
+        if (state.version < version) {
             synchronized (state) {
-                state.setUpgraded(upgradedLogVersion);
+                state.setUpgraded(version, upgradedLogVersion);
                 storedSequence = state.sequence;
             }
             upgradedSequence = storedSequence;
+            mustSyncSequence = storedSequence;
             save();
         }
-        return durableSequence >= upgradedSequence;
+        return syncedSequence >= upgradedSequence;
     }
 
     private void save() {
-        if (sync == null) {
+        if (!isEachWriteSynced) {
             writeToPageCache();
-        } else {
+        }
+        if (isEachWriteSynced || syncedSequence < mustSyncSequence) {
             sync.wake();
         }
     }
@@ -269,7 +327,7 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     @Override
     public boolean isDurable() {
         failure.check();
-        return durableSequence >= storedSequence;
+        return writtenSequence >= storedSequence && syncedSequence >= mustSyncSequence;
     }
 
     @Override

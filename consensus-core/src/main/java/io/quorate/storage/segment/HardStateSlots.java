@@ -93,8 +93,8 @@ final class HardStateSlots implements AutoCloseable {
             final DamagedStorageAdvice advice) {
         final int version =
                 Math.max(HardState.version(slots, 0), HardState.version(slots, SLOT_BYTES));
-        if (version > HardState.UPGRADED_VERSION) {
-            return newer(file, "format " + version, HardState.UPGRADED_VERSION);
+        if (version > HardState.NEWEST_VERSION) {
+            return newer(file, "format " + version, HardState.NEWEST_VERSION);
         }
         if (HardState.isOutdated(slots, 0) && HardState.isOutdated(slots, SLOT_BYTES)) {
             return new StorageException(file + " was written by a version of Quorate that stores"

@@ -167,7 +167,9 @@ public final class SegmentedStorage {
                     lastRun(votes.state(), snapshots.lastIndex()));
             recovery.scan();
             snapshots.requireNoGap(recovery.firstIndex());
-            if (!advice.isLossAccepted()) {
+            if (advice.isLossAccepted()) {
+                votes.raiseTermAfterLoss(Math.max(recovery.lastTerm(), snapshots.highestTerm()));
+            } else {
                 requireExpectedEnd(votes.state(), recovery, snapshots.lastIndex());
             }
             final int synced = repair(recovery, votes, snapshots);

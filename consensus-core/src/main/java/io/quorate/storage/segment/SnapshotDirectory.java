@@ -46,6 +46,7 @@ final class SnapshotDirectory {
     private final List<Path> damaged = new ArrayList<>();
     private final List<Path> older = new ArrayList<>();
     private SnapshotFile newest;
+    private long highestTerm;
 
     SnapshotDirectory(final Path path, final long clusterId, final DamagedStorageAdvice advice) {
         this.path = path;
@@ -69,6 +70,11 @@ final class SnapshotDirectory {
     /** The last entry that the newest good snapshot covers; 0 if there is none. */
     long lastIndex() {
         return newest == null ? 0 : newest.lastIndex();
+    }
+
+    /** The highest term that a snapshot covers, even a damaged one; 0 if there is none. */
+    long highestTerm() {
+        return highestTerm;
     }
 
     /** Returns the temporary path of the snapshot that is being written. */
@@ -99,6 +105,7 @@ final class SnapshotDirectory {
 
     private void scan(final Path file, final long lastIndex, final long lastTerm) {
         final SnapshotCheck check = new SnapshotCheck(clusterId, lastIndex, lastTerm);
+        highestTerm = Math.max(highestTerm, lastTerm);
         try {
             if (isSound(file, check)) {
                 newest = new SnapshotFile(file, lastIndex, lastTerm, check.digest());

@@ -21,6 +21,7 @@ import org.agrona.CloseHelper;
  *  lock          locked as long as the storage is open
  *  hard-state    identity, term, vote; made last, so that storage without it never began
  *  boot-clock    tells a restart of the host where its boot id does not
+ *  loss-term     the term of the last accepted loss, if there was one
  *  log/          the segments
  *  snapshots/    what stands in for the log's purged beginning
  * </pre>

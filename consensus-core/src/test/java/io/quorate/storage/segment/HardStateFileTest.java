@@ -99,11 +99,11 @@ class HardStateFileTest {
     @Test
     void aFileOfANewerVersionIsRefusedAsNewerNotAsDamaged() throws IOException {
         final byte[] whole = store(Durability.FSYNC, 9);
-        whole[7] = HardState.UPGRADED_VERSION + 1;
-        whole[SLOT + 7] = HardState.UPGRADED_VERSION + 1;
+        whole[7] = HardState.NEWEST_VERSION + 1;
+        whole[SLOT + 7] = HardState.NEWEST_VERSION + 1;
         Files.write(file, whole);
         final StorageException refusal = assertThrows(StorageException.class, this::open);
-        assertTrue(refusal.getMessage().contains("newer version of Quorate, with format 7"),
+        assertTrue(refusal.getMessage().contains("newer version of Quorate, with format 8"),
                 refusal.getMessage());
         assertEquals(0, Arrays.compare(whole, Files.readAllBytes(file)));
     }
@@ -121,6 +121,70 @@ class HardStateFileTest {
         assertTerm(9);
         assertEquals(List.of(6, 6), versions(store(durability, 10)));
         assertTerm(10);
+    }
+
+    @ParameterizedTest
+    @EnumSource(value = Durability.class, names = "MEMORY", mode = EnumSource.Mode.EXCLUDE)
+    void aFurtherUpgradeRaisesTheVersionAgainAndAnEarlierOneNeverLowersIt(
+            final Durability durability) throws IOException {
+        try (HardStateFile votes = open()) {
+            votes.startRun(durability, BOOT, 0);
+            Await.until("the first mark", () -> votes.markUpgraded(5));
+            assertEquals(List.of(6, 6), versions(Files.readAllBytes(file)));
+            Await.until("the second mark", () -> votes.markUpgraded(6));
+            assertTrue(votes.markUpgraded(5));
+            assertEquals(List.of(7, 7), versions(Files.readAllBytes(file)));
+            assertThrows(IllegalArgumentException.class, () -> votes.markUpgraded(7));
+        }
+        assertEquals(List.of(7, 7), versions(store(durability, 10)));
+        assertTerm(10);
+    }
+
+    @Test
+    void noChangeOfTheVersionFieldTurnsOneVersionIntoAnother() {
+        for (final int version : List.of(4, 6, 7)) {
+            final HardState state = new HardState();
+            state.version = version;
+            final UnsafeBuffer slot = new UnsafeBuffer(new byte[SLOT]);
+            slot.putBytes(0, state.encode(), 0, HardState.LENGTH);
+            for (int other = 0; other < 256; other++) {
+                slot.putByte(7, (byte) other);
+                assertEquals(other == version, HardState.read(slot, 0) != null, "as " + other);
+            }
+        }
+    }
+
+    @Test
+    void anAcceptedLossMovesToTheNextThousandAboveEveryKnownTerm() throws IOException {
+        store(Durability.PAGE_CACHE, 999);
+        assertEquals(List.of(1_000L, 2_000L, 8_000L),
+                List.of(acceptLoss(5), acceptLoss(5), acceptLoss(7_001)));
+        store(Durability.PAGE_CACHE, 9_500);
+        try (HardStateFile votes = open()) {
+            assertEquals(8_000, votes.lossTerm());
+        }
+    }
+
+    private long acceptLoss(final long termOfTheLog) throws IOException {
+        try (HardStateFile votes = open()) {
+            votes.raiseTermAfterLoss(termOfTheLog);
+        }
+        try (HardStateFile votes = open()) {
+            assertEquals(0, votes.votedFor());
+            assertEquals(votes.term(), votes.lossTerm());
+            return votes.term();
+        }
+    }
+
+    @Test
+    void aDamagedLossTermCountsAsTheHighestThatItCanHaveBeen() throws IOException {
+        acceptLoss(5);
+        store(Durability.FSYNC, 3_456);
+        final Path lossTerm = directory.resolve(LossTermFile.FILE);
+        Files.writeString(lossTerm, "0" + Files.readString(lossTerm).substring(1));
+        try (HardStateFile votes = open()) {
+            assertEquals(3_000, votes.lossTerm());
+        }
     }
 
     @Test

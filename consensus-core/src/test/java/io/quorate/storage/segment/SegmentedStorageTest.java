@@ -128,6 +128,7 @@ class SegmentedStorageTest {
         openDespiteLoss(Durability.PAGE_CACHE).close();
         try (Storage again = open(Durability.PAGE_CACHE, "test", NEXT_BOOT)) {
             assertEquals(3, again.log().lastIndex());
+            assertEquals(1_000, again.votes().lossTerm());
         }
     }
 

@@ -2,7 +2,6 @@ package io.quorate.storage.segment;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.wire.Crc32c;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,9 +28,7 @@ public final class SimulatedHostRestart {
             final int length = HardState.lengthOf(bytes[at + VERSION]);
             final UnsafeBuffer state = new UnsafeBuffer(bytes, at, length);
             state.putLong(BOOT_ID, ~state.getLong(BOOT_ID));
-            final int crc = Crc32c.of(state, CRC + 4, length - CRC - 4);
-            state.putInt(CRC, bytes[at + VERSION] > HardState.VERSION ? ~crc : crc,
-                    LITTLE_ENDIAN);
+            state.putInt(CRC, HardState.checksum(state, bytes[at + VERSION]), LITTLE_ENDIAN);
         }
         Files.write(file, bytes);
     }
