@@ -9,6 +9,7 @@ import io.quorate.port.StorageFactory;
 import io.quorate.raft.BackupRestoreBootstrap;
 import io.quorate.raft.Configuration;
 import io.quorate.wire.BackupSnapshotOffer;
+import io.quorate.wire.Message;
 import io.quorate.wire.SnapshotBlock;
 import io.quorate.wire.SnapshotBuilder;
 import java.util.concurrent.TimeUnit;
@@ -51,7 +52,7 @@ final class ShardRestore {
             case SnapshotBlock.BEGIN -> builder.begin(group.clusterId(), offer.lastIndex(),
                     offer.lastTerm(), offer.lastIndex());
             case SnapshotBlock.CONFIGURATION ->
-                putMembers(BackupRestoreBootstrap.isUpgraded(block, SnapshotBlock.HEADER_LENGTH));
+                putMembers(BackupRestoreBootstrap.version(block, SnapshotBlock.HEADER_LENGTH));
             case SnapshotBlock.END -> builder.end();
             default -> builder.copyBlock(section, block, SnapshotBlock.HEADER_LENGTH,
                     SnapshotBlock.bodyLength(block, 0));
@@ -67,11 +68,15 @@ final class ShardRestore {
         builder.clear();
     }
 
-    private void putMembers(final boolean isUpgraded) {
-        while (isUpgraded && !storage.votes().markUpgraded()) {
+    private void putMembers(final int version) {
+        if (version > Message.NEWEST_VERSION) {
+            throw new BackupException("the back-up is of a cluster that a newer version of Quorate"
+                    + " has upgraded; restore it with that version");
+        }
+        while (version > Message.VERSION && !storage.votes().markUpgraded(version)) {
             pause();
         }
-        final DirectBuffer members = start.snapshotConfiguration(isUpgraded);
+        final DirectBuffer members = start.snapshotConfiguration(version);
         builder.configuration(members, 0, members.capacity());
     }
 

@@ -15,7 +15,6 @@ import io.quorate.node.ProcessReport;
 import io.quorate.node.RaftNode;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
-import io.quorate.node.UpgradeState;
 import io.quorate.node.access.SecurityStatusCodec;
 import io.quorate.node.health.CountersAndReportCodec;
 import io.quorate.node.health.ExplanationCodec;
@@ -228,8 +227,8 @@ public final class QuorateClient implements AutoCloseable {
      * a {@link NotAllowedException} that names each member that runs an old build or is down.
      */
     public CompletableFuture<Reply> upgrade() {
-        // An old build would not answer the request, so its status tells first.
-        return status().thenCompose(status -> status.upgrade() != UpgradeState.OLD_BUILD
+        // An old build would not answer, or take an earlier upgrade for this one.
+        return status().thenCompose(status -> !status.formats().isOldBuild()
                 ? agent.future(CallKind.UPGRADE, 0, NOTHING)
                 : CompletableFuture.failedFuture(new NotAllowedException("the cluster was not"
                         + " upgraded: member " + status.id() + " runs an old build; start every"

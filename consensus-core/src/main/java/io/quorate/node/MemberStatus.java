@@ -5,6 +5,8 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import io.quorate.Internal;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.Role;
+import io.quorate.wire.Message;
+import io.quorate.wire.UpgradeEntry;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -20,7 +22,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *  +-------+-------+-------+-------+-------+-------+---------------+
  *  |first, last, durable, commit, applied, snapshot, configuration |
  *  +-------+-------+---------------+---------------+---------------+ 88: an old build's ends
- *  |upgrade|   0   |  state items  |  state bytes  |  state limit  |
+ *  |upgrade|formats|  state items  |  state bytes  |  state limit  |
  *  +-------+-------+---------------+---------------+---------------+ 120
  *  |snapshot length|   received    |   restored    | version, 32 bytes of ASCII, 0 behind it
  *  +---------------+---------------+---------------+---------------+ 176
@@ -35,20 +37,54 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param cluster   the health of its cluster
  * @param term      the newest term that it knows
  * @param positions the positions in its log
- * @param upgrade   whether it runs an old build, and whether its cluster is upgraded
+ * @param upgrade   how far it is in the first upgrade of its cluster
  * @param state     the size of its state machine
  * @param loading   how far it is with a snapshot that it receives or restores
  * @param version   its version of Quorate; empty if it does not tell
+ * @param formats   the formats that its build reads, and those that its cluster writes
  */
 public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderId, Health health,
         ClusterHealth cluster, long term, Positions positions, UpgradeState upgrade,
-        StateSize state, Loading loading, String version) {
+        StateSize state, Loading loading, String version, Formats formats) {
+    /** Creates the status of a member whose build knows one upgrade at most. */
+    public MemberStatus(final int id, final Role role, final MemberRole memberRole,
+            final int leaderId, final Health health, final ClusterHealth cluster, final long term,
+            final Positions positions, final UpgradeState upgrade, final StateSize state,
+            final Loading loading, final String version) {
+        this(id, role, memberRole, leaderId, health, cluster, term, positions, upgrade, state,
+                loading, version, Formats.of(upgrade));
+    }
+
     /** Creates the status of a member that runs an old build. */
     public MemberStatus(final int id, final Role role, final MemberRole memberRole,
             final int leaderId, final Health health, final ClusterHealth cluster, final long term,
             final Positions positions) {
         this(id, role, memberRole, leaderId, health, cluster, term, positions,
                 UpgradeState.OLD_BUILD, StateSize.UNKNOWN, Loading.NONE, "");
+    }
+
+    /**
+     * The formats of a member, as wire versions; docs/authors/COMPATIBILITY.md lists them.
+     *
+     * @param newest   the newest that its build reads
+     * @param inEffect the newest whose upgrade it knows to be committed
+     */
+    public record Formats(int newest, int inEffect) {
+        private static Formats of(final UpgradeState first) {
+            return new Formats(
+                    first == UpgradeState.OLD_BUILD ? Message.VERSION : UpgradeEntry.FIRST_VERSION,
+                    first == UpgradeState.UPGRADED ? UpgradeEntry.FIRST_VERSION : Message.VERSION);
+        }
+
+        /** Whether the member's build lacks formats that the caller's has. */
+        public boolean isOldBuild() {
+            return newest < Message.NEWEST_VERSION;
+        }
+
+        /** Whether the member's build has formats that its cluster does not write yet. */
+        public boolean isUpgradeDue() {
+            return inEffect < newest;
+        }
     }
 
     /**
@@ -103,6 +139,8 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
     private static final int CLUSTER = 20;
     private static final int TERM = 24;
     private static final int UPGRADED = 88;
+    private static final int NEWEST_FORMAT = 92;         // a byte each; 0 up to version 5
+    private static final int FORMAT_IN_EFFECT = 93;
     private static final int STATE = 96;
     private static final int VERSION = 144;
     private static final int VERSION_BYTES = 32;
@@ -129,6 +167,8 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
         putInt(target, HEALTH, counters.get(NodeCounter.HEALTH));
         putInt(target, CLUSTER, counters.get(NodeCounter.CLUSTER));
         putInt(target, UPGRADED, counters.get(NodeCounter.UPGRADED));
+        target.putByte(NEWEST_FORMAT, Message.NEWEST_VERSION);
+        target.putByte(FORMAT_IN_EFFECT, (byte) counters.get(NodeCounter.FORMAT_VERSION));
         putLongs(target, TERM, FROM_TERM, counters);
         putLongs(target, STATE, FROM_STATE, counters);
         target.putStringWithoutLengthAscii(VERSION, version, 0, VERSION_BYTES);
@@ -162,6 +202,7 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
             case SNAPSHOT_INDEX -> positions.snapshot;
             case CONFIGURATION_INDEX -> positions.configuration;
             case UPGRADED -> upgrade == UpgradeState.UPGRADED ? 1 : 0;
+            case FORMAT_VERSION -> formats.inEffect;
             case STATE_ITEMS -> state.items;
             case STATE_BYTES -> state.bytes;
             case STATE_LIMIT -> state.limitBytes;
@@ -192,7 +233,14 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
                 new Positions(log[1], log[2], log[3], log[4], log[5], log[6], log[7]),
                 upgradeIn(body), new StateSize(state[0], state[1], state[2]),
                 new Loading(loading[0], loading[1], loading[2]), bytes.length < LENGTH ? ""
-                        : body.getStringWithoutLengthAscii(VERSION, VERSION_BYTES).trim());
+                        : body.getStringWithoutLengthAscii(VERSION, VERSION_BYTES).trim(),
+                formatsIn(body));
+    }
+
+    private static Formats formatsIn(final DirectBuffer body) {
+        return body.capacity() < STATE || body.getByte(NEWEST_FORMAT) == 0
+                ? Formats.of(upgradeIn(body))
+                : new Formats(body.getByte(NEWEST_FORMAT), body.getByte(FORMAT_IN_EFFECT));
     }
 
     /** Reads that many numbers; all are 0 if the body ends before the last. */

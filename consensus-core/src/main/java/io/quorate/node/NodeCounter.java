@@ -136,7 +136,7 @@ public enum NodeCounter {
     TOTAL_BYTES("breaker total: used, bytes"),
     /** {@link Breaker#TOTAL}: refused requests. */
     TOTAL_TRIPS("breaker total: trips"),
-    /** 1 once it knows that the cluster's upgrade is committed. */
+    /** 1 once it knows that the cluster's first upgrade is committed. */
     UPGRADED("upgraded"),
     /** The items, such as keys, of a {@link io.quorate.port.GrowingStateMachine}. */
     STATE_ITEMS("state: items"),
@@ -159,7 +159,9 @@ public enum NodeCounter {
     /** Dropped frames: damaged, repeated, sealed with no listed key, or in forbidden clear text. */
     TRANSPORT_REJECTED("security: rejected frames"),
     /** New lists of keys that were refused. */
-    KEY_LISTS_REFUSED("security: refused lists");
+    KEY_LISTS_REFUSED("security: refused lists"),
+    /** The wire version whose formats the cluster writes, as far as it knows. */
+    FORMAT_VERSION("format version");
 
     private final String label;
 

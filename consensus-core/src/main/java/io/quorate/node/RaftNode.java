@@ -203,9 +203,9 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * Switches a cluster that an old build has founded to the new formats, if this node leads.
+     * Switches the cluster to the formats of this build, if this node leads.
      * <b>No member can go back to an old build afterwards.</b> New clusters need no upgrade.
-     * {@link NodeCounter#UPGRADED} tells whether a cluster is upgraded.
+     * {@link MemberStatus#formats} tells whether one is due.
      *
      * @return completed by the node's thread once the upgrade is committed, at once if it is
      *         already; or exceptionally, with a message that names the leader, or each member that

@@ -1,6 +1,9 @@
 package io.quorate.node;
 
-/** How far one member is in the upgrade of its cluster; see docs/authors/COMPATIBILITY.md. */
+/**
+ * How far one member is in the first upgrade of its cluster, that to wire version 5.
+ * {@link MemberStatus#formats} tells of all upgrades; see docs/authors/COMPATIBILITY.md.
+ */
 public enum UpgradeState {
     /** It runs a build that reads only the old formats. */
     OLD_BUILD,

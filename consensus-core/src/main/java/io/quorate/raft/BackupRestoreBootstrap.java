@@ -27,17 +27,15 @@ public final class BackupRestoreBootstrap {
         this.identity = identity;
     }
 
-    /** Whether the configuration block of a snapshot says that its cluster was upgraded. */
-    public static boolean isUpgraded(final DirectBuffer block, final int offset) {
-        return Configuration.isMarkedUpgraded(block, offset);
+    /** The wire version that was in effect at a snapshot with that configuration block. */
+    public static int version(final DirectBuffer block, final int offset) {
+        return Configuration.markedVersion(block, offset);
     }
 
     /** The configuration block of the restored snapshot. */
-    public DirectBuffer snapshotConfiguration(final boolean isUpgraded) {
+    public DirectBuffer snapshotConfiguration(final int version) {
         final MutableDirectBuffer encoded = members.withClusterIdentity(identity, true).encode();
-        if (isUpgraded) {
-            Configuration.markUpgraded(encoded);
-        }
+        Configuration.markVersion(encoded, version);
         return encoded;
     }
 

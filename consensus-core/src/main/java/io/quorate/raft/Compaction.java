@@ -45,9 +45,7 @@ public final class Compaction {
     /** The configuration in effect at an applied entry, encoded for a snapshot. */
     public DirectBuffer configurationAsOf(final long index) {
         final MutableDirectBuffer encoded = state.membership.asOf(index).encode();
-        if (state.upgrade.isInEffectAt(index)) {
-            Configuration.markUpgraded(encoded);
-        }
+        Configuration.markVersion(encoded, state.upgrade.versionAt(index));
         return encoded;
     }
 

@@ -2,6 +2,8 @@ package io.quorate.raft;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.quorate.wire.Message;
+import io.quorate.wire.UpgradeEntry;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,7 +26,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *  +--------+--------+       flags: 1 = forced by an operator after a quorum was lost
  *  | count  | flags  |              2 = the cluster's identity follows the members, 8 bytes
  *  +--------+--------+              4 = that identity was committed before this entry
- *                                   8 = in a snapshot: it is of an upgraded cluster
+ *                                   8 = in a snapshot: it is of an upgraded cluster, and the
+ *                                       second byte counts its wire versions beyond 5
  *  0        4      5      6        8                16       20       24
  *  +--------+------+------+--------+----------------+--------+--------+------------------+
  *  |   id   |before| after| length |    identity    |priority|reserved| address, padded  |
@@ -228,14 +231,18 @@ public final class Configuration {
         return payload;
     }
 
-    /** Marks a snapshot's encoded configuration to say that the cluster is upgraded. */
-    static void markUpgraded(final MutableDirectBuffer encoded) {
-        encoded.putInt(4, encoded.getInt(4, LITTLE_ENDIAN) | UPGRADED, LITTLE_ENDIAN);
+    /** Marks a snapshot's encoded configuration with the wire version that is in effect there. */
+    static void markVersion(final MutableDirectBuffer encoded, final int version) {
+        if (version >= UpgradeEntry.FIRST_VERSION) {
+            encoded.putInt(4, encoded.getInt(4, LITTLE_ENDIAN) | UPGRADED, LITTLE_ENDIAN);
+            encoded.putByte(5, (byte) (version - UpgradeEntry.FIRST_VERSION));
+        }
     }
 
-    /** Whether an encoded configuration has the mark of {@link #markUpgraded}. */
-    static boolean isMarkedUpgraded(final DirectBuffer encoded, final int offset) {
-        return (encoded.getInt(offset + 4, LITTLE_ENDIAN) & UPGRADED) != 0;
+    /** The version that {@link #markVersion} has written. */
+    static int markedVersion(final DirectBuffer encoded, final int offset) {
+        return (encoded.getInt(offset + 4, LITTLE_ENDIAN) & UPGRADED) == 0 ? Message.VERSION
+                : UpgradeEntry.FIRST_VERSION + Byte.toUnsignedInt(encoded.getByte(offset + 5));
     }
 
     /**

@@ -2,6 +2,7 @@ package io.quorate.raft;
 
 import io.quorate.port.Outbound;
 import io.quorate.wire.AppendEntries;
+import io.quorate.wire.Message;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -61,7 +62,7 @@ final class EntrySender {
 
     private boolean sendHeartbeat(final ReplicationProgress peer, final Outbound outbound) {
         final long prev = peer.heartbeatPrev(state.log.lastIndex());
-        fill(prev >= state.log.firstIndex() - 1 ? prev : 0).upgraded(false);
+        fill(prev >= state.log.firstIndex() - 1 ? prev : 0).version(Message.VERSION);
         if (!outbound.send(peer.id, message)) {
             return false;
         }
@@ -79,7 +80,7 @@ final class EntrySender {
             peer.giveUpInFlight();
             return false;
         }
-        fill(prev).upgraded(false);
+        fill(prev).version(Message.VERSION);
         if (!outbound.send(peer.id, message, NO_ENTRIES, 0, 0)) {
             return false;
         }
@@ -114,7 +115,7 @@ final class EntrySender {
         }
         final long last = log.read(next, outbound.frameCapacity() - message.fixedLength());
         final DirectBuffer entries = log.entries();
-        fill(next - 1).upgraded(state.upgrade.isInLog());
+        fill(next - 1).version(state.upgrade.versionInLog());
         if (!outbound.send(peer.id, message, entries, 0, entries.capacity())) {
             return false;
         }

@@ -7,30 +7,33 @@ import io.quorate.wire.Message;
 import io.quorate.wire.MessageType;
 import io.quorate.wire.UpgradeEntry;
 import java.util.List;
-import org.agrona.collections.IntHashSet;
+import org.agrona.collections.Int2IntHashMap;
 
 /**
- * Tells where in the log the cluster's new formats begin, and keeps old builds away from them. An
- * <em>old build</em> is one whose newest wire version is 4.
+ * Tells where in the log the formats of each wire version begin, and keeps older builds away from
+ * them. An <em>old build</em> is one whose newest wire version is below this build's.
  *
- * <p>New formats, and new meanings of old entries, begin with the {@link UpgradeEntry}. A new
- * cluster has it as its first entry; an older one gets it by an {@link FormatUpgradeAttempt}. An
- * old build never holds that entry, so by §5.4 it never leads a cluster that has committed it:
+ * <p>New formats, and new meanings of old entries, begin with an {@link UpgradeEntry}. A new
+ * cluster has one as its first entry; an older one gets the next by a {@link FormatUpgradeAttempt}.
+ * A build never holds the entry of a version that it lacks, so by §5.4 it never leads a cluster
+ * that has committed it:
  * <ul>
- * <li>A leader whose log has it sends entries and snapshots with wire version 5, which old builds
+ * <li>A leader sends entries and snapshots with the newest version in its log, which older builds
  * drop. Heartbeats keep version 4, so that an old build answers and can be named.
- * <li>A member marks its storage before it stores such a message, and old builds refuse the mark.
+ * <li>A member marks its storage before it stores such a message, and older builds refuse the mark.
  * </ul>
- * Only the node's thread may call this.
+ * The methods without a version are about the first upgrade, that to version 5. Only the node's
+ * thread may call this.
  */
 @Internal
 public final class FormatUpgrade {
     private final RaftLog log;
     private final VoteStore votes;
     private final Membership membership;
-    private final IntHashSet oldBuilds = new IntHashSet();       // by their newest messages
-    private boolean isMarked;                                    // the storage, durably
-    private boolean foundsUpgraded = true;
+    /** The versions of old builds, by their members' newest messages. */
+    private final Int2IntHashMap versions = new Int2IntHashMap(Message.NEWEST_VERSION);
+    private int markedVersion = Message.VERSION;                 // of the storage, durably
+    private int foundingVersionMax = Message.NEWEST_VERSION;
 
     FormatUpgrade(final RaftLog log, final VoteStore votes, final Membership membership) {
         this.log = log;
@@ -39,37 +42,67 @@ public final class FormatUpgrade {
     }
 
     /**
-     * Returns whether the cluster is upgraded as of entry {@code index}. For a committed entry, the
+     * Returns the wire version that is in effect at entry {@code index}. For a committed entry, the
      * answer is the same on all members and never changes.
      *
      * @param index an entry of the log, the one before its first, or the last of a snapshot
      */
-    public boolean isInEffectAt(final long index) {
-        return index >= log.upgradeIndex();
-    }
-
-    /** The first index for which {@link #isInEffectAt} holds; it may be before the log's first. */
-    public long index() {
-        return log.upgradeIndex();
+    public int versionAt(final long index) {
+        return log.upgrades.versionAt(index);
     }
 
     /**
-     * Whether the log has the upgrade entry, committed or not. Later entries may use the new
-     * formats, as they cannot be committed without it.
+     * The newest version in the log, committed or not. Later entries may use its formats, as they
+     * cannot be committed without its entry.
      */
+    public int versionInLog() {
+        return versionAt(Long.MAX_VALUE - 1);
+    }
+
+    /** The first index at which a version is in effect; it may be before the log's first. */
+    public long index(final int version) {
+        return log.upgrades.indexOf(version);
+    }
+
+    /** Whether {@link #versionAt} that entry is {@code version} or a later one. */
+    public boolean isInEffectAt(final int version, final long index) {
+        return index >= index(version);
+    }
+
+    /** Whether the first upgrade is in effect at that entry. */
+    public boolean isInEffectAt(final long index) {
+        return isInEffectAt(UpgradeEntry.FIRST_VERSION, index);
+    }
+
+    /** Whether {@link #versionInLog} is {@code version} or a later one. */
+    public boolean isInLog(final int version) {
+        return index(version) != Long.MAX_VALUE;
+    }
+
+    /** Whether the log has the first upgrade. */
     public boolean isInLog() {
-        return log.upgradeIndex() != Long.MAX_VALUE;
+        return isInLog(UpgradeEntry.FIRST_VERSION);
     }
 
     /** Whether the newest message of that member came from an old build. */
     public boolean isOldBuild(final int memberId) {
-        return oldBuilds.contains(memberId);
+        return versions.containsKey(memberId);
     }
 
     /** The members for which {@link #isOldBuild} holds, in ascending order. */
     public List<Integer> oldBuilds() {
-        return oldBuilds.isEmpty() ? List.of() : membership.current().members().stream()
-                .map(Configuration.Member::id).filter(this::isOldBuild).toList();
+        return membersBelow(Message.NEWEST_VERSION);
+    }
+
+    /** The members whose builds are too old for this log, in ascending order. */
+    public List<Integer> shutOut() {
+        return membersBelow(versionInLog());
+    }
+
+    private List<Integer> membersBelow(final int version) {
+        return versions.isEmpty() || versions.minValue() >= version ? List.of()
+                : membership.current().members().stream().map(Configuration.Member::id)
+                        .filter(id -> versions.get((int) id) < version).toList();
     }
 
     /** Returns a member's name for error messages: its id, and its address if it has one. */
@@ -79,25 +112,30 @@ public final class FormatUpgrade {
                 + (member == null || member.address().isEmpty() ? "" : " at " + member.address());
     }
 
-    /** Makes clusters that this member bootstraps start without the upgrade. For tests only. */
+    /** Makes clusters that this member bootstraps start as an old build's do. For tests only. */
+    public void foundWithVersion(final int version) {
+        foundingVersionMax = version;
+    }
+
+    /** Makes clusters that this member bootstraps start without any upgrade. For tests only. */
     public void foundWithoutUpgrade() {
-        foundsUpgraded = false;
+        foundWithVersion(Message.VERSION);
     }
 
     /**
-     * Records whether a message's sender is an old build, and returns whether to process the
-     * message. Once the log has the upgrade, an old build's replies and read requests are ignored.
-     * Its messages as leader still count, as they prove that the upgrade was not committed.
+     * Records the version of a message's sender, and returns whether to process the message. The
+     * replies and read requests of a build that is too old for this log are ignored. Its messages
+     * as leader still count, as they prove that the upgrade was not committed.
      */
     boolean admits(final Message message) {
         if (message.newestVersion() >= Message.NEWEST_VERSION) {
-            if (!oldBuilds.isEmpty()) {
-                oldBuilds.remove(message.from());
+            if (!versions.isEmpty()) {
+                versions.remove(message.from());
             }
             return true;
         }
-        oldBuilds.add(message.from());
-        return !isInLog() || switch (message.type()) {
+        versions.put(message.from(), Math.max(Message.VERSION, message.newestVersion()));
+        return versions.get(message.from()) >= versionInLog() || switch (message.type()) {
             case MessageType.VOTE_REPLY, MessageType.APPEND_REPLY, MessageType.SNAPSHOT_REPLY,
                     MessageType.READ_REQUEST -> false;
             default -> true;
@@ -105,49 +143,55 @@ public final class FormatUpgrade {
     }
 
     /**
-     * Returns whether a leader's message may be stored now. A message in the new format is dropped
-     * until this storage is durably marked as upgraded; the leader resends it.
+     * Returns whether a leader's message may be stored now. It is dropped until this storage is
+     * durably marked with its version; the leader resends it.
      */
     boolean mayStore(final Message message) {
-        return !message.isUpgraded() || markStorage();
+        return markStorage(message.version());
     }
 
-    /** Marks the storage so that old builds refuse it; true once the mark is durable. */
-    boolean markStorage() {
-        if (!isMarked) {
-            isMarked = votes.markUpgraded();
+    /** Marks the storage so that builds below that version refuse it; true once that is durable. */
+    private boolean markStorage(final int version) {
+        if (version > markedVersion && votes.markUpgraded(version)) {
+            markedVersion = version;
         }
-        return isMarked;
-    }
-
-    /** Whether this member, if elected, would start a new cluster that is already upgraded. */
-    boolean isFounding() {
-        return log.lastIndex() == 0 && foundsUpgraded && oldBuilds().isEmpty();
+        return version <= markedVersion;
     }
 
     /**
-     * Marks the storage as upgraded if this candidate is founding a cluster. The mark is synced
-     * with the vote, which saves a sync later.
+     * The version with which this member, if elected, would start a new cluster: the newest that
+     * all members read. It is {@link Message#VERSION} if the cluster exists.
+     */
+    int foundingVersion() {
+        int version = log.lastIndex() == 0 ? foundingVersionMax : Message.VERSION;
+        while (version > Message.VERSION && !membersBelow(version).isEmpty()) {
+            version--;
+        }
+        return version;
+    }
+
+    /**
+     * Marks the storage if this candidate is founding a cluster. The mark is synced with the vote,
+     * which saves a sync later.
      */
     void onElection() {
-        if (isFounding()) {
-            markStorage();
-        }
+        markStorage(foundingVersion());
     }
 
-    /** Marks an empty storage as upgraded if the candidate starts a new, upgraded cluster. */
+    /** Marks an empty storage with the version of the cluster that the candidate starts. */
     void onRequestVote(final Message request) {
-        if (request.isUpgraded() && log.lastIndex() == 0) {
-            markStorage();
+        if (log.lastIndex() == 0) {
+            markStorage(request.version());
         }
     }
 
-    /** Appends the upgrade; false if the storage's mark is not durable yet or there is no room. */
-    boolean append(final long term) {
-        if (!markStorage() || !log.hasRoom(UpgradeEntry.LENGTH)) {
+    /** Appends an upgrade; false if the storage's mark is not durable yet or there is no room. */
+    boolean append(final long term, final int version) {
+        if (!markStorage(version) || !log.hasRoom(UpgradeEntry.LENGTH)) {
             return false;
         }
-        log.append(term, EntryType.NO_OP, 1, UpgradeEntry.payload(), 0, UpgradeEntry.LENGTH);
+        log.append(term, EntryType.NO_OP, 1, UpgradeEntry.payload(versionInLog(), version), 0,
+                UpgradeEntry.LENGTH);
         return true;
     }
 }

@@ -1,15 +1,16 @@
 package io.quorate.raft;
 
 import io.quorate.Internal;
+import io.quorate.wire.Message;
 import io.quorate.wire.UpgradeEntry;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
 /**
- * One attempt to append the {@link FormatUpgrade}, on an operator's request. Every member, with or
- * without a vote, must first answer a new heartbeat round as a new build. What a member said
- * earlier does not count: it may have gone back to the old build since.
+ * One attempt to append the {@link FormatUpgrade} to this build's version, on an operator's
+ * request. Every member, with or without a vote, must first answer a new heartbeat round as such a
+ * build. What a member said earlier does not count: it may have gone back to an old build since.
  */
 @Internal
 public final class FormatUpgradeAttempt {
@@ -47,21 +48,21 @@ public final class FormatUpgradeAttempt {
 
     /** Takes the next step. Call it in each duty cycle. */
     public State poll() {
-        if (upgrade.isInEffectAt(state.commitIndex())) {
+        if (upgrade.isInEffectAt(Message.NEWEST_VERSION, state.commitIndex())) {
             return State.DONE;
         }
         if (state.role() != Role.LEADER || state.term() != term) {
             return upgrade.isOldBuild(state.leaderId())      // it would ignore the request
                     ? refuse(List.of(state.leaderId()), List.of()) : State.NOT_LEADER;
         }
-        if (upgrade.isInLog()) {
+        if (upgrade.isInLog(Message.NEWEST_VERSION)) {
             return State.UNDER_WAY;
         }
         if (!isAgreed) {
             return askMembers();
         }
         if (leader.room(UpgradeEntry.LENGTH) > 0) {
-            upgrade.append(term);
+            upgrade.append(term, Message.NEWEST_VERSION);
         }
         return State.UNDER_WAY;
     }

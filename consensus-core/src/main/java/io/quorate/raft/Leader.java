@@ -69,8 +69,8 @@ final class Leader {
     }
 
     private void appendNoOp() {
-        if (!hasAppendedNoOp && state.upgrade.isFounding()) {
-            hasAppendedNoOp = state.upgrade.append(state.term());
+        if (!hasAppendedNoOp && state.upgrade.foundingVersion() > Message.VERSION) {
+            hasAppendedNoOp = state.upgrade.append(state.term(), state.upgrade.foundingVersion());
         } else if (!hasAppendedNoOp && state.log.hasRoom(0)) {
             state.log.append(state.term(), EntryType.NO_OP, 1, NOTHING, 0, 0);
             hasAppendedNoOp = true;

@@ -13,16 +13,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** The log of a member: its storage, with the terms and configurations of its entries in memory. */
 final class RaftLog {
-    private static final long NOT_UPGRADED = Long.MAX_VALUE;
-
     final LogStorage storage;
     final Membership membership;
+    final UpgradeIndexes upgrades = new UpgradeIndexes();
     private final GatheringLog gathering;        // the same; null if it takes no pieces
     private final ExpandableArrayBuffer joined = new ExpandableArrayBuffer();
     private final EntryTerms terms;
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
     private final UnsafeBuffer gathered = new UnsafeBuffer(0, 0);
-    private long upgradeIndex = NOT_UPGRADED;
 
     /** Reads all entries once, for their terms and configurations. */
     RaftLog(final LogStorage storage, final Membership membership) {
@@ -52,7 +50,7 @@ final class RaftLog {
             SnapshotBlockReader.readConfiguration(newest, membership);
         }
         final RaftLog log = new RaftLog(disk.log(), membership);
-        if (newest != null && log.upgradeIndex == NOT_UPGRADED) {
+        if (newest != null) {
             log.noteUpgradeIn(newest);
         }
         return log;
@@ -83,22 +81,13 @@ final class RaftLog {
         storage.resetTo(snapshot.lastIndex(), snapshot.lastTerm());
         terms.resetTo(snapshot.lastIndex(), snapshot.lastTerm());
         SnapshotBlockReader.readConfiguration(snapshot, membership);
+        upgrades.truncateFrom(0);
         noteUpgradeIn(snapshot);
     }
 
-    /**
-     * Sets {@link #upgradeIndex} from a snapshot, for a log that does not hold the upgrade entry.
-     */
+    /** Notes the upgrades that only a snapshot covers, as beginning before this log. */
     private void noteUpgradeIn(final Snapshot snapshot) {
-        upgradeIndex = SnapshotBlockReader.isUpgraded(snapshot) ? firstIndex() - 1 : NOT_UPGRADED;
-    }
-
-    /**
-     * Returns the index of the {@link UpgradeEntry}; {@link Long#MAX_VALUE} if there is none. If
-     * only a snapshot covers that entry, returns an index before this log's first.
-     */
-    long upgradeIndex() {
-        return upgradeIndex;
+        upgrades.note(SnapshotBlockReader.version(snapshot), firstIndex() - 1);
     }
 
     private void noteFrames(final long firstIndex, final DirectBuffer buffer, final int offset,
@@ -119,8 +108,10 @@ final class RaftLog {
         if (type == EntryType.CONFIGURATION && index > membership.index()) {
             membership.append(index, payload, offset, length);   // else the snapshot's is newer
         }
-        if (UpgradeEntry.isOne(type, payload, offset, length)) {
-            upgradeIndex = Math.min(upgradeIndex, index);
+        final int version = UpgradeEntry.version(type, payload, offset, length);
+        if (version > 0) {
+            upgrades.note(UpgradeEntry.versionBefore(payload, offset), firstIndex() - 1);
+            upgrades.note(version, index);
         }
     }
 
@@ -161,7 +152,7 @@ final class RaftLog {
         storage.truncateFrom(index);
         terms.truncateFrom(index);
         membership.truncateFrom(index);
-        upgradeIndex = upgradeIndex < index ? upgradeIndex : NOT_UPGRADED;
+        upgrades.truncateFrom(index);
     }
 
     /**

@@ -76,12 +76,12 @@ public class SnapshotBlockReader {
         return SnapshotBlock.bodyLength(block, 0);
     }
 
-    /** Whether a snapshot covers the entry of the {@link FormatUpgrade}. */
-    static boolean isUpgraded(final Snapshot snapshot) {
+    /** The wire version of the newest {@link FormatUpgrade} that a snapshot covers. */
+    static int version(final Snapshot snapshot) {
         final SnapshotBlockReader reader = new SnapshotBlockReader(snapshot);
         reader.next();
         reader.next();
-        return Configuration.isMarkedUpgraded(reader.buffer(), reader.offset());
+        return Configuration.markedVersion(reader.buffer(), reader.offset());
     }
 
     /** Makes the configuration in a snapshot the newest one. */

@@ -70,7 +70,7 @@ final class SnapshotSender {
         message.term(state.term()).last(snapshot.lastIndex(), snapshot.lastTerm())
                 .content(snapshot.length(), snapshot.digest()).offset(transfer.sent())
                 .round(round).promiseNs(state.config.promiseNs()).body(chunk, 0, length);
-        message.upgraded(state.upgrade.isInLog());
+        message.version(state.upgrade.versionInLog());
         if (!outbound.send(peer.id, message, chunk, 0, length)) {
             return false;
         }

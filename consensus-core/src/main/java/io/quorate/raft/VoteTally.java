@@ -1,6 +1,7 @@
 package io.quorate.raft;
 
 import io.quorate.port.Outbound;
+import io.quorate.wire.Message;
 import io.quorate.wire.RequestVote;
 import io.quorate.wire.VoteRefusal;
 import io.quorate.wire.VoteReply;
@@ -131,7 +132,7 @@ final class VoteTally {
                         .askedAll(!isPreVote && state.lastIndex() == 0)
                         .ordered(bootstrap.isOrdered())
                         .identity(state.identity());
-                request.upgraded(!isPreVote && state.upgrade.isFounding());
+                request.version(isPreVote ? Message.VERSION : state.upgrade.foundingVersion());
                 if (outbound.send(slots.idOf(slot), request)) {
                     askAtNs[slot] = state.nowNs() + state.config.heartbeatNs();
                     sent++;

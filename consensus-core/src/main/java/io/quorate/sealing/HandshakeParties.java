@@ -2,7 +2,6 @@ package io.quorate.sealing;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.quorate.wire.Message;
 import java.nio.ByteBuffer;
 
 /**
@@ -29,7 +28,8 @@ public record HandshakeParties(long clusterId, int from, int to, int lane, int s
      */
     byte[] prologue(final int keyId) {
         return ByteBuffer.allocate(PRODUCT.length + 1 + Long.BYTES + 5 * Integer.BYTES)
-                .put(PRODUCT).put(Message.NEWEST_VERSION).putLong(clusterId).putInt(from).putInt(to)
+                .put(PRODUCT).put(SealedFrameHeader.WIRE_VERSION).putLong(clusterId)
+                .putInt(from).putInt(to)
                 .putInt(lane).putInt(session).putInt(keyId).array();
     }
 }

@@ -43,6 +43,9 @@ public final class SealedFrameHeader {
     static final int LENGTH = 8;
     static final int HANDSHAKE_MAX = 224;                // a datagram of 256 bytes carries it
     static final int INVALID = -1;
+    /** The wire version of sealed frames and handshakes, whatever the frames inside have. */
+    static final byte WIRE_VERSION = 5;
+
     private static final int VERSION_AT = 4;
     private static final int TYPE = 5;
     private static final int DETAIL = 6;
@@ -70,7 +73,7 @@ public final class SealedFrameHeader {
     /** Returns a frame's type; {@link #INVALID} if its header is not valid for that type. */
     static int typeOf(final DirectBuffer frame, final int offset, final int length) {
         if (isClear(frame, offset, length)
-                || frame.getByte(offset + VERSION_AT) != Message.NEWEST_VERSION) {
+                || frame.getByte(offset + VERSION_AT) != WIRE_VERSION) {
             return INVALID;
         }
         final int type = frame.getByte(offset + TYPE);
@@ -110,7 +113,7 @@ public final class SealedFrameHeader {
     static void write(final MutableDirectBuffer frame, final int type, final int keyId,
             final int detail) {
         frame.putInt(0, keyId, LITTLE_ENDIAN);
-        frame.putByte(VERSION_AT, Message.NEWEST_VERSION);
+        frame.putByte(VERSION_AT, WIRE_VERSION);
         frame.putByte(TYPE, (byte) type);
         frame.putShort(DETAIL, (short) detail, LITTLE_ENDIAN);
     }

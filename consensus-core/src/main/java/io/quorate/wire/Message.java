@@ -19,8 +19,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <ul>
  * <li>{@code length} is that of the whole frame, with the body.
  * <li>{@code v} is the wire version of this frame, {@code new} the newest version that the sender
- * supports. Versions 4 and 5 have the same fields. A frame has version 5 only if an old build must
- * drop it, see {@link #isUpgraded}.
+ * supports. Versions 4 to 6 have the same fields. A frame has a version above 4 only if older
+ * builds must drop it, see {@link #version}.
  * <li>{@code incarnation} is a random number that the sender draws when it opens its storage. What
  * is remembered of a peer is valid for one incarnation.
  * <li>The cluster id is set by users. The cluster identity is a random number from the cluster's
@@ -38,7 +38,7 @@ public abstract class Message {
     /** The wire version of all frames that old builds may read. */
     public static final byte VERSION = 4;
     /** The newest wire version that this build writes and reads. */
-    public static final byte NEWEST_VERSION = 5;
+    public static final byte NEWEST_VERSION = 6;
 
     static final int LENGTH = 0;
     static final int VERSION_AT = 4;
@@ -89,7 +89,7 @@ public abstract class Message {
             return Validity.MALFORMED;
         }
         final byte version = frame.getByte(offset + VERSION_AT);
-        if (version != VERSION && version != NEWEST_VERSION) {
+        if (version < VERSION || version > NEWEST_VERSION) {
             return Validity.UNKNOWN_VERSION;
         }
         final int fixedLength = MessageType.fixedLength(frame.getByte(offset + TYPE));
@@ -203,14 +203,24 @@ public abstract class Message {
         return buffer.getByte(NEWEST_VERSION_AT);
     }
 
-    /** Whether this frame uses wire version 5, which only an upgraded cluster writes. */
-    public final boolean isUpgraded() {
-        return buffer.getByte(VERSION_AT) == NEWEST_VERSION;
+    /** The wire version of this frame. It is above {@link #VERSION} only in an upgraded cluster. */
+    public final int version() {
+        return buffer.getByte(VERSION_AT);
     }
 
-    /** Sets {@link #isUpgraded}. Old builds drop an upgraded frame unread. */
+    /** Sets {@link #version}. Builds that do not support it drop the frame unread. */
+    public final void version(final int version) {
+        buffer.putByte(VERSION_AT, (byte) version);
+    }
+
+    /** Whether this frame has a wire version that only an upgraded cluster writes. */
+    public final boolean isUpgraded() {
+        return version() > VERSION;
+    }
+
+    /** Sets the version of the first upgrade, or {@link #VERSION}. */
     public final void upgraded(final boolean isUpgraded) {
-        buffer.putByte(VERSION_AT, isUpgraded ? NEWEST_VERSION : VERSION);
+        version(isUpgraded ? UpgradeEntry.FIRST_VERSION : VERSION);
     }
 
     /**

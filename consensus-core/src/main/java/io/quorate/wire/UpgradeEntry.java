@@ -7,28 +7,38 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The entry with which a cluster's new formats begin. It is a {@link EntryType#NO_OP} with a
- * payload of four bytes: the wire version that all members read from this entry on.
+ * An entry with which new formats begin. It is a {@link EntryType#NO_OP} with a payload of two
+ * 16-bit numbers: the wire version that all members read from this entry on, and the version of the
+ * upgrade before it, or 0. With the second, a log whose beginning is purged still tells what was in
+ * effect before the entry.
  */
 @Internal
 public final class UpgradeEntry {
     /** The length of the payload in bytes. */
-    public static final int LENGTH = Integer.BYTES;
+    public static final int LENGTH = 2 * Short.BYTES;
+    /** The version of the first upgrade that there was. */
+    public static final byte FIRST_VERSION = 5;
 
     private UpgradeEntry() {
     }
 
-    /** Creates the payload. */
-    public static DirectBuffer payload() {
+    /** Creates the payload for a log that had version {@code before}. */
+    public static DirectBuffer payload(final int before, final int version) {
         final UnsafeBuffer payload = new UnsafeBuffer(new byte[LENGTH]);
-        payload.putInt(0, Message.NEWEST_VERSION, LITTLE_ENDIAN);
+        payload.putShort(0, (short) version, LITTLE_ENDIAN);
+        payload.putShort(Short.BYTES, (short) (before < FIRST_VERSION ? 0 : before), LITTLE_ENDIAN);
         return payload;
     }
 
-    /** Whether an entry with this type and payload is the upgrade entry. */
-    public static boolean isOne(final int type, final DirectBuffer payload, final int offset,
+    /** The version that begins with an entry of this type and payload; 0 if it is no upgrade. */
+    public static int version(final int type, final DirectBuffer payload, final int offset,
             final int length) {
         return type == EntryType.NO_OP && length == LENGTH
-                && payload.getInt(offset, LITTLE_ENDIAN) == Message.NEWEST_VERSION;
+                ? payload.getShort(offset, LITTLE_ENDIAN) : 0;
+    }
+
+    /** The version of the upgrade before the one with that payload; 0 if there was none. */
+    public static int versionBefore(final DirectBuffer payload, final int offset) {
+        return payload.getShort(offset + Short.BYTES, LITTLE_ENDIAN);
     }
 }

@@ -10,12 +10,23 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.port.SnapshotBytes;
 import io.quorate.port.SnapshotWriter;
 import io.quorate.raft.FormatUpgradeAttempt.State;
+import io.quorate.wire.Message;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where new formats begin, and that no old build gets past that entry. */
+@ParameterizedClass(name = "from version {0}")
+@ValueSource(ints = {4, 5})
 class FormatUpgradeTest {
+    private static final int NEW = Message.NEWEST_VERSION;
+
+    @Parameter
+    int old;
+
     private final TestCluster cluster = TestCluster.of(3);
     private final TestMember leader = cluster.member(1);
     private final TestMember second = cluster.member(2);
@@ -23,9 +34,9 @@ class FormatUpgradeTest {
 
     /** Founds the cluster with old builds, then restarts those members with the new one. */
     private void foundOldAndRestart(final TestMember... renewed) {
-        cluster.members.forEach(member -> member.restartAs(true));
+        cluster.members.forEach(member -> member.restartAs(old));
         cluster.elect(1).run(5 * HEARTBEAT);
-        List.of(renewed).forEach(member -> member.restartAs(false));
+        List.of(renewed).forEach(member -> member.restartAs(NEW));
         cluster.members.forEach(TestMember::restart);
         cluster.elect(1).run(5 * HEARTBEAT);
         assertEquals(List.of(1), cluster.leaders());
@@ -42,20 +53,21 @@ class FormatUpgradeTest {
     private long appendUpgrade() {
         final FormatUpgradeAttempt attempt = new FormatUpgradeAttempt(leader.raft());
         cluster.runUntil("upgrade in the log", () ->
-                attempt.poll() == State.UNDER_WAY && leader.raft().upgrade().isInLog());
+                attempt.poll() == State.UNDER_WAY && leader.raft().upgrade().isInLog(NEW));
         return leader.raft().lastIndex();
     }
 
     private void assertUpgradedAt(final long index, final TestMember member) {
-        assertFalse(member.raft().upgrade().isInEffectAt(index - 1), "before entry " + index);
-        assertTrue(member.raft().upgrade().isInEffectAt(index), "at entry " + index);
-        assertTrue(member.votes.isMarkedUpgraded());
+        assertEquals(index == 1 ? Message.VERSION : old,
+                member.raft().upgrade().versionAt(index - 1), "before entry " + index);
+        assertEquals(NEW, member.raft().upgrade().versionAt(index), "at entry " + index);
+        assertEquals(NEW, member.votes.markedVersion());
     }
 
     private void assertNothingIsUpgraded() {
         for (final TestMember member : cluster.members) {
-            assertFalse(member.raft().upgrade().isInLog());
-            assertFalse(member.votes.isMarkedUpgraded(), "member " + member.id + " may go back");
+            assertEquals(old, member.raft().upgrade().versionInLog());
+            assertTrue(member.votes.markedVersion() <= old, "member " + member.id + " may go back");
         }
     }
 
@@ -67,8 +79,8 @@ class FormatUpgradeTest {
     }
 
     @Test
-    void aClusterThatAnOldBuildHelpsToFoundIsNotUpgraded() {
-        third.restartAs(true);
+    void aClusterThatAnOldBuildHelpsToFoundHasThatBuildsVersion() {
+        third.restartAs(old);
         cluster.elect(1).run(5 * HEARTBEAT);
         assertEquals(leader.raft().lastIndex(), third.raft().commitIndex());
         assertNothingIsUpgraded();
@@ -142,7 +154,7 @@ class FormatUpgradeTest {
     void aMemberThatGoesBackAtTheLastMomentGetsNothingNewAndCountsForNothing() {
         foundOldAndRestart(leader, second, third);
         final long index = appendUpgrade();
-        third.restartAs(true);
+        third.restartAs(old);
         leader.propose();
         cluster.run(2 * TIMEOUT_MAX);
 
@@ -152,7 +164,7 @@ class FormatUpgradeTest {
         cluster.isolate(2);
         assertEquals(List.of(), cluster.run(5 * TIMEOUT_MAX).leaders());
 
-        third.restartAs(false);
+        third.restartAs(NEW);
         cluster.runUntil("commit", () -> third.raft().commitIndex() > index);
         assertUpgradedAt(index, third);
         assertEquals(List.of(), leader.raft().upgrade().oldBuilds());
@@ -162,10 +174,10 @@ class FormatUpgradeTest {
     void anUpgradeThatWasNotCommittedGivesWayToAnOldLeader() {
         foundOldAndRestart(leader, second, third);
         final long index = appendUpgrade();
-        second.restartAs(true);
-        third.restartAs(true);
+        second.restartAs(old);
+        third.restartAs(old);
         cluster.runUntil("commit", () -> leader.raft().commitIndex() >= index);
-        assertFalse(leader.raft().upgrade().isInLog());
+        assertFalse(leader.raft().upgrade().isInLog(NEW));
         assertEquals(Role.FOLLOWER, leader.raft().role());
     }
 
@@ -183,17 +195,32 @@ class FormatUpgradeTest {
 
         snapshot(leader, index + 1);
         leader.restart();
-        assertTrue(leader.raft().upgrade().isInEffectAt(index + 1));
+        assertTrue(leader.raft().upgrade().isInEffectAt(NEW, index + 1));
 
         cluster.heal();
         cluster.cut(2, 3);
         cluster.elect(1).runUntil("snapshot", () -> third.raft().commitIndex() > index);
         assertEquals(index + 1, third.snapshots.newest().lastIndex());
-        assertTrue(third.raft().upgrade().isInEffectAt(index + 1));
-        assertTrue(third.votes.isMarkedUpgraded());
+        assertTrue(third.raft().upgrade().isInEffectAt(NEW, index + 1));
+        assertEquals(NEW, third.votes.markedVersion());
+    }
+
+    @Test
+    void entriesBeforeTheUpgradeKeepTheirVersionWhenALaterSnapshotHasPurgedTheFirst() {
+        foundOldAndRestart(leader, second, third);
+        final long index = appendUpgrade();
+        cluster.run(HEARTBEAT);
+        snapshot(second, index, index - 2);
+        second.restart();
+        assertEquals(index - 1, second.log.firstIndex());
+        assertUpgradedAt(index, second);
     }
 
     private static void snapshot(final TestMember member, final long index) {
+        snapshot(member, index, index);
+    }
+
+    private static void snapshot(final TestMember member, final long index, final long purged) {
         final Compaction compaction = member.raft().compaction();
         final long term = compaction.termAt(index);
         final byte[] content = SnapshotBytes.of(TestMember.CLUSTER, index, term,
@@ -201,6 +228,6 @@ class FormatUpgradeTest {
         final SnapshotWriter writer = member.snapshots.begin(index, term);
         writer.offer(new UnsafeBuffer(content), 0, content.length);
         writer.finish();
-        member.log.purgeTo(index);
+        member.log.purgeTo(purged);
     }
 }

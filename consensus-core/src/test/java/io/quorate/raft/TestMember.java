@@ -30,7 +30,7 @@ final class TestMember {
     final Outbox outbox = new Outbox();
     private final RaftConfig config;
     private Raft raft;
-    private boolean isOldBuild;
+    private byte version = Message.NEWEST_VERSION;       // of its build
     private long nowNs = 1_000 * MS;
 
     /** Creates member {@code id} of 1..n, with entries of those terms in its log. */
@@ -78,18 +78,16 @@ final class TestMember {
     /** Opens the member with what its disk has. */
     void open() {
         raft = new Raft(config, disk(), nowNs);
-        if (isOldBuild) {
-            raft.upgrade().foundWithoutUpgrade();
-        }
+        raft.upgrade().foundWithVersion(version);
     }
 
-    /** Starts the member again with an old build, which knows only wire version 4, or a new one. */
-    void restartAs(final boolean isOld) {
-        if (isOld && votes.isMarkedUpgraded()) {
+    /** Starts the member again with a build whose newest wire version is that. */
+    void restartAs(final int newestVersion) {
+        if (votes.markedVersion() > newestVersion) {
             throw new AssertionError("an old build refuses the disk of member " + id);
         }
-        isOldBuild = isOld;
-        outbox.newestVersion(isOld ? Message.VERSION : Message.NEWEST_VERSION);
+        version = (byte) newestVersion;
+        outbox.newestVersion(version);
         restart();
     }
 
@@ -145,7 +143,7 @@ final class TestMember {
     }
 
     void receive(final Outbox.SentMessage letter) {
-        if (!isOldBuild || !letter.read().isUpgraded()) {
+        if (letter.read().version() <= version) {
             raft.hear(letter.read());
         }
     }

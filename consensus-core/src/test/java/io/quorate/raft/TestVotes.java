@@ -15,8 +15,8 @@ final class TestVotes implements VoteStore {
     private int durableVotedFor;
     private long durablePromiseNs;
     private boolean isDiskStalled;
-    private boolean isMarked;
-    private boolean isMarkDurable;
+    private int markedVersion;
+    private int durableVersion;
 
     TestVotes(final long identity) {
         this.identity = identity;
@@ -38,14 +38,14 @@ final class TestVotes implements VoteStore {
         votedFor = durableVotedFor;
         promiseNs = durablePromiseNs;
         logHolder = durableLogHolder;
-        isMarked = isMarkDurable;
+        markedVersion = durableVersion;
         isDiskStalled = false;
         incarnation++;
     }
 
     private void keep() {
         if (!isDiskStalled) {
-            isMarkDurable = isMarked;
+            durableVersion = markedVersion;
             durableTerm = term;
             durableVotedFor = votedFor;
             durablePromiseNs = promiseNs;
@@ -98,21 +98,21 @@ final class TestVotes implements VoteStore {
     }
 
     @Override
-    public boolean markUpgraded() {
-        isMarked = true;
+    public boolean markUpgraded(final int version) {
+        markedVersion = Math.max(markedVersion, version);
         keep();
-        return isMarkDurable;
+        return durableVersion >= version;
     }
 
-    /** Whether an old build would refuse this disk. */
-    boolean isMarkedUpgraded() {
-        return isMarkDurable;
+    /** Builds below this version refuse the disk; 0 if it has no mark. */
+    int markedVersion() {
+        return durableVersion;
     }
 
     @Override
     public boolean isDurable() {
         return durableTerm == term && durableVotedFor == votedFor && durablePromiseNs == promiseNs
-                && durableLogHolder == logHolder && isMarkDurable == isMarked;
+                && durableLogHolder == logHolder && durableVersion == markedVersion;
     }
 
     @Override

@@ -42,8 +42,8 @@ class PlantedUpgradeTest {
             public Storage storage(final SimulatedNode node, final Storage storage) {
                 return new Storage(storage.log(), new ForwardingVotes(storage.votes()) {
                     @Override
-                    public boolean markUpgraded() {
-                        votes.markUpgraded();
+                    public boolean markUpgraded(final int version) {
+                        votes.markUpgraded(version);
                         return true;
                     }
                 }, storage.snapshots());

@@ -31,7 +31,9 @@ final class StatusJson {
                 .with("keys", tellsSize ? status.state().items() : null)
                 .with("bytes", tellsSize ? status.state().bytes() : null)
                 .with("health", status.health()).with("cluster", status.cluster())
-                .with("upgrade", status.upgrade()).with("loading", of(status.loading()));
+                .with("upgrade", status.upgrade()).with("loading", of(status.loading()))
+                .with("format", status.formats().inEffect())
+                .with("newestFormat", status.formats().newest());
     }
 
     private static Json of(final SecurityStatus security) {

@@ -2,7 +2,6 @@ package io.quorate.server;
 
 import io.quorate.client.QuorateClient;
 import io.quorate.node.MemberStatus;
-import io.quorate.node.UpgradeState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -16,10 +15,10 @@ import picocli.CommandLine.Command;
         header = "Lets the cluster write the new formats, once all members run the new build.",
         description = """
 
-        A cluster that an old build has founded keeps the old formats, so that each member can
-        go back to that build. After this command none can. It is refused, and changes nothing,
-        while any member runs an old build or is down. It does nothing if the cluster is
-        upgraded already, as every cluster is that this build has founded.
+        A cluster keeps its formats when its members get a new build, so that each can go back
+        to the old one. After this command none can. Give it after each change of the build. It
+        is refused, and changes nothing, while any member runs an old build or is down. It does
+        nothing if the cluster has the formats of this build already.
         """)
 final class UpgradeCommand extends ClientVerb {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -47,7 +46,7 @@ final class UpgradeCommand extends ClientVerb {
     static Optional<String> advice(final int shards, final List<MemberShardStatuses> answers) {
         final String old = answers.stream()
                 .filter(answer -> answer.shards().stream().filter(Objects::nonNull)
-                        .anyMatch(status -> status.upgrade() == UpgradeState.OLD_BUILD))
+                        .anyMatch(status -> status.formats().isOldBuild()))
                 .map(answer -> "member " + answer.member().id()).collect(Collectors.joining(", "));
         if (!old.isEmpty()) {
             return Optional.of("an old build runs on " + old);
@@ -65,6 +64,6 @@ final class UpgradeCommand extends ClientVerb {
     private static boolean leadsWithoutUpgrade(final MemberStatus status) {
         return status != null && status.leaderId() == status.id()
                 && status.positions().commit() > 0
-                && status.upgrade() == UpgradeState.NOT_UPGRADED;
+                && status.formats().isUpgradeDue();
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.client.QuorateClient;
+import io.quorate.node.MemberStatus.Formats;
 import io.quorate.node.MemberStatus;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.UpgradeState;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -82,9 +84,38 @@ class RollingUpgradeFromLastReleaseTest {
         releasedSettings = ETHERNET;
         startTheRelease();
         restart(1, Build.TODAY);
+        assertContains("runs an old build", upgrade());
         lead(1);
+        assertContains("member 2 at " + builds.address(2) + " and member 3", upgrade());
         endLoads();
         requireValuesOnEachMember();
+    }
+
+    @Test
+    void aClusterThatTheReleaseHasFoundedIsUpgradedAgain() throws Exception {
+        startTheRelease();
+        for (int id = 1; id <= FOUNDERS; id++) {
+            exchange(id, Build.TODAY);
+        }
+        assertEquals(new Formats(6, 5), status(leader()).formats());
+        assertContains("the cluster is not upgraded", builds.client("status"));
+        assertEquals("0 the cluster is upgraded", upgrade());
+        awaitRounds();
+        endLoads();
+        requireValuesOnEachMember();
+        assertEquals(new Formats(6, 6), status(3).formats());
+
+        builds.stop(3);
+        assertContains("hard-state was written by a newer version of Quorate",
+                builds.runReleased("node", builds.file(3).toString()));
+    }
+
+    private String upgrade() {
+        return builds.client("upgrade");
+    }
+
+    private static void assertContains(final String expected, final String actual) {
+        assertTrue(actual.contains(expected), actual);
     }
 
     @Test
@@ -141,21 +172,30 @@ class RollingUpgradeFromLastReleaseTest {
 
     /** Restarts a member once the leader has purged what it lacks, and waits until it has all. */
     private void restart(final int id, final Build build) throws Exception {
-        final QuorateClient observer = observers.remove(id);
-        if (observer != null) {
-            observer.close();
-        }
-        builds.stop(id);
+        stop(id);
         final int other = id % FOUNDERS + 1;
         final int third = other % FOUNDERS + 1;
         final long missed = 1 + Math.max(status(other).positions().last(),
                 status(third).positions().last());
         await("the log to be purged", () -> status(other).positions().first() > missed
                 && status(third).positions().first() > missed);
+        start(id, build);
+    }
 
+    private void exchange(final int id, final Build build) throws Exception {
+        stop(id);
+        start(id, build);
+    }
+
+    private void stop(final int id) throws Exception {
+        CloseHelper.close(observers.remove(id));
+        builds.stop(id);
+    }
+
+    private void start(final int id, final Build build) throws Exception {
         builds.start(id, build, file(id, "member" + id, build));
         await("member " + id + " to start", () -> builds.output(id).contains("member's files"));
-        final long committed = status(other).positions().commit();
+        final long committed = status(id % FOUNDERS + 1).positions().commit();
         await("member " + id + " to catch up", () -> status(id).positions().applied() >= committed);
         awaitRounds();
     }

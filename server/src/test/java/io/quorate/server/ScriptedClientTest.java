@@ -97,7 +97,7 @@ class ScriptedClientTest {
         assertEquals(List.of("id", "address", "up", "version", "security", "shards"),
                 fields(member));
         assertEquals("shard role membership term leader first last durable commit applied snapshot"
-                + " keys bytes health cluster upgrade loading",
+                + " keys bytes health cluster upgrade loading format newestFormat",
                 String.join(" ", fields(member.at("/shards/0"))));
         assertEquals(cluster.node(1).leaderId(), status.at("/shards/0/leader").asInt());
         assertEquals(Quorate.version(), member.get("version").asText());

@@ -68,8 +68,8 @@ final class MembershipChangeTask extends AdminTask<ChangeAnswer> {
     /** Returns advice for the operator after members have failed to catch up during a change. */
     private String remedy() {
         final Configuration now = raft.configuration();
-        for (final int id : raft.upgrade().oldBuilds()) {
-            if (raft.upgrade().isInLog() && now.member(id).after() == MemberRole.LEARNER) {
+        for (final int id : raft.upgrade().shutOut()) {
+            if (now.member(id).after() == MemberRole.LEARNER) {
                 return raft.upgrade().name(id) + " runs an old build, and the cluster is upgraded;"
                         + " it stays listed as a learner, without a vote: start it with the new"
                         + " build and ask again, or remove it";

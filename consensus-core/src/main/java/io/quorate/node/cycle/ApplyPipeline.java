@@ -17,6 +17,8 @@ import io.quorate.port.Storage;
 import io.quorate.port.UpgradeListener;
 import io.quorate.raft.Raft;
 import io.quorate.raft.RaftConfig;
+import io.quorate.wire.Message;
+import io.quorate.wire.UpgradeEntry;
 
 /**
  * Creates and connects the parts that keep the state machine up to date, and calls them in order.
@@ -40,7 +42,8 @@ public final class ApplyPipeline {
     private final StoredNodeState committed;
     private final LeadershipNotifier leadership;
     private final StateMachineCloser closer;
-    private UpgradeListener awaitsUpgrade;               // null once told, or if there is none
+    private final UpgradeListener upgrades;              // null if there is none
+    private int toldVersion = Message.VERSION;
     private long limit = Long.MAX_VALUE;                 // of the entries that a store may contain
 
     public ApplyPipeline(final RaftConfig config, final IngressConfig limits,
@@ -61,7 +64,7 @@ public final class ApplyPipeline {
                 clocks.monotonic(), notices);
         snapshots.start(committed);
         leadership = new LeadershipNotifier(raft, stateMachine);
-        awaitsUpgrade = stateMachine.ability(UpgradeListener.class);
+        upgrades = stateMachine.ability(UpgradeListener.class);
         closer = new StateMachineCloser(stateMachine);
         sampler = new MetricsSampler(config.self(), raft, applier, clocks.monotonic());
     }
@@ -84,9 +87,12 @@ public final class ApplyPipeline {
     }
 
     private void tellUpgrade() {
-        if (awaitsUpgrade != null && raft.upgrade().isInEffectAt(raft.commitIndex())) {
-            awaitsUpgrade.onUpgrade(raft.upgrade().index());
-            awaitsUpgrade = null;
+        while (upgrades != null && toldVersion < raft.upgrade().versionAt(raft.commitIndex())) {
+            final long index = raft.upgrade().index(++toldVersion);
+            if (toldVersion == UpgradeEntry.FIRST_VERSION) {
+                upgrades.onUpgrade(index);
+            }
+            upgrades.onUpgrade(toldVersion, index);
         }
     }
 

@@ -63,6 +63,7 @@ public final class CounterPublisher {
         counters.set(NodeCounter.INACTIVE_PEERS, raft.status().inactivePeers());
         counters.set(NodeCounter.CONFIGURATION_INDEX, raft.configurationIndex());
         counters.set(NodeCounter.CLUSTER, ClusterHealth.of(raft).ordinal());
+        counters.set(NodeCounter.FORMAT_VERSION, raft.upgrade().versionAt(raft.commitIndex()));
         counters.set(NodeCounter.UPGRADED, raft.upgrade().isInEffectAt(raft.commitIndex()) ? 1 : 0);
         publishHealth(health);
         publishState(pipeline.room.machine());

@@ -2,6 +2,7 @@ package io.quorate.node.events;
 
 import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
+import io.quorate.wire.Message;
 import java.lang.System.Logger.Level;
 import java.util.List;
 
@@ -9,7 +10,7 @@ import java.util.List;
 final class UpgradeLogger {
     private final Raft raft;
     private final LazyLogSink log;
-    private boolean isUpgradeNews;           // this process has seen the cluster without it
+    private int version = Message.NEWEST_VERSION;        // the lowest that the log was seen with
     private List<Integer> refused = List.of();
 
     UpgradeLogger(final Raft raft, final LazyLogSink log) {
@@ -19,17 +20,16 @@ final class UpgradeLogger {
 
     /** Logs what has changed since the last call. */
     void report() {
-        if (!raft.upgrade().isInLog()) {
-            isUpgradeNews = raft.lastIndex() > 0;
-            return;
+        if (raft.lastIndex() > 0) {
+            version = Math.min(version, raft.upgrade().versionInLog());
         }
-        if (isUpgradeNews && raft.upgrade().isInEffectAt(raft.commitIndex())) {
-            isUpgradeNews = false;
+        if (raft.upgrade().versionAt(raft.commitIndex()) > version) {
+            version = raft.upgrade().versionAt(raft.commitIndex());
             log.log(Level.INFO, "sees that the cluster is upgraded: it writes the new"
                     + " formats, and no member can go back to an old build");
         }
         if (raft.role() == Role.LEADER || raft.leaderId() == 0) {
-            reportRefused(raft.upgrade().oldBuilds());
+            reportRefused(raft.upgrade().shutOut());
         }
     }
 

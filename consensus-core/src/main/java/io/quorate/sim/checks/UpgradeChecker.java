@@ -1,27 +1,30 @@
 package io.quorate.sim.checks;
 
-import io.quorate.raft.FormatUpgrade;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.disk.SimulatedEntry;
+import io.quorate.wire.Message;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /**
- * Checks the upgrade: no old build holds its entry, no member stores it before its disk has the
- * mark that old builds refuse, and all members see it at the same entry, also after a snapshot.
+ * Checks each upgrade: no older build holds its entry, no member stores it before its disk has the
+ * mark that those refuse, and all members see it at the same entry, also after a snapshot.
  */
 final class UpgradeChecker {
     private final SimulationContext sim;
     private long seenIndex;                              // of the committed entries
-    private long upgradeIndex = Long.MAX_VALUE;
+    /** The committed upgrades, by their entries. */
+    private final NavigableMap<Long, Integer> versions =
+            new TreeMap<>(Map.of(0L, (int) Message.VERSION));
 
     UpgradeChecker(final SimulationContext sim) {
         this.sim = sim;
     }
 
     void onAppend(final SimulatedNode node, final SimulatedEntry entry) {
-        if (entry.isUpgrade()) {
-            requireMark(node);
-        }
+        requireMark(node, entry.upgradeVersion());
     }
 
     /**
@@ -30,28 +33,29 @@ final class UpgradeChecker {
      */
     void afterCycle(final SimulatedNode node) {
         final CommittedLogChecker history = sim.checks.commitment;
-        while (upgradeIndex == Long.MAX_VALUE && seenIndex < history.lastIndex()) {
-            upgradeIndex = history.get(++seenIndex).isUpgrade() ? seenIndex : upgradeIndex;
+        while (seenIndex < history.lastIndex()) {
+            if (history.get(++seenIndex).upgradeVersion() > 0) {
+                versions.put(seenIndex, history.get(seenIndex).upgradeVersion());
+            }
         }
-        if (node.raft().upgrade().isInLog()) {
-            requireMark(node);
-        }
+        requireMark(node, node.raft().upgrade().versionInLog());
         requireAgreement(node, node.raft().commitIndex());
         requireAgreement(node, node.disk().log().firstIndex() - 1);
     }
 
-    private void requireMark(final SimulatedNode node) {
-        if (sim.builds.isOld(node) || !node.stored().hardState.isUpgraded()) {
+    private void requireMark(final SimulatedNode node, final int version) {
+        final boolean runsOlder = sim.builds.versionOf(node) < version;
+        if (runsOlder || version > Message.VERSION && node.stored().hardState.version() < version) {
             throw new RuleViolation("upgrade: node {} holds the upgrade, and an old build {}",
-                    node.id(), sim.builds.isOld(node) ? "runs there" : "would open its disk");
+                    node.id(), runsOlder ? "runs there" : "would open its disk");
         }
     }
 
     private void requireAgreement(final SimulatedNode node, final long index) {
-        final FormatUpgrade upgrade = node.raft().upgrade();
-        if (upgrade.isInEffectAt(index) != (index >= upgradeIndex)) {
-            throw new RuleViolation("upgrade: node {} takes entry {} for one {} the upgrade",
-                    node.id(), index, index >= upgradeIndex ? "before" : "after");
+        final int version = node.raft().upgrade().versionAt(index);
+        if (version != versions.floorEntry(index).getValue()) {
+            throw new RuleViolation("upgrade: node {} takes entry {} for one of version {}",
+                    node.id(), index, version);
         }
     }
 }

@@ -8,9 +8,9 @@ import java.util.BitSet;
 import org.agrona.DirectBuffer;
 
 /**
- * Decides whether a process is an old build. An old build is today's code behind the wire of
- * version 4: it names that as its newest version, drops newer frames, and founds no upgraded
- * cluster. It refuses a disk with the mark of the upgrade, so such a member starts as a new build.
+ * Decides whether a process is an old build. An old build is today's code behind the wire of an
+ * older version: it names that as its newest, drops newer frames, and founds its clusters with it.
+ * It refuses a disk with the mark of a newer version, so such a member starts as a new build.
  */
 public final class OldBuildSimulator {
     private static final int VERSION_AT = 4;             // both in the header of a message
@@ -18,6 +18,22 @@ public final class OldBuildSimulator {
 
     private final BitSet installedOld = new BitSet();    // by id: for the next start
     private final BitSet runningOld = new BitSet();
+    private int oldVersion = Message.VERSION;
+
+    /** Sets the newest wire version of the old build; no member may have started yet. */
+    public void oldVersion(final int version) {
+        oldVersion = version;
+    }
+
+    /** Whether the old build would open the member's disk. */
+    public boolean opensWithOld(final SimulatedNode node) {
+        return node.stored().hardState.version() <= oldVersion;
+    }
+
+    /** The newest wire version of the member's present process, or of its last one. */
+    public int versionOf(final SimulatedNode node) {
+        return isOld(node) ? oldVersion : Message.NEWEST_VERSION;
+    }
 
     /** Sets whether the member runs an old build from its next start on. */
     public void install(final SimulatedNode node, final boolean isOld) {
@@ -31,22 +47,21 @@ public final class OldBuildSimulator {
 
     /** Decides whether a starting process is an old build, and returns the transport for it. */
     Transport start(final SimulatedNode node, final Transport wire) {
-        runningOld.set(node.id(),
-                installedOld.get(node.id()) && !node.stored().hardState.isUpgraded());
+        runningOld.set(node.id(), installedOld.get(node.id()) && opensWithOld(node));
         return isOld(node) ? new OldWire(wire) : wire;
     }
 
     /**
-     * Makes an old build behave like one: any cluster that it founds is not upgraded. Call it once
+     * Makes an old build behave like one: any cluster that it founds has its version. Call it once
      * the node's agent exists.
      */
     void onStarted(final SimulatedNode node, final NodeAgent agent) {
         if (isOld(node)) {
-            agent.raft().upgrade().foundWithoutUpgrade();
+            agent.raft().upgrade().foundWithVersion(oldVersion);
         }
     }
 
-    private static final class OldWire extends ForwardingTransport {
+    private final class OldWire extends ForwardingTransport {
         OldWire(final Transport wire) {
             super(wire);
         }
@@ -62,16 +77,15 @@ public final class OldBuildSimulator {
             return transport.send(to, ofOldBuild(message), body, offset, length);
         }
 
-        private static Message ofOldBuild(final Message message) {
-            message.buffer().putByte(NEWEST_VERSION_AT, Message.VERSION);
+        private Message ofOldBuild(final Message message) {
+            message.buffer().putByte(NEWEST_VERSION_AT, (byte) oldVersion);
             return message;
         }
 
         @Override
         public int poll(final FrameHandler handler, final int limit) {
             return transport.poll((frame, offset, length) -> {
-                if (length <= VERSION_AT
-                        || frame.getByte(offset + VERSION_AT) != Message.NEWEST_VERSION) {
+                if (length <= VERSION_AT || frame.getByte(offset + VERSION_AT) <= oldVersion) {
                     handler.onFrame(frame, offset, length);
                 }
             }, limit);

@@ -9,7 +9,7 @@ public final class DiskContent {
     public final long identity;
     public final EntryList log = new EntryList();
     public SimulatedVoteStore.HardState hardState =
-            new SimulatedVoteStore.HardState(0, 0, 0, VoteStore.NOBODY, false);
+            new SimulatedVoteStore.HardState(0, 0, 0, VoteStore.NOBODY, 0);
     /** How many processes have opened the disk. */
     public int openings;
     MemorySnapshot snapshot;                             // the newest; null if there is none

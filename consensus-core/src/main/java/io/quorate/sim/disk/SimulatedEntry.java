@@ -67,9 +67,9 @@ public record SimulatedEntry(long index, long term, int crc, int nth, DirectBuff
         return EntryFrame.type(chunk, offset);
     }
 
-    /** Whether this is the upgrade entry, with which the new formats begin. */
-    public boolean isUpgrade() {
-        return UpgradeEntry.isOne(type(), chunk, offset + EntryFrame.HEADER_LENGTH,
+    /** The wire version whose formats begin with this entry; 0 if it is no upgrade. */
+    public int upgradeVersion() {
+        return UpgradeEntry.version(type(), chunk, offset + EntryFrame.HEADER_LENGTH,
                 EntryFrame.payloadLength(chunk, offset));
     }
 

@@ -2,12 +2,13 @@ package io.quorate.sim.disk;
 
 import io.quorate.port.VoteStore;
 import io.quorate.sim.Event;
+import io.quorate.wire.UpgradeEntry;
 
 /** The vote file (term and vote) as one process sees it, on a disk that lags behind. */
 public final class SimulatedVoteStore implements VoteStore {
     /** What is stored at once. */
     public record HardState(long term, int votedFor, long promiseNs, int logHolder,
-            boolean isUpgraded) {
+            int version) {
     }
 
     final WriteCache<HardState> cache;
@@ -57,7 +58,7 @@ public final class SimulatedVoteStore implements VoteStore {
             throw disk.misused("term " + term + ", vote " + votedFor + " and promise " + promiseNs
                     + " were stored after " + live);
         }
-        write(new HardState(term, votedFor, promiseNs, live.logHolder(), live.isUpgraded()));
+        write(new HardState(term, votedFor, promiseNs, live.logHolder(), live.version()));
     }
 
     private void write(final HardState next) {
@@ -76,17 +77,22 @@ public final class SimulatedVoteStore implements VoteStore {
     public void storeLogHolder(final int memberId) {
         disk.touch();
         write(new HardState(live.term(), live.votedFor(), live.promiseNs(), memberId,
-                live.isUpgraded()));
+                live.version()));
     }
 
     @Override
     public boolean markUpgraded() {
+        return markUpgraded(UpgradeEntry.FIRST_VERSION);
+    }
+
+    @Override
+    public boolean markUpgraded(final int version) {
         disk.touch();
-        if (!live.isUpgraded()) {
+        if (live.version() < version) {
             write(new HardState(live.term(), live.votedFor(), live.promiseNs(), live.logHolder(),
-                    true));
+                    version));
         }
-        return content.hardState.isUpgraded();
+        return content.hardState.version() >= version;
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.quorate.sim.Fault;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.settings.RunParameters;
+import io.quorate.wire.Message;
 
 /**
  * Begins a cluster with old builds, restarts members with the new build and with the old one again,
@@ -14,6 +15,10 @@ public final class RollingUpgrade extends OptionalFaultInjector {
     /** Installs the old build on all members, if the run has that; none may have started yet. */
     public RollingUpgrade(final SimulationContext sim) {
         super(sim, Fault.UPGRADE);
+        if (isOn()) {
+            sim.builds.oldVersion(
+                    Message.VERSION + random.below(Message.NEWEST_VERSION - Message.VERSION));
+        }
         sim.nodes.forEach(node -> sim.builds.install(node, isOn()));
     }
 
@@ -34,14 +39,13 @@ public final class RollingUpgrade extends OptionalFaultInjector {
                     .ifPresent(node -> restart(node, false));
         } else {
             sim.leaders().filter(node -> !sim.builds.isOld(node)
-                    && !node.raft().upgrade().isInLog()).forEach(this::ask);
+                    && !node.raft().upgrade().isInLog(Message.NEWEST_VERSION)).forEach(this::ask);
         }
     }
 
     private void restart(final SimulatedNode node, final boolean asOld) {
         sim.builds.install(node, asOld);
-        if (node.isUp() && sim.builds.isOld(node) != asOld
-                && !node.stored().hardState.isUpgraded()) {
+        if (node.isUp() && sim.builds.isOld(node) != asOld && sim.builds.opensWithOld(node)) {
             sim.announce(node.id(), asOld ? "goes back to the old build" : "gets the new build", 0);
             node.restart();
         }
