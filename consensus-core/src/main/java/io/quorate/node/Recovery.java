@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.node.config.LostHistoryMarker;
 import io.quorate.port.LogStorage;
 import io.quorate.port.Snapshot;
 import io.quorate.port.Storage;
@@ -32,9 +33,12 @@ public final class Recovery {
             try (Storage storage = open(config)) {
                 LastResort.prepare(config.raft(), storage, survivors);
             }
-            try (Storage storage = open(config)) {           // which stores the new term
-                return LastResort.force(config.raft(), storage, survivors);
+            final Configuration forced;
+            try (Storage storage = storageOf(config).open(existing(config))) {
+                forced = LastResort.force(config.raft(), storage, survivors);
             }
+            LostHistoryMarker.remove(config.disk().directory());
+            return forced;
         } catch (final IllegalArgumentException | IllegalStateException e) {
             throw new ConfigException(config.disk().directory() + ": " + e.getMessage(), e);
         }
@@ -46,7 +50,8 @@ public final class Recovery {
      * set aside.
      *
      * <p>This may lose acknowledged writes. If other members can restore this one, let it rejoin
-     * instead.
+     * instead. Unless a majority that has lost nothing elects the next leader, the cluster begins a
+     * new history, which ends all sessions.
      *
      * @return what is left, in words
      * @throws ConfigException                  if a snapshot is missing that the log needs
@@ -63,8 +68,10 @@ public final class Recovery {
                         + " snapshots/ back from a backup");
             }
             final VoteStore votes = storage.votes();
-            votes.store(Math.max(votes.term(), lastTerm(log)) + 1, VoteStore.NOBODY,
-                    votes.promiseNs());      // its vote in the last term may be lost, too
+            if (votes.lossTerm() == 0) {     // a storage of the application's own
+                votes.store(Math.max(votes.term(), lastTerm(log)) + 1, VoteStore.NOBODY,
+                        votes.promiseNs());  // its vote in the last term may be lost, too
+            }
             final String covered = snapshot == null ? ""
                     : "a snapshot of entry " + snapshot.lastIndex() + ", and ";
             return covered + "entries " + log.firstIndex() + " to " + log.lastIndex()
@@ -81,15 +88,18 @@ public final class Recovery {
         return EntryFrame.term(entry, 0);
     }
 
-    /**
-     * Opens the member's existing storage. Never creates new storage, even if {@code bootstrap} is
-     * set.
-     */
     private static Storage open(final NodeConfig config) {
+        return storageOf(config).openDespiteLoss(existing(config));
+    }
+
+    private static StorageFactory storageOf(final NodeConfig config) {
+        return Adapters.storage(config.disk().storage());
+    }
+
+    /** The settings of the member's storage, which create none even if {@code bootstrap} is set. */
+    private static StorageFactory.Settings existing(final NodeConfig config) {
         final StorageFactory.Settings all = config.storageSettings();
-        return Adapters.storage(config.disk().storage()).openDespiteLoss(
-                new StorageFactory.Settings(
-                        all.directory(), all.clusterId(), all.memberId(), all.durability(), false,
-                        all.segmentBytes(), all.maxPayloadLength(), all.isAlone()));
+        return new StorageFactory.Settings(all.directory(), all.clusterId(), all.memberId(),
+                all.durability(), false, all.segmentBytes(), all.maxPayloadLength(), all.isAlone());
     }
 }

@@ -23,7 +23,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * and needs both majorities (§6, thesis §4.3). The payload of its log entry:
  * <pre>
  *  0        4        8    ... members in ascending order of their ids, each:
- *  +--------+--------+       flags: 1 = forced by an operator after a quorum was lost
+ *  +--------+--------+       flags: 1 = forced: a new history begins, as entries may be lost
  *  | count  | flags  |              2 = the cluster's identity follows the members, 8 bytes
  *  +--------+--------+              4 = that identity was committed before this entry
  *                                   8 = in a snapshot: it is of an upgraded cluster, and the
@@ -136,6 +136,11 @@ public final class Configuration {
     /** Creates a configuration that an operator forces after a quorum was lost. */
     static Configuration forced(final Collection<Member> members) {
         return checked(members, true);
+    }
+
+    /** The same members of the same cluster, as the beginning of a new history. */
+    Configuration asNewHistory() {
+        return new Configuration(members, true, clusterIdentity, isClusterIdentityCommitted);
     }
 
     private static Configuration checked(final Collection<Member> given, final boolean isForced) {
@@ -285,7 +290,7 @@ public final class Configuration {
         return isJoint;
     }
 
-    /** Whether an operator has forced this configuration after a quorum was lost. */
+    /** Whether a new history begins with this configuration, after an operator accepted a loss. */
     public boolean isForced() {
         return isForced;
     }

@@ -17,7 +17,7 @@ import io.quorate.wire.VoteReply;
  * </pre>
  * A pre-vote comes first (thesis §9.6), so that a member raises its term only if it can win. All
  * decisions are made here. The extensions only delay or forbid a step: {@link LeaderStickiness},
- * {@link ElectionPriority} and {@link BootstrapGuard}.
+ * {@link ElectionPriority}, {@link BootstrapGuard} and {@link VotesAfterLoss}.
  */
 final class Election {
     private static final int LAST_RESORT_TIMEOUTS = 3;     // as health.stand-after by default
@@ -147,10 +147,10 @@ final class Election {
         if (!state.membership.mayLead(state.commitIndex()) || bootstrap.waitsForLog()
                 || tally.isLost()) {
             becomeFollower(state.term(), 0);
-        } else if (tally.isWon() && state.role() == Role.PRE_CANDIDATE) {
+        } else if (tally.isWon(timer.leaderlessNs()) && state.role() == Role.PRE_CANDIDATE) {
             timer.startElectionRound();
             becomeCandidate(Role.CANDIDATE);
-        } else if (tally.isWon()) {
+        } else if (tally.isWon(timer.leaderlessNs())) {
             becomeLeader();
         } else if (timer.isElectionDue()) {
             timer.startElection();
@@ -277,6 +277,7 @@ final class Election {
         state.changeRole(Role.LEADER, state.id);
         snapshots.abandon();
         reads.onLeadershipChange();
-        leader.begin(state.nowNs(), !tally.isTransfer() && ElectionPriority.isLastResort(state));
+        leader.begin(state.nowNs(), !tally.isTransfer() && ElectionPriority.isLastResort(state),
+                !tally.afterLoss.proveCompleteLog());
     }
 }

@@ -36,14 +36,14 @@ final class Follower {
     }
 
     /**
-     * Starts following a leader. In a new term, only the committed entries are known to match its
-     * log. Within the same term the match index is kept, as the leader will not resend acknowledged
-     * entries.
+     * Starts following a leader. In a new term, no entry is known to match its log: after an
+     * accepted loss even committed ones may not. Within the same term the match index is kept, as
+     * the leader will not resend acknowledged entries.
      */
     void begin() {
         if (agreedTerm != state.term()) {
             agreedTerm = state.term();
-            agreedIndex = state.commitIndex();
+            agreedIndex = state.hasCommittedInTerm() ? state.commitIndex() : 0;
             leaderCommit = agreedIndex;
         }
         round = 0;
@@ -67,7 +67,8 @@ final class Follower {
             return;
         }
         round = Math.max(round, message.round());
-        if (prevIndex >= state.commitIndex()
+        state.requireSameHistory(prevIndex, message.prevTerm());
+        if (prevIndex > state.commitIndex()
                 && !state.log.holds(prevIndex, message.prevTerm())) {
             rejectedPrev = prevIndex;
             hintTerm = message.prevTerm();
@@ -95,12 +96,17 @@ final class Follower {
         final RaftLog log = state.log;
         while (!received.isEmpty() && received.firstIndex() <= log.lastIndex()) {
             final long index = received.firstIndex();
-            if (index > state.commitIndex() && log.termAt(index) != received.firstTerm()) {
+            final long term = received.firstTerm();
+            if (index > state.commitIndex() && log.termAt(index) != term) {
                 Invariants.require(index > agreedIndex, "an agreed entry differs (§5.3)", state);
                 log.truncateFrom(index);
                 break;
             }
             received.skipFirst();
+            if (index <= state.commitIndex()) {
+                state.requireSameHistory(
+                        Math.min(received.firstIndex() - 1, state.commitIndex()), term);
+            }
         }
         if (received.isEmpty()) {
             return true;

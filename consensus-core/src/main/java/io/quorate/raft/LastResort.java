@@ -5,10 +5,8 @@ import static io.quorate.raft.Configuration.require;
 import io.quorate.Internal;
 import io.quorate.port.Storage;
 import io.quorate.port.VoteStore;
-import io.quorate.wire.EntryType;
 import java.util.List;
 import java.util.Set;
-import org.agrona.DirectBuffer;
 
 /**
  * Recovers a cluster that has permanently lost a majority of its voters: an operator decides which
@@ -21,9 +19,9 @@ public final class LastResort {
     }
 
     /**
-     * Performs the first of two recovery steps: stores a term higher than any that this member
-     * knows. Close the storage before the second step, so that the term is durable before an entry
-     * uses it.
+     * Performs the first of two recovery steps: stores a term above any that this member knows,
+     * and above one more for each survivor. Close the storage before the second step, so that the
+     * term is durable before an entry uses one of those.
      *
      * @param disk the opened storage of that member
      * @throws IllegalArgumentException naming a survivor that is no member
@@ -32,7 +30,7 @@ public final class LastResort {
             final Set<Integer> survivors) {
         final RaftLog log = open(config, disk, survivors);
         final VoteStore votes = disk.votes();
-        votes.store(Math.max(votes.term(), log.lastTerm()) + 1, VoteStore.NOBODY,
+        votes.store(Math.max(votes.term(), log.lastTerm()) + survivors.size() + 1, VoteStore.NOBODY,
                 votes.promiseNs());
     }
 
@@ -52,9 +50,10 @@ public final class LastResort {
 
     /**
      * Appends a configuration with the survivors as the only voters to the log of a stopped member.
-     * This is the second recovery step, and uses the term of the first. The other survivors follow
-     * this member once it runs again. If all survivors have priority 0, they get the default
-     * priority, as no other member is left to lead.
+     * This is the second recovery step, and uses this member's own of the terms that the first
+     * has left free: if several survivors are recovered, their entries then differ by term. The
+     * other survivors follow this member once it runs again. If all survivors have priority 0, they
+     * get the default priority, as no other member is left to lead.
      *
      * @param disk      the opened storage of that member; closing it makes the entry durable
      * @param survivors the ids of the members that go on as voters, with this one among them
@@ -68,7 +67,16 @@ public final class LastResort {
         final Configuration now = log.membership.current();
         final Configuration forced = Configuration.forced(voters(now, survivors))
                 .withClusterIdentity(now.clusterIdentity(), now.isClusterIdentityCommitted());
-        append(log, disk.votes(), forced);
+        final long term =
+                disk.votes().term() - survivors.stream().filter(id -> id >= config.self()).count();
+        if (term <= log.lastTerm() || disk.votes().votedFor() != VoteStore.NOBODY) {
+            throw new IllegalStateException("call prepare first, and close the storage after it");
+        }
+        if (!log.append(term, forced)) {
+            throw new IllegalStateException("the log has no room for one more entry;"
+                    + " free some space on its disk");
+        }
+        log.storage.endBatch();
         return forced;
     }
 
@@ -80,19 +88,5 @@ public final class LastResort {
         return left.stream().map(member -> new Configuration.Member(member.id(), member.identity(),
                 MemberRole.VOTER, MemberRole.VOTER, hasPriority ? member.priority()
                         : Configuration.DEFAULT_PRIORITY, member.address())).toList();
-    }
-
-    private static void append(final RaftLog log, final VoteStore votes,
-            final Configuration forced) {
-        final DirectBuffer payload = forced.encode();
-        if (!log.hasRoom(payload.capacity())) {
-            throw new IllegalStateException("the log has no room for one more entry;"
-                    + " free some space on its disk");
-        }
-        if (votes.term() <= log.lastTerm() || votes.votedFor() != VoteStore.NOBODY) {
-            throw new IllegalStateException("call prepare first, and close the storage after it");
-        }
-        log.append(votes.term(), EntryType.CONFIGURATION, 1, payload, 0, payload.capacity());
-        log.storage.endBatch();
     }
 }

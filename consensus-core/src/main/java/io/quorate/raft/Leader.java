@@ -33,6 +33,7 @@ final class Leader {
     private final long[] positions = new long[MemberSlots.CAPACITY];     // one per slot, reused
     private long heartbeatDueNs;
     private boolean hasAppendedNoOp;
+    private boolean isHistoryDue;
     private boolean hasCommitted;                                        // an entry of its own term
 
     Leader(final RaftState state, final SnapshotStore store, final Reads reads) {
@@ -53,25 +54,38 @@ final class Leader {
     /**
      * Starts a term with a no-op entry: only with an entry of its own term can a leader commit the
      * entries of earlier ones (§8).
+     *
+     * @param beginsHistory whether this log may lack committed entries
      */
-    void begin(final long nowNs, final boolean isInterim) {
+    void begin(final long nowNs, final boolean isInterim, final boolean beginsHistory) {
         lease.begin(state.lastIndex() + 1);
         readRequests.begin();
         clocks.begin();
         entries.begin();
         heartbeatDueNs = nowNs;
         hasAppendedNoOp = false;
+        isHistoryDue = beginsHistory;
         hasCommitted = false;
         tracker.begin(nowNs);
         preferredLeader.begin(nowNs, isInterim);
         reconfiguration.begin();
-        appendNoOp();
+        appendFirstEntries();
     }
 
-    private void appendNoOp() {
-        if (!hasAppendedNoOp && state.upgrade.foundingVersion() > Message.VERSION) {
-            hasAppendedNoOp = state.upgrade.append(state.term(), state.upgrade.foundingVersion());
-        } else if (!hasAppendedNoOp && state.log.hasRoom(0)) {
+    /**
+     * Appends what the term begins with, as far as the log has room. Only a new cluster's upgrade
+     * comes before a new history, so that whoever has an entry of this term has that one too.
+     */
+    private void appendFirstEntries() {
+        final int founding = state.upgrade.foundingVersion();
+        if (founding > Message.VERSION) {
+            hasAppendedNoOp = state.upgrade.append(state.term(), founding);
+        }
+        if (isHistoryDue && (hasAppendedNoOp || founding == Message.VERSION)) {
+            isHistoryDue = !state.log.append(state.term(), state.configuration().asNewHistory());
+        }
+        if (!hasAppendedNoOp && !isHistoryDue && founding == Message.VERSION
+                && state.log.hasRoom(0)) {
             state.log.append(state.term(), EntryType.NO_OP, 1, NOTHING, 0, 0);
             hasAppendedNoOp = true;
         }
@@ -197,7 +211,7 @@ final class Leader {
         if (nowNs - quorumContactNs(nowNs) > state.config.electionTimeoutNsMin()) {
             return false;
         }
-        appendNoOp();
+        appendFirstEntries();
         clocks.onTime(nowNs);
         readRequests.assignRounds(nowNs);
         final boolean isNewRound = nowNs - heartbeatDueNs >= 0;
@@ -252,7 +266,7 @@ final class Leader {
     int room(final int length) {
         final RaftLog log = state.log;
         final long uncommitted = log.lastIndex() - state.commitIndex();
-        return !hasAppendedNoOp || !log.hasRoom(length) || transfer.isUnderWay()
+        return !hasAppendedNoOp || isHistoryDue || !log.hasRoom(length) || transfer.isUnderWay()
                 || preferredLeader.isInterim() ? 0
                         : (int) Math.max(0, state.config.maxUncommitted() - uncommitted);
     }

@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 
 /**
@@ -18,10 +19,11 @@ import org.agrona.DirectBuffer;
  */
 @Internal
 public final class Membership {
-    private record Entry(long index, Configuration configuration) {
+    /** A configuration; {@code isRepetition} if it begins a new history and changes no member. */
+    private record Entry(long index, Configuration configuration, boolean isRepetition) {
     }
 
-    /** Only the newest can be truncated: the two newest have all members that matter. */
+    /** Only the newest change can be truncated: the two newest have all members that matter. */
     private static final int RECENT = 2;
 
     final MemberSlots slots;
@@ -30,6 +32,7 @@ public final class Membership {
     private final int[] displacedIds = new int[MemberSlots.CAPACITY];      // by slot; 0 for none
     private Quorum quorum;
     private long version;
+    private long historyIndex;                   // of the newest forced configuration; 0 for none
     private long refused;
 
     /** Starts with the members from the settings, until the log has a configuration. */
@@ -54,7 +57,7 @@ public final class Membership {
      */
     boolean isChanging(final long commitIndex) {
         return current().isJoint() || index() > commitIndex
-                && entries.stream().skip(1).limit(1).anyMatch(e -> e.configuration().isJoint());
+                && changes().skip(1).limit(1).anyMatch(e -> e.configuration().isJoint());
     }
 
     /** The quorum of the configuration in effect, by slot. */
@@ -87,15 +90,20 @@ public final class Membership {
      * committed (thesis §4.2.2).
      */
     boolean mayLead(final long commitIndex) {
-        return isVoter() || index() > commitIndex && entries.stream().skip(1).findFirst()
+        return isVoter() || index() > commitIndex && changes().skip(1).findFirst()
                 .map(before -> before.configuration().member(slots.idOf(MemberSlots.SELF)))
                 .filter(Member::isVoter).isPresent();
     }
 
     /** The members of the configuration in effect, then those of the one before it. */
     public List<Member> recent() {
-        return entries.stream().limit(RECENT).flatMap(e -> e.configuration().members().stream())
+        return changes().limit(RECENT).flatMap(e -> e.configuration().members().stream())
                 .toList();
+    }
+
+    /** The configurations without repetitions, newest first. */
+    private Stream<Entry> changes() {
+        return entries.stream().filter(entry -> !entry.isRepetition());
     }
 
     void append(final long index, final DirectBuffer payload, final int offset, final int length) {
@@ -149,6 +157,11 @@ public final class Membership {
         return entryAsOf(index).configuration();
     }
 
+    /** The entry at which the log's newest history begins; 0 if it knows of none. */
+    public long historyIndex() {
+        return historyIndex;
+    }
+
     /** Returns the log index of the configuration that was in effect at {@code index}. */
     long indexAsOf(final long index) {
         return entryAsOf(index).index();
@@ -166,7 +179,8 @@ public final class Membership {
     }
 
     private void put(final long index, final Configuration configuration) {
-        entries.push(new Entry(index, configuration));
+        entries.push(new Entry(index, configuration, configuration.isForced() && !entries.isEmpty()
+                && configuration.members().equals(current().members())));
         onConfigurationChange();
     }
 
@@ -177,6 +191,8 @@ public final class Membership {
 
     private void onConfigurationChange() {
         version++;
+        historyIndex = entries.stream().filter(entry -> entry.configuration().isForced())
+                .mapToLong(Entry::index).findFirst().orElse(0);
         for (final Member member : current().members()) {
             if (slots.assign(member.id(), isNamed) < 0) {
                 throw new InvariantViolation("no slot is left for member " + member.id());
@@ -191,7 +207,7 @@ public final class Membership {
     }
 
     private boolean isNamed(final int id) {
-        return entries.stream().limit(RECENT).anyMatch(e -> e.configuration().member(id) != null);
+        return changes().limit(RECENT).anyMatch(e -> e.configuration().member(id) != null);
     }
 
     /**

@@ -146,8 +146,11 @@ final class MessageRouter {
     }
 
     private void onReadReply(final ReadReply reply) {
-        if (slotInTerm(reply, reply.from()) >= 0 && state.leaderId() == reply.from()
-                && raft.reads.onReadReply(reply)) {
+        if (slotInTerm(reply, reply.from()) < 0 || state.leaderId() != reply.from()) {
+            return;
+        }
+        state.requireSameHistory(reply.readIndex(), reply.term());   // an entry of the leader's own
+        if (raft.reads.onReadReply(reply)) {
             raft.follower.onLeaderCommit(reply.readIndex());
         }
     }

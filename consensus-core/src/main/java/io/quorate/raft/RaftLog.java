@@ -124,6 +124,16 @@ final class RaftLog {
         return last;
     }
 
+    /** Appends a configuration, which takes effect at once; false if there is no room yet. */
+    boolean append(final long term, final Configuration configuration) {
+        final DirectBuffer payload = configuration.encode();
+        if (!hasRoom(payload.capacity())) {
+            return false;
+        }
+        append(term, EntryType.CONFIGURATION, 1, payload, 0, payload.capacity());
+        return true;
+    }
+
     /** Appends entries of a client, whose payload is a head and a body; returns the last index. */
     long append(final long term, final int type, final int count, final DirectBuffer head,
             final DirectBuffer body, final int offset, final int length) {

@@ -23,6 +23,7 @@ final class RaftState {
     /** Replies ignored as their sender has since reopened its storage. */
     long staleReplies;
     private final VoteStore votes;
+    private final long lossTerm;
     private final Invariants invariants = new Invariants();
     private Role role = Role.FOLLOWER;
     private long term;
@@ -45,6 +46,7 @@ final class RaftState {
         votedFor = votes.votedFor();
         promiseNs = votes.promiseNs();
         logHolder = votes.logHolder();
+        lossTerm = votes.lossTerm();
         incarnation = new Incarnation(votes, config.seed(), nowNs);
         final Snapshot newest = disk.snapshots().newest();
         log = RaftLog.open(disk, config);
@@ -148,6 +150,15 @@ final class RaftState {
         return log.lastIndex();
     }
 
+    /**
+     * Whether this member may lack entries that it had acknowledged, as an operator has accepted a
+     * loss. That ends with the first entry of a later leader, whose log either has all committed
+     * entries or begins a new history; see {@link VotesAfterLoss}.
+     */
+    boolean mayLackEntries() {
+        return log.lastTerm() < lossTerm;
+    }
+
     /** Returns the index of the last entry on this member's disk, as of {@link #pollDurable}. */
     long durableIndex() {
         return Math.min(durableIndex, log.storage.durableIndex());
@@ -167,6 +178,22 @@ final class RaftState {
     /** Raises the commit index; a lower index changes nothing. */
     void commitTo(final long index) {
         commitIndex = Math.max(commitIndex, index);
+    }
+
+    /**
+     * Checks an entry of the leader against what is committed here. They can differ only after an
+     * accepted loss, when the leader has begun a history without those entries.
+     *
+     * @throws LostHistoryException if they differ
+     */
+    void requireSameHistory(final long index, final long leadersTerm) {
+        if (index > commitIndex || index == 0) {
+            return;
+        }
+        final long known = Math.max(index, log.firstIndex() - 1);    // earlier terms are not higher
+        if (known == index ? leadersTerm != log.termAt(known) : leadersTerm > log.termAt(known)) {
+            throw new LostHistoryException(id, leaderId, commitIndex, log.termAt(commitIndex));
+        }
     }
 
     /** Whether an entry of this term is committed (§5.4.2). */

@@ -1,9 +1,7 @@
 package io.quorate.raft;
 
-import io.quorate.wire.EntryType;
 import java.util.List;
 import java.util.Set;
-import org.agrona.DirectBuffer;
 
 /**
  * Changes the members of the cluster by joint consensus (§6, thesis §4), while this member leads.
@@ -228,12 +226,9 @@ final class Reconfiguration {
         Invariants.require(state.hasCommittedInTerm() && state.isConfigurationCommitted(),
                 "a configuration before the last one is committed (thesis §4.1)", state);
         final Configuration before = state.configuration();
-        final DirectBuffer payload = withClusterIdentity(next, before.clusterIdentity()).encode();
-        if (!state.log.hasRoom(payload.capacity())) {
+        if (!state.log.append(state.term(), withClusterIdentity(next, before.clusterIdentity()))) {
             return false;
         }
-        state.log.append(state.term(), EntryType.CONFIGURATION, 1, payload, 0,
-                payload.capacity());
         tracker.update(before, lease.rounds.newest() + 1, state.nowNs());
         return true;
     }

@@ -45,6 +45,7 @@ final class SnapshotReceiver {
         }
         round = message.term() > term ? message.round() : Math.max(round, message.round());
         term = message.term();
+        state.requireSameHistory(message.lastIndex(), message.lastTerm());
         if (!isNeeded(message.lastIndex(), message.lastTerm())) {
             follower.onSnapshotAgreed(message.lastIndex(), message.round());
             return;

@@ -65,6 +65,7 @@ final class VoteReplyQueue {
                         .hasLog(state.lastIndex() > 0)
                         .refusal(refusals[slot]).remainingNs(retryAfterNs(refusals[slot]))
                         .logVolatile(state.durableIndex() == 0)
+                        .mayLackEntries(state.mayLackEntries())
                         .electionNumber(electionNumbers[slot]);
                 if (state.lastIndex() == 0 && !refusals[slot].isForAWhile()) {
                     reply.listDigest(bootstrap.listDigest());

@@ -16,6 +16,7 @@ final class VoteTally {
     private static final long REFUSED = -1;
     private static final int RETRIES_PER_SLOT = 40;
 
+    final VotesAfterLoss afterLoss;
     private final RaftState state;
     private final BootstrapGuard bootstrap;
     private final RequestVote request;
@@ -29,6 +30,7 @@ final class VoteTally {
     VoteTally(final RaftState state, final BootstrapGuard bootstrap) {
         this.state = state;
         this.bootstrap = bootstrap;
+        afterLoss = new VotesAfterLoss(state);
         request = state.fromSelf(RequestVote.allocated());
         electionNumber = state.incarnation.firstRequestNumber();
     }
@@ -40,6 +42,7 @@ final class VoteTally {
         Arrays.fill(answers, NONE);
         Arrays.fill(askAtNs, state.nowNs());
         answers[MemberSlots.SELF] = GRANTED;
+        afterLoss.begin();
     }
 
     /** Notes that the leader has asked for the election of this term. */
@@ -66,6 +69,7 @@ final class VoteTally {
         answeredNs[slot] = state.nowNs();
         if (reply.isGranted()) {
             answers[slot] = GRANTED;
+            afterLoss.onGranted(slot, reply.mayLackEntries());
         } else if (reply.remainingNs() > 0) {
             askAtNs[slot] = state.nowNs() + Math.min(reply.remainingNs(), isLeaderGone
                     ? state.config.electionSlotNs() / RETRIES_PER_SLOT : Long.MAX_VALUE);
@@ -86,10 +90,13 @@ final class VoteTally {
     /**
      * Returns whether a quorum has voted for this member, and its own vote is durable. A candidate
      * with an empty log also needs an answer from every listed member.
+     *
+     * @param leaderlessNs for how long this member has known no leader
      */
-    boolean isWon() {
+    boolean isWon(final long leaderlessNs) {
         return quorum().reached(answers) == GRANTED && state.isHardStateDurable()
-                && (state.lastIndex() > 0 || bootstrap.mayFound());
+                && (state.lastIndex() > 0 || bootstrap.mayFound())
+                && afterLoss.suffice(leaderlessNs);
     }
 
     /** Whether too many voters have refused for a quorum to remain. */

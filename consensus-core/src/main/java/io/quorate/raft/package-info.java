@@ -76,6 +76,13 @@
  * after it has kept up for {@code priority.hold}, and with growing pauses if that fails. A leader
  * that is closed transfers leadership first.
  *
+ * <p><b>Every accepted loss begins a new history, if it may have cost a committed entry.</b> After
+ * {@code recover} a member marks its votes until it has an entry of a later leader. A leader that
+ * was elected without a quorum of unmarked votes appends a forced configuration first ({@code
+ * VotesAfterLoss}), so all members see the new history at one entry. Terms jump at a recovery and
+ * are never used twice, so index and term still identify an entry. Followers compare them below
+ * their commit index too, and stop if they have committed what the leader lacks.
+ *
  * <p><b>Members have fixed slots.</b> Arrays on the hot path are indexed by slots. A member keeps
  * its slot as long as the current or the previous configuration names it (only the newest one can
  * be truncated). Messages of non-members are processed, because a returning node may not know the

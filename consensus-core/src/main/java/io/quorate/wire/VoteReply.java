@@ -21,6 +21,7 @@ public final class VoteReply extends Message {
     private static final int GRANTED = 2;
     private static final int HAS_LOG = 4;
     private static final int LOG_VOLATILE = 8;
+    private static final int MAY_LACK_ENTRIES = 16;
     private static final int REFUSAL_SHIFT = 8;          // the flags' higher byte
     private static final int ELECTION_NUMBER = 48;
     private static final int REMAINING_NS = 56;
@@ -54,6 +55,11 @@ public final class VoteReply extends Message {
     /** Whether none of the voter's log entries is durable yet. */
     public boolean isLogVolatile() {
         return flag(LOG_VOLATILE);
+    }
+
+    /** Whether the voter may have lost entries that it had acknowledged. */
+    public boolean mayLackEntries() {
+        return flag(MAY_LACK_ENTRIES);
     }
 
     /** Why the vote was refused. */
@@ -105,6 +111,12 @@ public final class VoteReply extends Message {
     /** Sets {@link #isLogVolatile}. */
     public VoteReply logVolatile(final boolean isVolatile) {
         putFlag(LOG_VOLATILE, isVolatile);
+        return this;
+    }
+
+    /** Sets {@link #mayLackEntries()}. */
+    public VoteReply mayLackEntries(final boolean mayLack) {
+        putFlag(MAY_LACK_ENTRIES, mayLack);
         return this;
     }
 

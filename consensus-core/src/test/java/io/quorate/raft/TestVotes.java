@@ -15,6 +15,7 @@ final class TestVotes implements VoteStore {
     private int durableVotedFor;
     private long durablePromiseNs;
     private boolean isDiskStalled;
+    private long lossTerm;
     private int markedVersion;
     private int durableVersion;
 
@@ -41,6 +42,17 @@ final class TestVotes implements VoteStore {
         markedVersion = durableVersion;
         isDiskStalled = false;
         incarnation++;
+    }
+
+    /** Does what {@code recover} does to the hard state. */
+    void acceptLoss() {
+        lossTerm = (term / 1_000 + 1) * 1_000;
+        store(lossTerm, NOBODY, promiseNs);
+    }
+
+    @Override
+    public long lossTerm() {
+        return lossTerm;
     }
 
     private void keep() {

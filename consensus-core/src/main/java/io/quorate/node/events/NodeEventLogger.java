@@ -33,6 +33,7 @@ public final class NodeEventLogger {
     private final PeerConnectionLogger peers;
     private final MemberProblemLogger troubles;
     private final UpgradeLogger upgrade;
+    private final NewHistoryLogger history;
     private long nextNs;
     private int cycles;
     private boolean isReceiving;         // a snapshot, at any time since the last look
@@ -61,6 +62,7 @@ public final class NodeEventLogger {
         peers = new PeerConnectionLogger(links, log);
         troubles = new MemberProblemLogger(config.self(), raft, log);
         upgrade = new UpgradeLogger(raft, log);
+        history = new NewHistoryLogger(raft, log);
         nextNs = nowNs;
     }
 
@@ -99,6 +101,7 @@ public final class NodeEventLogger {
         leadership.report(nowNs);
         troubles.report(nowNs);
         upgrade.report();
+        history.report();
         counterEvents.report(nowNs, raft.role() == Role.LEADER, isReceiving);
         isReceiving = raft.compaction().isReceiving();
         members.report(membership.get(), counters.applyAsLong(NodeCounter.COMMIT_INDEX));

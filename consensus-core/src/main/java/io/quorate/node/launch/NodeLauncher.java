@@ -2,6 +2,7 @@ package io.quorate.node.launch;
 
 import io.quorate.Idle;
 import io.quorate.JvmFlags;
+import io.quorate.Uninterrupted;
 import io.quorate.node.ConfigException;
 import io.quorate.node.FileProbe;
 import io.quorate.node.HeapGauge;
@@ -12,6 +13,7 @@ import io.quorate.node.NodeParts;
 import io.quorate.node.Threading;
 import io.quorate.node.access.MemberSecurity;
 import io.quorate.node.config.HoldEntriesSettingCodec;
+import io.quorate.node.config.LostHistoryMarker;
 import io.quorate.node.config.SecuritySettings;
 import io.quorate.node.config.ShardCountFile;
 import io.quorate.node.config.TransportNameFile;
@@ -52,6 +54,7 @@ public final class NodeLauncher {
     /** Starts the node. If that fails, it closes what it has opened. */
     public Launched launch(final StateMachine stateMachine, final ErrorHandler onFailure) {
         requireOneGroup();
+        LostHistoryMarker.requireNone(config.disk().directory());
         if (keepsTransport()) {
             TransportNameFile.require(config.disk().directory(), config.wire().transport());
         }
@@ -150,7 +153,10 @@ public final class NodeLauncher {
 
     private NodeRunner run(final NodeAgent agent, final NodeEventLogger events,
             final ErrorHandler onFailure) {
-        final NodeRunner runner = new NodeRunner(agent, events, onFailure);
+        final NodeRunner runner = new NodeRunner(agent, events, reason -> {
+            Uninterrupted.run(() -> LostHistoryMarker.onFailure(config.disk().directory(), reason));
+            onFailure.onError(reason);
+        });
         if (config.threading() != Threading.INLINE) {
             final IdleStrategy idle = config.idle().strategy();
             runner.start(parts.threads(), config.idle() == Idle.BACKOFF ? agent.idle(idle) : idle);

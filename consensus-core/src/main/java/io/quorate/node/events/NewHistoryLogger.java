@@ -1,0 +1,27 @@
+package io.quorate.node.events;
+
+import io.quorate.raft.Raft;
+import java.lang.System.Logger.Level;
+
+/** Logs that a new history has begun while this process ran, once that is committed. */
+final class NewHistoryLogger {
+    private final Raft raft;
+    private final LazyLogSink log;
+    private long seenIndex;
+
+    NewHistoryLogger(final Raft raft, final LazyLogSink log) {
+        this.raft = raft;
+        this.log = log;
+        seenIndex = raft.membership().historyIndex();
+    }
+
+    /** Logs what has changed since the last call. */
+    void report() {
+        final long index = raft.membership().historyIndex();
+        if (index > seenIndex && index <= raft.commitIndex()) {
+            seenIndex = index;
+            log.log(Level.WARNING, "follows a new history from entry ", index, " on: after"
+                    + " \"quorate recover\" acknowledged writes may be lost, and sessions end");
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.quorate.raft;
+
+import java.util.Arrays;
+
+/**
+ * Judges an election in which some voters may have lost entries that they had acknowledged.
+ *
+ * <p>A leader has all committed entries only if a quorum of voters that have lost nothing elected
+ * it (§5.4). Any other leader must begin a new history, which ends all sessions. So without such a
+ * quorum a candidate needs the votes of all voters: then no better log exists. If some stay away,
+ * it waits for {@value #PATIENCE_TIMEOUTS} election timeouts, in which they can start or elect one
+ * of themselves, and then takes any quorum.
+ */
+final class VotesAfterLoss {
+    private static final int PATIENCE_TIMEOUTS = 5;
+
+    private final RaftState state;
+    private final long[] granted = new long[MemberSlots.CAPACITY];       // by slot, 1 or 0
+    private final long[] grantedWithoutLoss = new long[MemberSlots.CAPACITY];
+    private boolean isWaiting;
+    private long waitingSinceNs;
+
+    VotesAfterLoss(final RaftState state) {
+        this.state = state;
+    }
+
+    /** Starts a pre-vote or a vote, in which only this member's own vote is granted so far. */
+    void begin() {
+        Arrays.fill(granted, 0);
+        Arrays.fill(grantedWithoutLoss, 0);
+        onGranted(MemberSlots.SELF, state.mayLackEntries());
+    }
+
+    void onGranted(final int slot, final boolean mayLackEntries) {
+        granted[slot] = 1;
+        grantedWithoutLoss[slot] = mayLackEntries ? 0 : 1;
+    }
+
+    /** Whether the votes prove that this member has all committed entries. */
+    boolean proveCompleteLog() {
+        return state.membership.quorum().reached(grantedWithoutLoss) == 1;
+    }
+
+    /**
+     * Returns whether the quorum that has voted for this member is enough, and starts the wait if
+     * it is not.
+     *
+     * @param leaderlessNs for how long this member has known no leader
+     */
+    boolean suffice(final long leaderlessNs) {
+        if (proveCompleteLog() || areUnanimous()) {
+            return true;
+        }
+        if (!isWaiting || state.nowNs() - waitingSinceNs > leaderlessNs) {
+            isWaiting = true;
+            waitingSinceNs = state.nowNs();
+        }
+        return state.nowNs() - waitingSinceNs
+                >= PATIENCE_TIMEOUTS * state.config.electionTimeoutNsMax();
+    }
+
+    private boolean areUnanimous() {
+        for (int slot = 0; slot < state.membership.slots.limit(); slot++) {
+            if (granted[slot] == 0 && state.membership.quorum().includes(slot)) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

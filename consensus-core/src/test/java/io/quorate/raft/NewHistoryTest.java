@@ -1,0 +1,169 @@
+package io.quorate.raft;
+
+import static io.quorate.raft.TestMember.HEARTBEAT;
+import static io.quorate.raft.TestMember.TIMEOUT_MAX;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** When an accepted loss begins a new history, and what becomes of members that hold the old. */
+class NewHistoryTest {
+    private final TestCluster cluster = TestCluster.of(3).elect(1).run(5 * HEARTBEAT);
+    private final TestMember first = cluster.member(1);
+    private final TestMember second = cluster.member(2);
+    private final TestMember third = cluster.member(3);
+    private final long kept = first.raft().lastIndex();
+
+    private void commit(final TestMember leader, final int entries) {
+        for (int i = 0; i < entries; i++) {
+            assertTrue(leader.propose() > 0);
+            cluster.run(TestMember.MS);
+        }
+        cluster.run(2 * HEARTBEAT);
+    }
+
+    /** The member loses what follows that entry, and is recovered. */
+    private static void recover(final TestMember member, final long last) {
+        if (last < member.log.lastIndex()) {
+            member.log.truncateFrom(last + 1);
+        }
+        member.votes.acceptLoss();
+        member.restart();
+    }
+
+    private TestMember awaitLeader(final TestMember... among) {
+        cluster.runUntil("a leader after the loss", () -> List.of(among).stream().anyMatch(
+                member -> member.raft().role() == Role.LEADER && member.raft().term() > 1_000));
+        cluster.run(3 * HEARTBEAT);
+        return cluster.leader();
+    }
+
+    private void assertHistoryAt(final long index, final TestMember... members) {
+        for (final TestMember member : members) {
+            assertEquals(index, member.raft().membership().historyIndex(), "member " + member.id);
+            assertTrue(member.raft().commitIndex() > index);
+        }
+    }
+
+    @Test
+    void oneMemberThatIsRecoveredBesideAHealthyMajorityBeginsNoHistory() {
+        commit(first, 3);
+        recover(third, kept);
+        awaitLeader(first, second, third);
+        cluster.run(10 * TIMEOUT_MAX);
+        assertHistoryAt(0, first, second, third);
+        assertEquals(first.log.terms(), third.log.terms());
+    }
+
+    @Test
+    void itsVoteDoesNotElectAMemberThatLacksWhatItHelpedToCommit() {
+        cluster.isolate(2);
+        commit(first, 3);
+        recover(third, kept);
+        cluster.heal();
+        cluster.isolate(1);
+        assertEquals(List.of(), cluster.run(4 * TIMEOUT_MAX).leaders());
+
+        cluster.heal();
+        assertEquals(first, awaitLeader(first, second, third));
+        assertHistoryAt(0, first, second, third);
+    }
+
+    @Test
+    void onceItHasCaughtUpItsVoteCountsAsBefore() {
+        recover(third, kept);
+        final TestMember leader = awaitLeader(first, second, third);
+        cluster.isolate(leader == third ? 1 : leader.id);
+        final TestMember other = leader == second ? first : second;
+        cluster.runUntil("the next leader",
+                () -> cluster.leaders().contains(3) || cluster.leaders().contains(other.id));
+        cluster.run(3 * HEARTBEAT);
+        assertHistoryAt(0, other, third);
+    }
+
+    @Test
+    void membersThatAreAllRecoveredBeginOneHistoryFromTheLongestLog() {
+        commit(first, 3);
+        recover(first, kept);
+        recover(second, kept + 1);
+        recover(third, kept + 2);
+        assertEquals(third, awaitLeader(first, second, third));
+        assertHistoryAt(kept + 3, first, second, third);
+    }
+
+    @Test
+    void aMajorityGoesOnWithoutTheThirdAndThatOneJoinsItsHistory() {
+        commit(first, 3);
+        cluster.isolate(3);
+        List.of(first, second).forEach(member -> recover(member, kept));
+        recover(third, kept + 3);
+        awaitLeader(first, second);
+        cluster.heal();
+        cluster.run(2 * TIMEOUT_MAX);
+        assertHistoryAt(kept + 1, first, second, third);
+        assertEquals(first.log.terms(), third.log.terms());
+    }
+
+    @ParameterizedTest(name = "{0} entries in the new history, purged there: {1}, here: {2}")
+    @CsvSource({"0, false, false", "0, false, true", "20, false, false", "20, false, true",
+        "1, true, false", "1, true, true"})
+    void aMemberThatHasCommittedWhatTheNewHistoryLacksStopsAndCountsForNothing(final int entries,
+            final boolean isPurgedByLeader, final boolean isPurgedByIt) {
+        commit(first, 10);
+        cluster.isolate(3);
+        if (isPurgedByIt) {
+            third.snapshot(kept + 10, third.raft().term(), 100, true);
+            third.restart();
+        }
+        List.of(first, second).forEach(member -> recover(member, kept));
+        final TestMember leader = awaitLeader(first, second);
+        commit(leader, entries);
+        if (isPurgedByLeader) {
+            leader.snapshot(leader.raft().commitIndex(), leader.raft().term(), 100, true);
+        }
+        cluster.heal();
+
+        final String message = assertThrows(LostHistoryException.class,
+                () -> cluster.run(TIMEOUT_MAX)).getMessage();
+        assertTrue(message.startsWith("member 3 has committed entries, up to entry " + (kept + 10)),
+                message);
+        assertTrue(leader.raft().leader.tracker.progress(3).matchIndex() <= kept);
+    }
+
+    @Test
+    void aReadIndexOfTheNewHistoryReleasesNoReadOfTheOld() {
+        commit(first, 10);
+        cluster.isolate(3);
+        List.of(first, second).forEach(member -> recover(member, kept));
+        final TestMember leader = awaitLeader(first, second);
+        third.raft().election.becomeFollower(leader.raft().term(), leader.id);
+        third.raft().reads().join(false);
+        cluster.heal();
+
+        assertThrows(LostHistoryException.class, () -> cluster.run(TIMEOUT_MAX));
+        assertEquals(0, third.raft().reads().confirmed());
+    }
+
+    @Test
+    void survivorsThatAreEachMadeTheClusterAgreeOnOneLog() {
+        cluster.isolate(3);
+        for (final TestMember member : List.of(first, second)) {
+            final RaftConfig config = TestMember.config(member.id, 3, 1, 0);
+            member.votes.acceptLoss();
+            LastResort.prepare(config, member.disk(), Set.of(1, 2));
+            LastResort.force(config, member.disk(), Set.of(1, 2));
+            member.restart();
+        }
+        assertNotEquals(first.log.terms(), second.log.terms(), "one index and term, one entry");
+        awaitLeader(first, second);
+        assertHistoryAt(kept + 1, first, second);
+        assertEquals(first.log.terms(), second.log.terms());
+    }
+}
