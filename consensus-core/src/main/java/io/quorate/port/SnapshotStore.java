@@ -4,6 +4,9 @@ package io.quorate.port;
  * The snapshots of one node: the newest durable one, and at most one that is being written. Owned
  * by one thread. After an I/O error that makes it unusable, each call throws {@link
  * StorageException}, and the node stops.
+ *
+ * <p>A snapshot on a disk is durable only once it survives a power failure, whatever the {@link
+ * Durability}, because older data is deleted for it.
  */
 public interface SnapshotStore extends AutoCloseable {
     /** The newest durable snapshot; null if there is none. */

@@ -54,6 +54,19 @@ public interface StorageFactory {
     }
 
     /**
+     * Reports what {@link #openDespiteLoss} would keep and drop, without changing a byte. The
+     * member must be stopped.
+     *
+     * @throws StorageException if {@link #openDespiteLoss} would throw it, or if this kind of
+     *         storage cannot be inspected
+     */
+    default StorageInspection inspect(final Settings settings) {
+        throw new StorageException("storage = " + name() + " cannot report what "
+                + settings.directory() + " holds without opening it; copy the directory, and try"
+                + " the recovery on the copy");
+    }
+
+    /**
      * What storage to open, and how.
      *
      * @param directory the directory of its files; ignored by {@code memory}

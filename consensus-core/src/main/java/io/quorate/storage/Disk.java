@@ -1,6 +1,8 @@
 package io.quorate.storage;
 
+import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.quorate.DurableFiles;
@@ -149,6 +151,17 @@ public final class Disk {
         } finally {
             BufferUtil.free(bytes);
         }
+    }
+
+    /** Replaces the content of a file, atomically and durably. */
+    public static void replace(final Path file, final ByteBuffer content) throws IOException {
+        final Path unfinished = file.resolveSibling(file.getFileName() + ".new");
+        try (FileChannel channel = FileChannel.open(unfinished, CREATE, TRUNCATE_EXISTING, WRITE)) {
+            write(channel, content);
+        } catch (final IOException e) {
+            throw FileErrorMessages.naming(unfinished, e);
+        }
+        DurableFiles.publish(unfinished, file);
     }
 
     /** Syncs a file, including what other processes wrote to it. */

@@ -56,6 +56,11 @@ final class MappedRecoveredSegment extends MappedSegment implements SealedSegmen
         Disk.rewrite(file(), from, to);
     }
 
+    @Override
+    public void replace(final ByteBuffer content) throws IOException {
+        Disk.replace(file(), content);
+    }
+
     /** Syncs the file and its directory, as the run that created them may not have. */
     @Override
     public void force() throws IOException {

@@ -2,6 +2,7 @@ package io.quorate.storage.mapped;
 
 import io.quorate.port.Storage;
 import io.quorate.port.StorageFactory;
+import io.quorate.port.StorageInspection;
 import io.quorate.storage.segment.SegmentedStorage;
 import java.nio.file.Path;
 
@@ -28,5 +29,10 @@ public final class MappedStorageFactory implements StorageFactory {
     @Override
     public Storage openDespiteLoss(final Settings settings) {
         return SegmentedStorage.openDespiteLoss(settings, NAME, MappedSegmentDirectory::new);
+    }
+
+    @Override
+    public StorageInspection inspect(final Settings settings) {
+        return SegmentedStorage.inspect(settings, NAME, MappedSegmentDirectory::new);
     }
 }

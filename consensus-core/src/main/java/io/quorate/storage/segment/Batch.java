@@ -87,6 +87,31 @@ public final class Batch {
         batch.putInt(CRC, checksum(batch, 0) ^ length, LITTLE_ENDIAN);
     }
 
+    /**
+     * Copies a batch, from one of its frames on, and keeps its format.
+     *
+     * @param copy exactly as long as the new batch
+     * @param position where the new batch lies in its segment
+     */
+    static void copy(final DirectBuffer memory, final LogResumption from,
+            final MutableDirectBuffer copy, final int position) {
+        final int at = from.batch();
+        final int length = copy.capacity();
+        copy.putInt(LENGTH, length, LITTLE_ENDIAN);
+        copy.putBytes(HEADER_LENGTH, memory, from.frame(), length - HEADER_LENGTH);
+        seal(copy, position, memory.getInt(at + SEGMENT, LITTLE_ENDIAN),
+                memory.getLong(at + IDENTITY, LITTLE_ENDIAN), from.firstIndex(),
+                lastIndex(memory, at), from.termBefore(), durableIndex(memory, at));
+        if (isFormat2(memory, at)) {
+            int digest = 0;
+            for (int frame = HEADER_LENGTH; frame < length;
+                    frame += EntryFrame.frameLengthAt(copy, frame)) {
+                digest = digest(digest, EntryFrame.crc(copy, frame));
+            }
+            vouch(copy, length, digest);
+        }
+    }
+
     /** Adds the next frame's checksum to a batch's running {@code digest}, which starts as 0. */
     static int digest(final int digest, final int frameCrc) {
         return Integer.rotateLeft((digest ^ frameCrc) * 0x9E37_79B1, 15);
@@ -137,6 +162,37 @@ public final class Batch {
             final long identity) {
         return memory.getInt(at + SEGMENT, LITTLE_ENDIAN) == segment
                 && memory.getLong(at + IDENTITY, LITTLE_ENDIAN) == identity;
+    }
+
+    /**
+     * Searches for the next intact header of this segment and storage, wherever it lies.
+     *
+     * @param from a multiple of 8
+     * @return its position, or {@link SealedSegment#NONE}
+     */
+    static int nextHeader(final DirectBuffer memory, final int from, final int segment,
+            final long identity) {
+        for (int at = from; at < memory.capacity(); at += EntryFrame.ALIGNMENT) {
+            if (claims(memory, at) && isOf(memory, at, segment, identity)) {
+                return at;
+            }
+        }
+        return SealedSegment.NONE;
+    }
+
+    /**
+     * Returns the end of a format 2 batch at {@code at} whose length is 0, as it was never
+     * published or is damaged. The checksum reveals the length. Returns {@code at} if there is no
+     * such batch.
+     */
+    static int endOfUnpublished(final DirectBuffer memory, final int at, final int segment,
+            final long identity) {
+        final int room = memory.capacity() - at;
+        if (room < HEADER_LENGTH || !isOf(memory, at, segment, identity)) {
+            return at;
+        }
+        final int length = memory.getInt(at + CRC, LITTLE_ENDIAN) ^ checksum(memory, at);
+        return at + (length >= HEADER_LENGTH && length <= room ? length : HEADER_LENGTH);
     }
 
     /** Returns the position at which a batch ends; -1 if its length field is impossible. */

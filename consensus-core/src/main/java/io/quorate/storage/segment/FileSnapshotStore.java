@@ -5,16 +5,17 @@ import io.quorate.port.Durability;
 import io.quorate.port.Snapshot;
 import io.quorate.port.SnapshotStore;
 import io.quorate.port.SnapshotWriter;
-import io.quorate.storage.Disk;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Stores snapshots as files. Each is written under a temporary name and renamed when it is complete
- * and, with {@link Durability#FSYNC}, synced. A background thread does all writing; the node's
- * thread only copies bytes into memory.
+ * and synced. It is synced with every durability, because older snapshots and the log's beginning
+ * are deleted for it. A background thread does all writing; the node's thread only copies bytes
+ * into memory.
  *
  * <p>If a snapshot cannot be written, it is given up, as the log still holds everything. The next
  * one may start after 1 s, then after 2 s, and so on up to a minute.
@@ -24,7 +25,6 @@ final class FileSnapshotStore implements SnapshotStore {
     private static final long LONGEST_PAUSE_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final SnapshotDirectory directory;
-    private final Runnable onSynced;
     private final FailureLatch failure;
     private final Durability durability;
     private final StorageThread thread;
@@ -37,15 +37,9 @@ final class FileSnapshotStore implements SnapshotStore {
     private long pauseNs = FIRST_PAUSE_NS;                  // owned by the background thread
     private boolean isClosed;
 
-    /**
-     * Opens the snapshots of a directory after {@link SnapshotDirectory#repair}.
-     *
-     * @param onSynced called when the store is closed and the newest snapshot is on the disk
-     */
-    FileSnapshotStore(final SnapshotDirectory directory, final Durability durability,
-            final Runnable onSynced) {
+    /** Opens the snapshots of a directory after {@link SnapshotDirectory#repair}. */
+    FileSnapshotStore(final SnapshotDirectory directory, final Durability durability) {
         this.directory = directory;
-        this.onSynced = onSynced;
         this.durability = durability;
         failure = new FailureLatch("the snapshots in " + directory.path());
         newest = directory.newest();
@@ -95,7 +89,7 @@ final class FileSnapshotStore implements SnapshotStore {
     private void delete(final SnapshotFile old) {
         try {
             old.close();
-            directory.delete(old.file(), durability);
+            Files.deleteIfExists(old.file());
         } catch (final IOException e) {
             StorageLogger.warn(old.file() + " is of no use any more and cannot be removed ("
                     + e + ")");
@@ -173,31 +167,8 @@ final class FileSnapshotStore implements SnapshotStore {
         if (newest != null) {
             newest.close();
         }
-        if (isSynced()) {
-            onSynced.run();
-        }
         if (wasSound) {
             failure.check();                 // the caller has not seen it yet
         }
-    }
-
-    /** Syncs the newest snapshot if it was left to the page cache; false if that fails. */
-    private boolean isSynced() {
-        if (durability == Durability.FSYNC) {
-            return true;
-        }
-        final FailureLatch unsynced =
-                new FailureLatch("a sync of the snapshots in " + directory.path());
-        StorageThread.runOnce("quorate-snapshots " + directory.path(), unsynced, () -> {
-            if (newest != null) {
-                Disk.force(newest.file());
-            }
-            Disk.forceDirectory(directory.path());
-        });
-        if (unsynced.isSet()) {
-            StorageLogger.warn("the snapshots in " + directory.path() + " may not be on the"
-                    + " disk (" + unsynced + "), so this stop does not count as a clean one");
-        }
-        return !unsynced.isSet();
     }
 }

@@ -92,6 +92,8 @@ final class HardState {
     int incarnation;
     boolean usedPageCache;
     UUID bootId = HostBootId.UNKNOWN;
+    /** The mount of the last run. {@link HardStateSlots} stores it behind the record. */
+    long mountId = MountId.UNKNOWN;
     int newestSegment;
     int syncedSegment;
     long keptIndex;
@@ -205,7 +207,9 @@ final class HardState {
 
     /** Returns a copy, which later changes leave as it is. */
     HardState copy() {
-        return read(encode(), 0);
+        final HardState copy = read(encode(), 0);
+        copy.mountId = mountId;
+        return copy;
     }
 
     /**
@@ -230,10 +234,11 @@ final class HardState {
     /**
      * Starts a new run: raises the incarnation by 1 and clears the mark of how the last run ended.
      */
-    void countOpening(final Durability durability, final UUID currentBoot) {
+    void countOpening(final Durability durability, final PageCacheId cache) {
         incarnation++;
         usedPageCache = durability == Durability.PAGE_CACHE;
-        bootId = currentBoot;
+        bootId = cache.boot();
+        mountId = cache.mount();
         logVersion = logVersion();
         setStop(Stop.NONE, endIndex);
     }

@@ -7,7 +7,6 @@ import io.quorate.storage.Disk;
 import io.quorate.storage.segment.HardState.Stop;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.UUID;
 import org.agrona.CloseHelper;
 
 /**
@@ -16,7 +15,7 @@ import org.agrona.CloseHelper;
  * thread writes it, and the background thread syncs only what no power failure may take back: the
  * mark of an upgrade, and a term that enters a new block (see {@link LossTermFile}).
  *
- * <p>If log and snapshots were closed with everything on the disk, closing this file marks a clean
+ * <p>If the log was closed with everything on the disk, closing this file marks a clean
  * stop, whatever the durability. The next opening removes the mark before anything is appended.
  */
 final class HardStateFile implements VoteStore, LogEndRecorder {
@@ -40,8 +39,7 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     private boolean isEachWriteSynced;
     private StorageThread sync;              // null until the run starts
     private boolean isStarted;
-    private boolean isLogSynced;                        // these three decide how it is closed
-    private boolean areSnapshotsSynced;
+    private boolean isLogSynced;             // these two decide how it is closed
     private long endIndex;
     private boolean isClosed;
 
@@ -112,9 +110,9 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
      *
      * @param syncedSegment see {@link #syncedSegment}
      */
-    void startRun(final Durability durability, final UUID bootId, final int syncedSegment)
+    void startRun(final Durability durability, final PageCacheId cache, final int syncedSegment)
             throws IOException {
-        state.countOpening(durability, bootId);
+        state.countOpening(durability, cache);
         if (state.version > HardState.VERSION) {         // an earlier build may have marked it
             state.setUpgraded(state.version, upgradedLogVersion);
         }
@@ -319,11 +317,6 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
         isLogSynced = true;
     }
 
-    /** Called when the snapshots are closed and the newest one is on the disk. */
-    void onSnapshotsSynced() {
-        areSnapshotsSynced = true;
-    }
-
     @Override
     public boolean isDurable() {
         failure.check();
@@ -340,7 +333,7 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
         if (sync != null) {
             sync.close();
         }
-        if (isStarted && wasSound && isLogSynced && areSnapshotsSynced) {
+        if (isStarted && wasSound && isLogSynced) {
             markCleanStop();
         }
         CloseHelper.quietCloseAll(slots, directoryLock);

@@ -1,5 +1,6 @@
 package io.quorate.storage.segment;
 
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
@@ -9,6 +10,7 @@ import io.quorate.port.Durability;
 import io.quorate.port.StorageException;
 import io.quorate.storage.Disk;
 import io.quorate.storage.UninterruptibleFile;
+import io.quorate.wire.Crc32c;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -20,23 +22,31 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Reads and writes the two slots of the hard state's file.
  * <pre>
- *  0                         4096                      8192
- *  +-------------------------+-------------------------+
- *  | HardState | 0 ...       | HardState | 0 ...       |
- *  +-------------------------+-------------------------+
+ *  0           256           4096                      8192
+ *  +-----------+-------+-----+-----------+-------+-----+
+ *  | HardState | mount | 0.. | HardState | mount | 0.. |
+ *  +-----------+-------+-----+-----------+-------+-----+
  * </pre>
  * Each state is written to the first slot and then, when it is safe there, to the second. It counts
  * once both slots hold it. At most one slot can be torn, and the other is at least as new as
  * anything that the node has sent to others. For one thread at a time.
+ *
+ * <p>{@code mount} is the {@link MountId} of the last run, that run's incarnation, and a checksum
+ * of both. Builds up to b527f619 ignore it. It does not count once one of them has run, because the
+ * incarnation is then another.
  */
 final class HardStateSlots implements AutoCloseable {
 
     private static final int SLOT_BYTES = 4 << 10;
     private static final int FILE_BYTES = 2 * SLOT_BYTES;
+    private static final int MOUNT = 256;
+    private static final int MOUNT_INCARNATION = MOUNT + Long.BYTES;
+    private static final int MOUNT_CRC = MOUNT_INCARNATION + Integer.BYTES;
 
     private final UninterruptibleFile disk;
     /** A slot to write; a part of one would first be read from the disk if it was not cached. */
     private final ByteBuffer bytes = ByteBuffer.allocateDirect(SLOT_BYTES);
+    private final UnsafeBuffer slot = new UnsafeBuffer(bytes);
 
     /** Opens an existing file for writing. */
     HardStateSlots(final Path file) throws IOException {
@@ -86,7 +96,22 @@ final class HardStateSlots implements AutoCloseable {
         if (newest.logVersion() > HardState.LOG_VERSION) {
             throw newer(file, "a log of format " + newest.logVersion(), HardState.LOG_VERSION);
         }
+        newest.mountId = mountId(slots, newest.incarnation);
         return newest;
+    }
+
+    private static long mountId(final DirectBuffer slots, final int incarnation) {
+        for (int at = 0; at < FILE_BYTES; at += SLOT_BYTES) {
+            if (slots.getInt(at + MOUNT_INCARNATION, LITTLE_ENDIAN) == incarnation
+                    && slots.getInt(at + MOUNT_CRC, LITTLE_ENDIAN) == mountChecksum(slots, at)) {
+                return slots.getLong(at + MOUNT, LITTLE_ENDIAN);
+            }
+        }
+        return MountId.UNKNOWN;
+    }
+
+    private static int mountChecksum(final DirectBuffer slots, final int at) {
+        return Crc32c.of(slots, at + MOUNT, MOUNT_CRC - MOUNT);
     }
 
     private static StorageException unreadable(final Path file, final DirectBuffer slots,
@@ -117,6 +142,9 @@ final class HardStateSlots implements AutoCloseable {
     /** Takes the state that the next {@link #write} writes. */
     void prepare(final HardState state) {
         state.encode().getBytes(0, bytes, 0, HardState.LENGTH);
+        slot.putLong(MOUNT, state.mountId, LITTLE_ENDIAN);
+        slot.putInt(MOUNT_INCARNATION, state.incarnation, LITTLE_ENDIAN);
+        slot.putInt(MOUNT_CRC, mountChecksum(slot, 0), LITTLE_ENDIAN);
     }
 
     /** Writes the state to both slots, one after the other; syncs each if {@code isForced}. */

@@ -7,8 +7,7 @@ import java.nio.file.Path;
 import java.util.UUID;
 
 /**
- * Identifies the current boot of the host. The page cache does not survive a reboot, so after one
- * unsynced bytes are lost. Thread safe.
+ * Identifies the current boot of the host, as a part of the {@link PageCacheId}. Thread safe.
  */
 final class HostBootId {
     /** Returned where the host has no boot id, or hides it. */

@@ -45,6 +45,10 @@ final class LocalizedFileNameMigration {
             return SEGMENT.matcher(ascii).matches();
         }
 
+        boolean needsRenaming() {
+            return isLocalized && !Files.exists(renamed());
+        }
+
         Path renamed() {
             return file.resolveSibling(ascii);
         }
@@ -61,6 +65,14 @@ final class LocalizedFileNameMigration {
         }
         renameAll(list(snapshots));
         renameAll(segments);
+    }
+
+    /** Whether {@link #rename} has anything to do. Changes nothing. */
+    static boolean isPending(final Path log, final Path snapshots) throws IOException {
+        final List<Name> segments = list(log);
+        return firstAbandoned(segments) == null
+                && Stream.concat(segments.stream(), list(snapshots).stream())
+                        .anyMatch(Name::needsRenaming);
     }
 
     /**
@@ -80,7 +92,7 @@ final class LocalizedFileNameMigration {
 
     private static void renameAll(final List<Name> names) throws IOException {
         for (final Name name : names) {
-            if (name.isLocalized() && !Files.exists(name.renamed())) {
+            if (name.needsRenaming()) {
                 Files.move(name.file(), name.renamed(), ATOMIC_MOVE);
                 Disk.forceDirectory(name.file().getParent());
             }

@@ -13,9 +13,9 @@ import org.agrona.DirectBuffer;
  * <p>A torn tail is what a power failure leaves of batches that were not durable yet. So no later
  * header may say that the lost entries were durable. In a file that was full of zeros, a sector of
  * the batch, or of one before it, must still be zero. In a used file a lost sector may hold
- * anything; there the host must have restarted since, and the hard state must not call the entries
- * durable either. Anything else is damage that only other members can repair: cutting it off could
- * lose entries that this member has acknowledged.
+ * anything; there the page cache may have been lost since, and the hard state must not call the
+ * entries durable either. Anything else is damage that only other members can repair, unless the
+ * snapshot covers it: cutting it off could lose entries that this member has acknowledged.
  */
 final class LogDamageClassifier {
     private static final int SECTOR = 512;
@@ -61,7 +61,31 @@ final class LogDamageClassifier {
             return looksTorn();
         }
         final boolean isKept = lastRun.keptIndex() > 0 && missing <= lastRun.keptIndex();
-        return lastRun.mayHaveLostPower() && !isKept && !hasForeignStart();
+        return lastRun.mayHaveLostWrites() && !isKept && !hasForeignStart();
+    }
+
+    /** Whether the snapshot covers all entries of the bad batch and of everything after it. */
+    boolean isCovered(final PreviousRunInfo lastRun, final int end,
+            final List<SealedSegment> newer) {
+        final long covered = lastRun.snapshotIndex();
+        return covered > 0 && (lastRun.endIndex() <= covered || (endsBy(segment, end, covered)
+                && newer.stream().allMatch(other -> endsBy(other, 0, covered))));
+    }
+
+    /**
+     * Whether the headers of a segment account for its end, and name no entry after {@code last}.
+     */
+    private boolean endsBy(final SealedSegment other, final int from, final long last) {
+        int end = from;
+        for (int header = recovery.nextHeader(other, from); header != SealedSegment.NONE;
+                header = recovery.nextHeader(other, header + Batch.HEADER_LENGTH)) {
+            end = Batch.end(other.memory(), header);
+            if (end < 0 || Batch.lastIndex(other.memory(), header) > last) {
+                return false;
+            }
+        }
+        final SegmentTail rest = recovery.tailOf(other, end);
+        return !rest.endsLog() && rest.end() == rest.start();
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.quorate.storage.segment;
 
 import io.quorate.port.StorageException;
+import io.quorate.port.StorageInspection.Loss;
 import io.quorate.storage.LogChunks;
 import io.quorate.wire.EntryFrame;
 import java.io.IOException;
@@ -16,9 +17,10 @@ import org.agrona.DirectBuffer;
  *
  * <p>Batches are accepted in the order in which they were written. One that begins at index i
  * removes all entries from i on that were accepted before. The first batch that is not whole, or
- * does not continue the log, ends it. {@link LogDamageClassifier} then decides whether that is a
- * torn tail, which is set aside, or damage that must not be touched. Reading changes nothing on
- * disk; {@link #repairs} does.
+ * does not continue the log, ends it, unless a {@link LogResumption} follows: then the log begins
+ * there. Otherwise {@link LogDamageClassifier} decides whether that is a torn tail, which is set
+ * aside, or damage that must not be touched. Reading changes nothing on disk; {@link #repairs}
+ * does.
  */
 final class LogRecovery implements AutoCloseable {
     private static final int EXPECTED_FRAME_LENGTH = 256;
@@ -35,6 +37,8 @@ final class LogRecovery implements AutoCloseable {
     private final List<SegmentTail> tails = new ArrayList<>();            // from begin on
     /** The place in {@link #sealed} of the segment that the log begins in. */
     private int begin;
+    private LogResumption resumption;                   // in that segment; null if none was needed
+    private final List<Loss> losses = new ArrayList<>();
     private long termBeforeFirst;
     private long lastIndex;
     private long lastTerm;
@@ -112,12 +116,84 @@ final class LogRecovery implements AutoCloseable {
     LogRecovery scan() {
         begin = newestBeginning();
         boolean isEnded = false;
-        for (int ordinal = begin; ordinal < sealed.size(); ordinal++) {
-            final SegmentTail tail = isEnded ? tailAfterEnd(sealed.get(ordinal)) : scan(ordinal);
-            isEnded |= tail.endsLog();
-            tails.add(tail);
+        while (begin + tails.size() < sealed.size()) {
+            final int ordinal = begin + tails.size();
+            final SegmentTail tail = isEnded ? tailAfterEnd(sealed.get(ordinal)) : read(ordinal);
+            if (isEnded || !tail.endsLog()) {
+                addTail(tail);
+            } else if (!resumeAfter(ordinal, tail.start())) {
+                addTail(classify(ordinal, tail));
+                isEnded = true;
+            }
         }
         return this;
+    }
+
+    private void addTail(final SegmentTail tail) {
+        tails.add(tail);
+        if (tail.endsLog() || tail.end() > tail.start()) {
+            losses.add(tail.loss(identity, lastIndex));
+        }
+    }
+
+    /** The bytes that {@link #repairs} and {@link #removeDamagedStart} drop. */
+    List<Loss> losses() {
+        return losses;
+    }
+
+    /**
+     * Looks for a {@link LogResumption} from position {@code from} of a segment on. If there is
+     * one, forgets all that was read, and lets the log begin there.
+     */
+    private boolean resumeAfter(final int ordinal, final int from) {
+        for (int later = ordinal; later < sealed.size() && lastRun.snapshotIndex() > 0; later++) {
+            final SealedSegment segment = sealed.get(later);
+            requireReadable(segment, segment.memory().capacity());
+            for (int at = nextHeader(segment, later == ordinal ? from : 0);
+                    at != SealedSegment.NONE; at = nextHeader(segment, at + Batch.HEADER_LENGTH)) {
+                final LogResumption found = LogResumption.in(segment.memory(), at, lastRun);
+                if (found != null) {
+                    losses.add(coveredLoss(sealed.get(ordinal), from, found));
+                    forget();
+                    begin = later;
+                    resumption = found;
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private Loss coveredLoss(final SealedSegment segment, final int at, final LogResumption next) {
+        final long last = next.firstIndex() - 1;
+        return new Loss(segment.file(), Math.min(kept.size() == 0 ? 1 : firstIndex(), last), last,
+                segment.file() + " does not continue the log at byte " + at + ", so the entries up"
+                        + " to " + last + " are dropped from the log; nothing is lost, because the"
+                        + " snapshot of entry " + lastRun.snapshotIndex() + " covers them");
+    }
+
+    private void forget() {
+        while (kept.size() > 0) {
+            kept.removeLast().free();
+        }
+        superseded.forEach(IndexedSegment::free);
+        superseded.clear();
+        tails.clear();
+    }
+
+    /**
+     * Removes the bytes in front of the log's beginning from its first segment, if they are
+     * damaged. Call it after the other {@link #repairs}.
+     *
+     * @return whether it has replaced a file, so that the log must be read again
+     */
+    boolean removeDamagedStart() throws IOException {
+        final boolean isNeeded = resumption != null && kept.first().number()
+                == sealed.get(begin).number() && !resumption.isStartOf(sealed.get(begin));
+        if (isNeeded) {
+            SegmentRewriter.keepOnly(sealed.get(begin), resumption, tails.get(0).start());
+        }
+        return isNeeded;
     }
 
     /**
@@ -129,7 +205,8 @@ final class LogRecovery implements AutoCloseable {
         return advice.isLossAccepted() && tail.endsLog() ? tail.whole() : tail;
     }
 
-    private SegmentTail tailOf(final SealedSegment segment, final int from) {
+    /** Returns what follows position {@code from} in a segment. */
+    SegmentTail tailOf(final SealedSegment segment, final int from) {
         return lastRun.hasUsedFiles() ? SegmentTail.inUsedFile(segment, from, identity)
                 : SegmentTail.inZeros(segment, from);
     }
@@ -172,29 +249,35 @@ final class LogRecovery implements AutoCloseable {
      * log.
      *
      * @return what follows the last good batch
-     * @throws StorageException if that is damage, unless the operator accepts the loss
      */
-    private SegmentTail scan(final int ordinal) {
+    private SegmentTail read(final int ordinal) {
         final SealedSegment segment = sealed.get(ordinal);
         final DirectBuffer memory = segment.memory();
         requireReadable(segment, memory.capacity());
         final IndexedSegment chunk =
                 new IndexedSegment(segment, memory.capacity() / EXPECTED_FRAME_LENGTH, 0);
-        int end = 0;
+        int end = ordinal == begin && resumption != null ? accept(chunk, resumption) : 0;
         int at = segment.published(end);
         while (at != SealedSegment.NONE && continuesLog(ordinal, chunk, at)
                 && Batch.holdsWholeEntries(memory, at)) {
-            acceptBatch(chunk, at);
-            end = Batch.end(memory, at);
+            end = accept(chunk, LogResumption.atStartOf(memory, at));
             at = segment.published(end);
         }
-        final SegmentTail tail = tailOf(segment, end);
-        if (!tail.endsLog()) {
-            return tail;
-        }
-        final LogDamageClassifier damage = new LogDamageClassifier(this, segment,
+        return tailOf(segment, end);
+    }
+
+    /**
+     * Returns what to set aside of a tail that ends the log.
+     *
+     * @throws StorageException if it is damage, unless the operator accepts the loss
+     */
+    private SegmentTail classify(final int ordinal, final SegmentTail tail) {
+        final int end = tail.start();
+        final int at = tail.segment().published(end);
+        final LogDamageClassifier damage = new LogDamageClassifier(this, tail.segment(),
                 at == SealedSegment.NONE ? end : at, at != SealedSegment.NONE);
-        if (damage.isTornTail(lastRun, end, sealed.subList(ordinal + 1, sealed.size()))) {
+        final List<SealedSegment> newer = sealed.subList(ordinal + 1, sealed.size());
+        if (damage.isTornTail(lastRun, end, newer) || damage.isCovered(lastRun, end, newer)) {
             return tail;
         }
         if (!advice.isLossAccepted()) {
@@ -222,10 +305,19 @@ final class LogRecovery implements AutoCloseable {
 
     /**
      * Returns whether a batch that starts at index {@code first} can be the log's first. Unless
-     * {@code first} is 1, the batch must lie in the oldest segment.
+     * {@code first} is 1, the batch must lie in the oldest segment. An operator who accepts a loss
+     * gives up a log that does not continue the snapshot.
      */
     private boolean beginsLog(final int ordinal, final long first) {
-        return first == 1 || ordinal == begin && first > 1;
+        final boolean isGivenUp = advice.isLossAccepted() && lastRun.snapshotIndex() > 0
+                && first > lastRun.snapshotIndex() + 1;
+        return first == 1 || (ordinal == begin && first > 1 && !isGivenUp);
+    }
+
+    /** Whether the log holds that entry, or begins just after it. */
+    boolean holds(final long index, final long term) {
+        return kept.size() > 0 && index >= firstIndex() - 1 && index <= lastIndex
+                && termAt(index) == term;
     }
 
     private long termAt(final long index) {
@@ -238,6 +330,11 @@ final class LogRecovery implements AutoCloseable {
     boolean belongsHere(final SealedSegment segment, final int at) {
         return Batch.claims(segment.memory(), at)
                 && Batch.isOf(segment.memory(), at, segment.number(), identity);
+    }
+
+    /** Returns the position of the segment's next intact header; see {@link Batch#nextHeader}. */
+    int nextHeader(final SealedSegment segment, final int from) {
+        return Batch.nextHeader(segment.memory(), from, segment.number(), identity);
     }
 
     /**
@@ -253,23 +350,26 @@ final class LogRecovery implements AutoCloseable {
         return isJoint ? first : first - 1;
     }
 
-    private void acceptBatch(final IndexedSegment chunk, final int at) {
+    /** Adds the entries of a batch to the log, and returns the position of the batch's end. */
+    private int accept(final IndexedSegment chunk, final LogResumption from) {
         final DirectBuffer memory = chunk.memory();
-        final long first = Batch.firstIndex(memory, at);
+        final int at = from.batch();
+        final long first = from.firstIndex();
         if (kept.size() == 0 || kept.last() != chunk) {
-            startSegment(chunk, first, Batch.termBefore(memory, at));
+            startSegment(chunk, first, from.termBefore());
         }
         chunk.truncateFrom(first);
         kept.last().beginRun();
         final int end = Batch.end(memory, at);
-        lastTerm = Batch.termBefore(memory, at);
+        lastTerm = from.termBefore();
         noteDurable(Batch.durableIndex(memory, at));
-        for (int position = at + Batch.HEADER_LENGTH; position < end;
+        for (int position = from.frame(); position < end;
                 position += EntryFrame.frameLengthAt(memory, position)) {
             chunk.add(position, EntryFrame.count(memory, position));
             lastTerm = EntryFrame.term(memory, position);
         }
         lastIndex = chunk.last();
+        return end;
     }
 
     private void startSegment(final IndexedSegment chunk, final long first,

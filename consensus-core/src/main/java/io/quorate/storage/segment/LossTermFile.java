@@ -2,8 +2,7 @@ package io.quorate.storage.segment;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.quorate.DurableFiles;
-import io.quorate.FileErrorMessages;
+import io.quorate.storage.Disk;
 import io.quorate.wire.Crc32c;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,9 +42,7 @@ final class LossTermFile {
     /** Replaces the file, atomically and durably. */
     static void write(final Path hardState, final long identity, final long term)
             throws IOException {
-        final Path unfinished = hardState.resolveSibling(FILE + ".new");
-        FileErrorMessages.on(unfinished, () -> Files.writeString(unfinished, line(identity, term)));
-        DurableFiles.publish(unfinished, hardState.resolveSibling(FILE));
+        Disk.replace(hardState.resolveSibling(FILE), US_ASCII.encode(line(identity, term)));
     }
 
     /**

@@ -1,6 +1,8 @@
 package io.quorate.storage.segment;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import org.agrona.MutableDirectBuffer;
 
 /** A segment that an earlier run of the process wrote. It is only read. */
 public interface SealedSegment extends Segment {
@@ -67,6 +69,27 @@ public interface SealedSegment extends Segment {
      * @param from the end of the last batch
      */
     default void trim(final int from) throws IOException {
+        // optional
+    }
+
+    /**
+     * Writes what {@link #published} expects in front of a batch, into new content for {@link
+     * #replace}. That must not take more room than it does in a segment.
+     *
+     * @param from 0, or the end of the batch before
+     * @return the position of the batch
+     */
+    default int putPrefix(final MutableDirectBuffer content, final int from,
+            final int batchLength) {
+        return from;
+    }
+
+    /**
+     * Replaces the segment's file, atomically and durably, to get rid of damage that a snapshot
+     * covers. This object is only closed afterwards. By default the damage stays, and each start
+     * skips it.
+     */
+    default void replace(final ByteBuffer content) throws IOException {
         // optional
     }
 }

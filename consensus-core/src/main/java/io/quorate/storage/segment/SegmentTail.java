@@ -1,5 +1,6 @@
 package io.quorate.storage.segment;
 
+import io.quorate.port.StorageInspection.Loss;
 import io.quorate.wire.EntryFrame;
 import java.io.IOException;
 import org.agrona.DirectBuffer;
@@ -43,13 +44,41 @@ record SegmentTail(SealedSegment segment, int start, boolean endsLog, int end) {
             final long identity) {
         final DirectBuffer memory = segment.memory();
         int end = from;
-        for (int at = from; at < memory.capacity(); at += EntryFrame.ALIGNMENT) {
-            if (Batch.claims(memory, at) && Batch.isOf(memory, at, segment.number(), identity)) {
-                end = Math.max(end, Batch.end(memory, at));
-            }
+        for (int at = nextHeader(segment, from, identity); at != SealedSegment.NONE;
+                at = nextHeader(segment, at + Batch.HEADER_LENGTH, identity)) {
+            end = Math.max(end, Batch.end(memory, at));
         }
-        return new SegmentTail(segment, from,
-                end > from || segment.published(from) != SealedSegment.NONE, end);
+        if (end > from || segment.published(from) != SealedSegment.NONE) {
+            return new SegmentTail(segment, from, true, end);
+        }
+        return new SegmentTail(segment, from, false,
+                Batch.endOfUnpublished(memory, from, segment.number(), identity));
+    }
+
+    private static int nextHeader(final SealedSegment segment, final int from,
+            final long identity) {
+        return Batch.nextHeader(segment.memory(), from, segment.number(), identity);
+    }
+
+    /**
+     * Describes what {@link #remove} drops.
+     *
+     * @param keptIndex the last entry of the log that is left
+     */
+    Loss loss(final long identity, final long keptIndex) {
+        long first = Long.MAX_VALUE;
+        long last = 0;
+        for (int at = nextHeader(segment, start, identity); at != SealedSegment.NONE;
+                at = nextHeader(segment, at + Batch.HEADER_LENGTH, identity)) {
+            first = Math.min(first, Batch.firstIndex(segment.memory(), at));
+            last = Math.max(last, Batch.lastIndex(segment.memory(), at));
+        }
+        first = start > 0 || last == 0 ? Math.min(first, keptIndex + 1) : first;
+        return new Loss(segment.file(), first, last, segment.file() + " does not continue the log"
+                + " at byte " + start + ", so the rest of it is "
+                + (end > start ? "set aside" : "dropped") + ", with "
+                + (last < first ? "any entries from " + first + " on"
+                        : "entries " + first + " to " + last + " and any later ones"));
     }
 
     /** Returns this tail extended to the end of its segment. */

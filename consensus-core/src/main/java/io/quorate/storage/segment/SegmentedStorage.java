@@ -8,12 +8,13 @@ import io.quorate.port.Storage;
 import io.quorate.port.StorageException;
 import io.quorate.port.StorageFactory.Settings;
 import io.quorate.port.StorageFactory;
+import io.quorate.port.StorageInspection;
 import io.quorate.storage.Identity;
 import io.quorate.storage.segment.HardState.Stop;
 import io.quorate.wire.EntryFrame;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.UUID;
+import java.util.function.Function;
 import org.agrona.CloseHelper;
 
 /**
@@ -23,16 +24,16 @@ import org.agrona.CloseHelper;
 public final class SegmentedStorage {
     private final Settings settings;
     private final String name;
-    private final UUID bootId;
+    private final Function<StorageDirectory, PageCacheId> pageCache;
     private final DamagedStorageAdvice advice;
     private final StorageDirectory directory;
     private final Segments segments;
 
     SegmentedStorage(final Settings settings, final String name, final Segments.Opener opener,
-            final UUID bootId, final boolean isLossAccepted) {
+            final Function<StorageDirectory, PageCacheId> pageCache, final boolean isLossAccepted) {
         this.settings = settings;
         this.name = name;
-        this.bootId = bootId;
+        this.pageCache = pageCache;
         this.advice = new DamagedStorageAdvice(settings.isAlone(), isLossAccepted);
         this.directory = new StorageDirectory(settings.directory(), advice);
         this.segments = opener.open(directory.log(), settings.segmentBytes(),
@@ -48,7 +49,7 @@ public final class SegmentedStorage {
      */
     public static Storage open(final Settings settings, final String name,
             final Segments.Opener opener) {
-        return new SegmentedStorage(settings, name, opener, HostBootId.id(), false).open();
+        return new SegmentedStorage(settings, name, opener, PageCacheId::of, false).open();
     }
 
     /**
@@ -59,7 +60,17 @@ public final class SegmentedStorage {
      */
     public static Storage openDespiteLoss(final Settings settings, final String name,
             final Segments.Opener opener) {
-        return new SegmentedStorage(settings, name, opener, HostBootId.id(), true).open();
+        return new SegmentedStorage(settings, name, opener, PageCacheId::of, true).open();
+    }
+
+    /**
+     * Reports what {@link #openDespiteLoss} would keep and drop. Changes nothing.
+     *
+     * @throws StorageException as described at {@link io.quorate.port.StorageFactory#inspect}
+     */
+    public static StorageInspection inspect(final Settings settings, final String name,
+            final Segments.Opener opener) {
+        return new SegmentedStorage(settings, name, opener, PageCacheId::of, true).inspect();
     }
 
     /**
@@ -84,6 +95,42 @@ public final class SegmentedStorage {
         checkUnlocked();
         return Uninterrupted.onNewThread("quorate-open " + settings.directory(),
                 this::lockAndOpen);
+    }
+
+    /** Reads the storage on a thread of its own, like {@link #open()}. */
+    StorageInspection inspect() {
+        checkSettings();
+        return Uninterrupted.onNewThread("quorate-inspect " + settings.directory(), () -> {
+            try (directory) {
+                if (directory.isNew()) {
+                    throw refusal("holds no member's storage; correct directory");
+                }
+                directory.lockToRead();
+                return inspectLocked();
+            } catch (final IOException e) {
+                throw unusable(e);
+            }
+        });
+    }
+
+    private StorageInspection inspectLocked() throws IOException {
+        final HardState state = HardStateSlots.read(directory.hardState(), advice);
+        checkOwner(state);
+        if (LocalizedFileNameMigration.isPending(directory.log(), directory.snapshots())) {
+            throw refusal("has files that are named in the digits of another locale, and must be"
+                    + " renamed to be read; try to start the member once, which renames them");
+        }
+        final PageCacheId cache = pageCache.apply(directory);
+        try (StorageScan scan = new StorageScan(directory, segments, state,
+                new DamagedStorageAdvice(settings.isAlone(), false))) {
+            scan.read(cache);
+            return scan.inspection(null);
+        } catch (final StorageException refusal) {
+            try (StorageScan scan = new StorageScan(directory, segments, state, advice)) {
+                scan.read(cache);
+                return scan.inspection(refusal.getMessage());
+            }
+        }
     }
 
     /** Makes all checks that need no lock on the directory. Changes nothing. */
@@ -154,60 +201,26 @@ public final class SegmentedStorage {
         }
         final HardStateFile votes = new HardStateFile(directory.hardState(),
                 segments.reusesFiles() ? 2 : 1, advice, directory);
-        final SnapshotDirectory snapshots =
-                new SnapshotDirectory(directory.snapshots(), settings.clusterId(), advice);
-        LogRecovery recovery = null;
+        final StorageScan scan = new StorageScan(directory, segments, votes.state(), advice);
         LogStorage log = null;
         FileSnapshotStore files = null;
         try {
             checkOwner(votes.state());
             LocalizedFileNameMigration.rename(directory.log(), directory.snapshots());
-            snapshots.scan();
-            recovery = new LogRecovery(segments, votes.identity(), advice,
-                    lastRun(votes.state(), snapshots.lastIndex()));
-            recovery.scan();
-            snapshots.requireNoGap(recovery.firstIndex());
-            if (advice.isLossAccepted()) {
-                votes.raiseTermAfterLoss(Math.max(recovery.lastTerm(), snapshots.highestTerm()));
-            } else {
-                requireExpectedEnd(votes.state(), recovery, snapshots.lastIndex());
-            }
-            final int synced = repair(recovery, votes, snapshots);
-            log = SegmentedLog.open(recovery, segments, new LogSettings(votes.identity(),
+            final PageCacheId cache = pageCache.apply(directory);
+            scan.read(cache);
+            final int synced = repair(scan, votes);
+            log = SegmentedLog.open(scan.log(), segments, new LogSettings(votes.identity(),
                     settings.durability(), settings.maxPayloadLength(),
                     directory.log().toString()), votes);
-            files = snapshots.repair(settings.durability(), votes::onSnapshotsSynced);
-            votes.startRun(settings.durability(), bootId, synced);
+            files = scan.snapshots().repair(settings.durability());
+            votes.startRun(settings.durability(), cache, synced);
             HostBootId.onRunStarted(directory.hardState(), votes.state());
             return new Storage(log, votes, files);
         } catch (final IOException | RuntimeException | Error e) {
-            CloseHelper.quietCloseAll(files, log, recovery, votes);
+            CloseHelper.quietCloseAll(files, log, scan, votes);
             throw e;
         }
-    }
-
-    private PreviousRunInfo lastRun(final HardState state, final long snapshotIndex) {
-        final boolean mayHaveLostPower = state.stop != Stop.CLEAN
-                && !HostBootId.isBootOfLastRun(bootId, directory.hardState(), state);
-        return new PreviousRunInfo(state.logVersion() == 2, mayHaveLostPower,
-                state.keptIndex > snapshotIndex ? state.keptIndex : 0);
-    }
-
-    /** Checks that the log goes as far as the hard state says. */
-    private void requireExpectedEnd(final HardState state, final LogRecovery recovery,
-            final long snapshotIndex) {
-        final long end = state.stop == Stop.CLEAN ? Math.max(state.keptIndex, state.endIndex)
-                : state.keptIndex;
-        final long found = Math.max(recovery.lastIndex(), snapshotIndex);
-        final boolean isNewestThere = recovery.newestFound() >= state.newestSegment;
-        if (isNewestThere && found >= end) {
-            return;
-        }
-        throw new StorageException((isNewestThere ? directory.log() + " has lost its end"
-                : segments.fileOf(state.newestSegment) + " is not there")
-                + ": the log ends with entry " + found + (found >= end ? ", and there may be more"
-                        : ", and went to " + end + " at least")
-                + "; nothing was changed: put the file back as it was, or " + advice.restore());
     }
 
     /**
@@ -215,24 +228,31 @@ public final class SegmentedStorage {
      *
      * @return the segment number up to which all segments are synced
      */
-    private int repair(final LogRecovery recovery, final HardStateFile votes,
-            final SnapshotDirectory snapshots) throws IOException {
+    private int repair(final StorageScan scan, final HardStateFile votes) throws IOException {
         final HardState before = votes.state().copy();
+        final LogRecovery recovery = scan.log();
         final SegmentRepair repair = recovery.repairs();
+        if (advice.isLossAccepted()) {
+            votes.raiseTermAfterLoss(Math.max(recovery.lastTerm(), scan.snapshots().highestTerm()));
+        }
+        scan.losses().forEach(loss -> StorageLogger.warn(loss.description()));
         final int unsynced = rewrite(repair, recovery, before);
         if (advice.isLossAccepted()) {
             votes.acceptLoss(recovery.newestKept(), recovery.lastIndex());
         }
         votes.beforeRepair(recovery.newestKept(), recovery.newestFound());
-        repair.clean();
-        if (isSynced() && before.usedPageCache && before.stop != Stop.CLEAN) {
+        if (before.usedPageCache && before.stop != Stop.CLEAN) {
             votes.markSyncing();
         }
-        snapshots.sync(before, settings.durability());
+        scan.snapshots().sync(before);
+        repair.clean();
         if (isSynced()) {
             repair.force(unsynced);
         }
-        return isSynced() ? recovery.newestKept() : unsynced - 1;
+        if (recovery.removeDamagedStart()) {
+            scan.readLog();
+        }
+        return isSynced() ? recovery.newestKept() : Math.min(unsynced - 1, recovery.newestKept());
     }
 
     private boolean isSynced() {
@@ -277,14 +297,6 @@ public final class SegmentedStorage {
         if (!state.storageName().equals(name)) {
             throw refusal("was made by storage = " + state.storageName() + ", not by " + name
                     + "; correct storage or directory");
-        }
-        if (state.usedPageCache && state.stop != Stop.CLEAN && !advice.isLossAccepted()
-                && !HostBootId.isBootOfLastRun(bootId, directory.hardState(), state)) {
-            throw refusal("was last used with durability = page-cache and not closed"
-                    + (HostBootId.isOfKernel(bootId) ? " before the host was restarted"
-                            : ", and neither boot id nor clocks rule out a restart of the host")
-                    + ", so what this member acknowledged last may be lost; "
-                    + advice.restoreOrAccept());
         }
     }
 

@@ -4,9 +4,11 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.READ;
 
+import io.quorate.DurableFiles;
 import io.quorate.FileErrorMessages;
 import io.quorate.port.Durability;
 import io.quorate.port.StorageException;
+import io.quorate.port.StorageInspection.Loss;
 import io.quorate.storage.Disk;
 import io.quorate.storage.segment.HardState.Stop;
 import io.quorate.wire.SnapshotBlock;
@@ -43,7 +45,7 @@ final class SnapshotDirectory {
     private final Path path;
     private final long clusterId;
     private final DamagedStorageAdvice advice;
-    private final List<Path> damaged = new ArrayList<>();
+    private final List<Loss> damaged = new ArrayList<>();       // newest first
     private final List<Path> older = new ArrayList<>();
     private SnapshotFile newest;
     private long highestTerm;
@@ -70,6 +72,16 @@ final class SnapshotDirectory {
     /** The last entry that the newest good snapshot covers; 0 if there is none. */
     long lastIndex() {
         return newest == null ? 0 : newest.lastIndex();
+    }
+
+    /** The term of the entry at {@link #lastIndex}; 0 if there is no good snapshot. */
+    long lastTerm() {
+        return newest == null ? 0 : newest.lastTerm();
+    }
+
+    /** The damaged files that are newer than the newest good one. */
+    List<Loss> losses() {
+        return damaged;
     }
 
     /** The highest term that a snapshot covers, even a damaged one; 0 if there is none. */
@@ -110,7 +122,8 @@ final class SnapshotDirectory {
             if (isSound(file, check)) {
                 newest = new SnapshotFile(file, lastIndex, lastTerm, check.digest());
             } else {
-                damaged.add(file);
+                damaged.add(new Loss(file, 1, lastIndex, file + " is damaged, so this snapshot of"
+                        + " entries 1 to " + lastIndex + " is set aside"));
             }
         } catch (final IOException e) {
             throw new StorageException(file + " cannot be read (" + FileErrorMessages.describe(e)
@@ -151,76 +164,74 @@ final class SnapshotDirectory {
     }
 
     /**
-     * Checks that a log which begins at {@code firstIndex} continues the newest good snapshot.
+     * Checks that the log continues the newest good snapshot, and makes up for the damaged ones. If
+     * the operator accepts a loss, it is enough that something is left.
      *
-     * @throws StorageException if entries are missing between the two
+     * @throws StorageException if entries are missing
      */
-    void requireNoGap(final long firstIndex) {
+    void requireNoGap(final long firstIndex, final long lastIndex) {
         final long covered = lastIndex();
-        if (firstIndex - 1 <= covered || newest == null && damaged.isEmpty()) {
-            return;
+        final long found = Math.max(covered, lastIndex);
+        if (firstIndex - 1 > covered && (newest != null || !damaged.isEmpty())) {
+            throw refusal("the log begins with entry " + firstIndex);
         }
-        final String what = damaged.isEmpty() ? path + " has no snapshot beyond entry " + covered
-                : damaged.get(0) + " is damaged";
-        throw new StorageException(what + ", and the log begins with entry " + firstIndex
-                + "; nothing was changed: bring the snapshot back, or " + advice.restore());
+        if (!damaged.isEmpty()
+                && (advice.isLossAccepted() ? found == 0 : found < damaged.get(0).lastIndex())) {
+            throw refusal("what else is there ends with entry " + found);
+        }
+    }
+
+    private StorageException refusal(final String rest) {
+        final String what = damaged.isEmpty()
+                ? path + " has no snapshot beyond entry " + lastIndex()
+                : damaged.get(0).file() + " is damaged";
+        return new StorageException(what + ", and " + rest + "; nothing was changed: bring the"
+                + " snapshot back, or " + (advice.isLossAccepted() ? advice.replace()
+                        : advice.restore()));
     }
 
     /**
-     * Syncs the newest snapshot if the last run used {@code page-cache} and this run uses
-     * {@code fsync}.
-     *
-     * @return whether it has synced the snapshot
+     * Syncs the newest snapshot and its name, before anything is deleted for it. Builds up to
+     * b527f619 left it to the page cache, and any build may have been killed just after the rename.
      */
-    boolean sync(final HardState before, final Durability now) throws IOException {
-        if (newest == null || !before.usedPageCache) {
-            return false;
+    void sync(final HardState before) throws IOException {
+        if (newest == null) {
+            return;
         }
-        if (before.stop == Stop.SYNCING) {
+        if (before.usedPageCache && before.stop == Stop.SYNCING) {
             Disk.rewrite(newest.file(), 0, newest.length());
         }
-        if (now == Durability.FSYNC) {
+        if (before.usedPageCache && before.stop != Stop.CLEAN) {
             Disk.force(newest.file());
         }
-        return now == Durability.FSYNC;
+        Disk.forceDirectory(path);
     }
 
     /**
      * Deletes unfinished and older files, sets damaged files aside, and creates the directory if
-     * necessary.
+     * necessary. Call {@link #sync} first.
      */
-    FileSnapshotStore repair(final Durability durability, final Runnable onSynced)
-            throws IOException {
-        Files.createDirectories(path);
+    FileSnapshotStore repair(final Durability durability) throws IOException {
+        DurableFiles.createDirectories(path);
         Files.deleteIfExists(unfinished());
         for (final Path file : older) {
             Files.deleteIfExists(file);
         }
-        for (final Path file : damaged) {
+        for (final Loss loss : damaged) {
+            final Path file = loss.file();
             Files.move(file, file.resolveSibling(file.getFileName() + ".damaged"), ATOMIC_MOVE);
+            Disk.forceDirectory(path);
         }
-        forceIfSynced(durability);
-        return new FileSnapshotStore(this, durability, onSynced);
+        return new FileSnapshotStore(this, durability);
     }
 
     /** Renames the finished file to its final name, which makes it a valid snapshot. */
-    SnapshotFile adopt(final long lastIndex, final long lastTerm, final long digest,
-            final Durability durability) throws IOException {
+    SnapshotFile adopt(final long lastIndex, final long lastTerm, final long digest)
+            throws IOException {
         final Path file =
                 path.resolve(String.format(Locale.ROOT, "%020d-%d.snapshot", lastIndex, lastTerm));
         Files.move(unfinished(), file, ATOMIC_MOVE);
-        forceIfSynced(durability);
+        Disk.forceDirectory(path);
         return new SnapshotFile(file, lastIndex, lastTerm, digest);
-    }
-
-    void delete(final Path file, final Durability durability) throws IOException {
-        Files.deleteIfExists(file);
-        forceIfSynced(durability);
-    }
-
-    private void forceIfSynced(final Durability durability) throws IOException {
-        if (durability == Durability.FSYNC) {
-            Disk.forceDirectory(path);
-        }
     }
 }

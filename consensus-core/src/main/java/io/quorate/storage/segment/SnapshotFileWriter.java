@@ -181,12 +181,10 @@ final class SnapshotFileWriter implements SnapshotWriter {
             isDamaged = true;
             return;
         }
-        if (durability == Durability.FSYNC) {
-            channel.force(true);
-        }
+        channel.force(true);
         channel.close();
         channel = null;
-        finishedFile = directory.adopt(lastIndex, lastTerm, check.digest(), durability);
+        finishedFile = directory.adopt(lastIndex, lastTerm, check.digest());
     }
 
     private void discard() throws IOException {

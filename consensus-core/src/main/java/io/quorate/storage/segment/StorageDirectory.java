@@ -41,11 +41,14 @@ final class StorageDirectory implements AutoCloseable {
     private final Path path;
     private final DamagedStorageAdvice advice;
     private DirectoryLock lock;
-    private boolean isMade;                  // whether this start created the directory
 
     StorageDirectory(final Path path, final DamagedStorageAdvice advice) {
         this.path = path;
         this.advice = advice;
+    }
+
+    Path path() {
+        return path;
     }
 
     Path hardState() {
@@ -124,9 +127,15 @@ final class StorageDirectory implements AutoCloseable {
      * @throws StorageException if another storage uses it, in this process or another one
      */
     void lock() throws IOException {
-        isMade = !exists(path);
         Files.createDirectories(path);
         lock = DirectoryLock.take(path);
+    }
+
+    /** Locks an existing directory like {@link #lock}, unless that would create the lock's file. */
+    void lockToRead() throws IOException {
+        if (exists(path.resolve(DirectoryLock.FILE))) {
+            lock = DirectoryLock.take(path);
+        }
     }
 
     /** Creates the subdirectories that must exist before the hard state does. */
@@ -134,21 +143,21 @@ final class StorageDirectory implements AutoCloseable {
         Files.createDirectories(log());
         Files.createDirectories(snapshots());
         Disk.forceDirectory(path);
-        final Path parent = path.toAbsolutePath().getParent();
-        if (isMade && parent != null) {
-            forceParent(parent);
-        }
+        forceAncestors();
     }
 
     /**
-     * Syncs the parent directory. If that is not permitted, syncs this directory instead, which has
-     * the same effect on a journaling file system.
+     * Syncs the directories above, as far as the file system goes. Any of them may be new, whoever
+     * has created it. One that this user may not read is left to the file system's journal.
      */
-    private void forceParent(final Path parent) throws IOException {
-        try {
-            Disk.forceDirectory(parent);
-        } catch (final AccessDeniedException e) {
-            Disk.forceDirectory(path);       // the journal writes the parent's entry, too
+    private void forceAncestors() throws IOException {
+        final Path real = path.toRealPath();
+        final long device = MountId.deviceOf(real);
+        for (Path above = real.getParent(); above != null && MountId.deviceOf(above) == device;
+                above = above.getParent()) {
+            if (Files.isReadable(above)) {
+                Disk.forceDirectory(above);
+            }
         }
     }
 

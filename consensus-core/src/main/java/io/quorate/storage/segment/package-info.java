@@ -24,10 +24,16 @@
  * only within the run that made it.
  * <li>The length of the next batch is 0 before the batch in front of it counts, and in a used file
  * before it gets its name.
- * <li>A bad batch is a torn tail only if the host has restarted since, and neither a later header
- * nor the hard state calls it durable ({@code LogDamageClassifier}). Old bytes are not set aside.
+ * <li>A bad batch is a torn tail only if the page cache may be gone ({@code PageCacheId}), and
+ * neither a later header nor the hard state calls it durable ({@code LogDamageClassifier}). Old
+ * bytes are not set aside.
  * </ul>
- * The price: damage to the last durable batch passes for a torn tail if the power has failed too.
+ * The price: damage to the last durable batches passes for a torn tail if the power has failed too.
+ * So whatever is dropped, a warning names the file and the entries.
+ *
+ * <p><b>Nothing durable is deleted before its replacement is durable.</b> A snapshot and its name
+ * are synced with every durability, before older snapshots and segments go. For the same reason
+ * damage in entries that the snapshot covers costs nothing ({@code LogResumption}).
  *
  * <p><b>Synced batches are written, others are stored through the mapping.</b> A sync revokes the
  * write permission of each page that was stored to through a mapping, which interrupts every core

@@ -2,7 +2,6 @@ package io.quorate.storage.segment;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -178,21 +177,5 @@ class FileSnapshotStoreTest {
                 LITTLE_ENDIAN);
         Files.write(snapshots().resolve(TEN), bytes);
         assertRefused(TEN, "newer version of Quorate", "format 2");
-    }
-
-    /** Its bytes were left to the page cache: a power cut would take them and keep the log. */
-    @Test
-    void aSnapshotFromBeforeIsSyncedWhenTheDurabilityIsRaised() throws IOException {
-        begin(true);
-        final SnapshotDirectory found =
-                new SnapshotDirectory(snapshots(), SnapshotBytes.CLUSTER,
-                        DamagedStorageAdvice.REJOIN);
-        found.scan();
-        final HardState before = new HardState();
-        before.countOpening(Durability.PAGE_CACHE, HostBootId.UNKNOWN);
-        assertTrue(found.sync(before, Durability.FSYNC));
-        assertFalse(found.sync(before, Durability.PAGE_CACHE));
-        before.countOpening(Durability.FSYNC, HostBootId.UNKNOWN);
-        assertFalse(found.sync(before, Durability.FSYNC));
     }
 }

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class HardStateFileTest {
     private static final int SLOT = 4 << 10;
     private static final int LENGTH = HardState.lengthOf(HardState.VERSION);
-    private static final UUID BOOT = new UUID(1, 2);
+    private static final PageCacheId BOOT = new PageCacheId(new UUID(1, 2), 7);
 
     @TempDir
     private Path directory;
@@ -63,7 +63,7 @@ class HardStateFileTest {
             assertEquals(77, votes.state().clusterId);
             assertEquals(2, votes.state().memberId);
             assertEquals("test", votes.state().storageName());
-            assertEquals(BOOT, votes.state().bootId);
+            assertEquals(BOOT.boot(), votes.state().bootId);
         }
     }
 
@@ -185,6 +185,22 @@ class HardStateFileTest {
         try (HardStateFile votes = open()) {
             assertEquals(3_000, votes.lossTerm());
         }
+    }
+
+    @Test
+    void theMountOfTheLastRunSurvivesAFlippedBitButNotARunOfAnOlderBuild() throws IOException {
+        final byte[] whole = store(Durability.PAGE_CACHE, 9);
+        flip(whole, 256);
+        Files.write(file, whole);
+        final HardState state = HardStateSlots.read(file, DamagedStorageAdvice.REJOIN);
+        assertEquals(BOOT.mount(), state.mountId);
+
+        state.countOpening(Durability.PAGE_CACHE, BOOT);
+        state.encode().getBytes(0, whole, 0, LENGTH);
+        Files.write(file, whole);
+
+        assertEquals(MountId.UNKNOWN,
+                HardStateSlots.read(file, DamagedStorageAdvice.REJOIN).mountId);
     }
 
     @Test

@@ -219,7 +219,8 @@ class LogRecoveryTest {
         final TestDisk disk = damaged(bytes -> bytes[BATCH + 1_000] ^= 1);
         assertRefused(disk, BATCH + 1_000);
         final LogRecovery recovery = new LogRecovery(disk, IDENTITY,
-                new DamagedStorageAdvice(true, true), new PreviousRunInfo(false, true, 0)).scan();
+                new DamagedStorageAdvice(true, true),
+                new PreviousRunInfo(false, true, 0, Long.MAX_VALUE, 0, 0)).scan();
         recovery.repairs().clean();
         assertEquals(ENTRIES, recovery.lastIndex());
         assertEquals(BATCH, disk.file(1).keptAside());

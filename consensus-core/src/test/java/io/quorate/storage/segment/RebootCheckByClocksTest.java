@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RebootCheckByClocksTest {
+    private static final PageCacheId NO_BOOT_ID = new PageCacheId(HostBootId.UNKNOWN, 7);
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final long BOOTED = 1_790_000_000 * SECOND;
     private static final RebootCheckByClocks FIRST = new RebootCheckByClocks(50 * SECOND, BOOTED);
@@ -26,7 +27,7 @@ class RebootCheckByClocksTest {
     @BeforeEach
     void recordARun(@TempDir final Path directory) throws IOException {
         hardState = Files.createFile(directory.resolve("hard-state"));
-        state.countOpening(Durability.PAGE_CACHE, HostBootId.UNKNOWN);
+        state.countOpening(Durability.PAGE_CACHE, NO_BOOT_ID);
         FIRST.record(hardState, state);
     }
 
@@ -46,7 +47,7 @@ class RebootCheckByClocksTest {
 
     @Test
     void theRecordOfAnEarlierRunProvesNothing() {
-        state.countOpening(Durability.PAGE_CACHE, HostBootId.UNKNOWN);
+        state.countOpening(Durability.PAGE_CACHE, NO_BOOT_ID);
         assertFalse(LATER.isBootOfLastRun(hardState, state));
     }
 

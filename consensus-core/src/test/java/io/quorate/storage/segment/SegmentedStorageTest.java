@@ -24,9 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a directory remembers of the host and of the kind of storage that used it last. */
 class SegmentedStorageTest {
+    private static final PageCacheId NO_BOOT_ID = new PageCacheId(HostBootId.UNKNOWN, 7);
     private static final int SEGMENT_BYTES = 64 << 10;
-    private static final UUID BOOT = new UUID(1, 1);
-    private static final UUID NEXT_BOOT = new UUID(1, 2);
+    private static final PageCacheId BOOT = new PageCacheId(new UUID(1, 1), 7);
+    private static final PageCacheId NEXT_BOOT = new PageCacheId(new UUID(1, 2), 7);
 
     @TempDir
     private Path directory;
@@ -38,14 +39,14 @@ class SegmentedStorageTest {
                 isAlone);
     }
 
-    private Storage open(final Durability durability, final String name, final UUID boot) {
+    private Storage open(final Durability durability, final String name, final PageCacheId boot) {
         return new SegmentedStorage(settings(durability, false), name,
-                (path, bytes, kept) -> disk, boot, false).open();
+                (path, bytes, kept) -> disk, any -> boot, false).open();
     }
 
     private Storage openDespiteLoss(final Durability durability) {
         return new SegmentedStorage(settings(durability, true), "test",
-                (path, bytes, kept) -> disk, NEXT_BOOT, true).open();
+                (path, bytes, kept) -> disk, any -> NEXT_BOOT, true).open();
     }
 
     private static void append(final Storage storage, final int count) {
@@ -75,7 +76,7 @@ class SegmentedStorageTest {
         disk = found;
     }
 
-    private String refusal(final Durability durability, final UUID boot) {
+    private String refusal(final Durability durability, final PageCacheId boot) {
         return assertThrows(StorageException.class, () -> open(durability, "test", boot))
                 .getMessage();
     }
@@ -84,7 +85,7 @@ class SegmentedStorageTest {
     void aClosedLogSurvivesPowerLossWhateverTheDurability() {
         for (final Durability durability : new Durability[] {Durability.PAGE_CACHE,
             Durability.FSYNC}) {
-            for (final UUID boot : new UUID[] {BOOT, NEXT_BOOT}) {
+            for (final PageCacheId boot : new PageCacheId[] {BOOT, NEXT_BOOT}) {
                 try (Storage storage = open(durability, "test", boot)) {
                     append(storage, 3);
                 }
@@ -97,12 +98,12 @@ class SegmentedStorageTest {
 
     @Test
     void withoutABootIdOnlyTheClocksLetAKilledProcessReturn() throws IOException {
-        kill(open(Durability.PAGE_CACHE, "test", HostBootId.UNKNOWN));
-        kill(open(Durability.PAGE_CACHE, "test", HostBootId.UNKNOWN));
+        kill(open(Durability.PAGE_CACHE, "test", NO_BOOT_ID));
+        kill(open(Durability.PAGE_CACHE, "test", NO_BOOT_ID));
 
         Files.delete(directory.resolve("m").resolve(RebootCheckByClocks.FILE));
 
-        final String refusal = refusal(Durability.PAGE_CACHE, HostBootId.UNKNOWN);
+        final String refusal = refusal(Durability.PAGE_CACHE, NO_BOOT_ID);
         assertTrue(refusal.contains("neither boot id nor clocks"), refusal);
     }
 
@@ -208,7 +209,7 @@ class SegmentedStorageTest {
     @Test
     void twoConcurrentFirstStartsCreateOneStorage() {
         final SegmentedStorage slow = new SegmentedStorage(settings(Durability.FSYNC, false),
-                "test", (path, bytes, kept) -> disk, BOOT, false);
+                "test", (path, bytes, kept) -> disk, any -> BOOT, false);
         slow.checkUnlocked();                                     // there is nothing yet
         final long identity;
         try (Storage storage = open(Durability.FSYNC, "test", BOOT)) {
@@ -229,7 +230,7 @@ class SegmentedStorageTest {
         disk.file(1).bytes()[100] ^= 1;
         final String refusal = assertThrows(StorageException.class,
                 () -> new SegmentedStorage(settings(Durability.FSYNC, true), "test",
-                        (path, bytes, kept) -> disk, BOOT, false).open()).getMessage();
+                        (path, bytes, kept) -> disk, any -> BOOT, false).open()).getMessage();
         assertTrue(refusal.contains("backup") && refusal.contains("quorate recover"), refusal);
         assertFalse(refusal.contains("rejoin"), refusal);
     }

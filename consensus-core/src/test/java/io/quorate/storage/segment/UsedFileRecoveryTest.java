@@ -3,6 +3,7 @@ package io.quorate.storage.segment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.Await;
 import io.quorate.port.Durability;
@@ -185,10 +186,22 @@ class UsedFileRecoveryTest {
     }
 
     @Test
-    void aBadBatchIsDamageIfTheHostHasNotRestarted() throws IOException {
+    void aBadBatchIsDamageIfThePageCacheIsStillThere() throws IOException {
+        assumeTrue(MountId.of(temp) != MountId.UNKNOWN, "this file system has no mount id");
         kill();
         loseWrite(2 * BATCH + SECTOR, SECTOR);
         assertDamaged();
+    }
+
+    @Test
+    void aLastBatchWithoutALengthIsSetAside() throws IOException {
+        kill();
+        final byte[] bytes = Files.readAllBytes(file(5));
+        Arrays.fill(bytes, 2 * BATCH, 2 * BATCH + Integer.BYTES, (byte) 0);
+        Files.write(file(5), bytes);
+
+        assertEquals(LAST - 1, reopen());
+        assertEquals(List.of((long) BATCH), lengthsSetAside());
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.quorate.storage.chronicle;
 import io.quorate.JvmFlags;
 import io.quorate.port.Storage;
 import io.quorate.port.StorageFactory;
+import io.quorate.port.StorageInspection;
 import io.quorate.storage.segment.SegmentedStorage;
 import java.util.List;
 
@@ -39,5 +40,11 @@ public final class ChronicleStorageFactory implements StorageFactory {
     public Storage openDespiteLoss(final Settings settings) {
         JvmFlags.requireCore(PACKAGES);
         return SegmentedStorage.openDespiteLoss(settings, NAME, ChronicleSegments::new);
+    }
+
+    @Override
+    public StorageInspection inspect(final Settings settings) {
+        JvmFlags.requireCore(PACKAGES);
+        return SegmentedStorage.inspect(settings, NAME, ChronicleSegments::new);
     }
 }

@@ -5,6 +5,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import io.quorate.storage.segment.SealedSegment;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 
 /**
  * Finds the batches in a queue's file without Chronicle. Each batch is the data of one document.
@@ -45,6 +46,13 @@ final class DocumentScanner {
     static int published(final DirectBuffer file, final int from) {
         final int at = afterMetadata(file, from);
         return isComplete(file, at) ? batchAt(at + HEADER_LENGTH) : SealedSegment.NONE;
+    }
+
+    /** Writes the header of a document with a batch at {@code at}; returns the batch's position. */
+    static int putHeader(final MutableDirectBuffer file, final int at, final int batchLength) {
+        final int batch = batchAt(at + HEADER_LENGTH);
+        file.putInt(at, batch + batchLength - at - HEADER_LENGTH, LITTLE_ENDIAN);
+        return batch;
     }
 
     /** Skips documents with metadata and returns the position behind them. */

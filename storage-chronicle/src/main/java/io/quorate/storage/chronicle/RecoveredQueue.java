@@ -3,12 +3,14 @@ package io.quorate.storage.chronicle;
 import io.quorate.storage.Disk;
 import io.quorate.storage.segment.SealedSegment;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel.MapMode;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -82,6 +84,17 @@ final class RecoveredQueue implements SealedSegment {
     public void trim(final int from) throws IOException {
         channel.truncate(from);
         channel.force(true);
+    }
+
+    @Override
+    public int putPrefix(final MutableDirectBuffer content, final int from,
+            final int batchLength) {
+        return DocumentScanner.putHeader(content, from, batchLength);
+    }
+
+    @Override
+    public void replace(final ByteBuffer content) throws IOException {
+        Disk.replace(directory.file(), content);
     }
 
     @Override

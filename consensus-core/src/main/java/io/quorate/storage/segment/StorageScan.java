@@ -1,0 +1,156 @@
+package io.quorate.storage.segment;
+
+import io.quorate.port.StorageException;
+import io.quorate.port.StorageInspection.Loss;
+import io.quorate.port.StorageInspection;
+import io.quorate.storage.segment.HardState.Stop;
+import io.quorate.storage.segment.PageCacheId.Fate;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Reads the snapshots and the log of a locked directory, and finds every reason to refuse them.
+ * Changes nothing on disk.
+ */
+final class StorageScan implements AutoCloseable {
+    private final StorageDirectory directory;
+    private final Segments segments;
+    private final HardState state;
+    private final DamagedStorageAdvice advice;
+    private final SnapshotDirectory snapshots;
+    private PreviousRunInfo lastRun;
+    private LogRecovery log;
+
+    /** Prepares to read what the run has left that wrote {@code state}. */
+    StorageScan(final StorageDirectory directory, final Segments segments, final HardState state,
+            final DamagedStorageAdvice advice) {
+        this.directory = directory;
+        this.segments = segments;
+        this.state = state;
+        this.advice = advice;
+        snapshots = new SnapshotDirectory(directory.snapshots(), state.clusterId, advice);
+    }
+
+    SnapshotDirectory snapshots() {
+        return snapshots;
+    }
+
+    LogRecovery log() {
+        return log;
+    }
+
+    /**
+     * Reads everything.
+     *
+     * @param cache the page cache through which the directory is read now
+     * @throws StorageException if the member may have lost what it acknowledged, unless the
+     *         operator accepts that; or if nothing can be used
+     */
+    void read(final PageCacheId cache) throws IOException {
+        final Fate fate = state.stop == Stop.CLEAN ? Fate.KEPT
+                : cache.fateOfLastRun(directory.hardState(), state);
+        if (state.usedPageCache && !advice.isLossAccepted()) {
+            requirePageCache(fate, cache);
+        }
+        snapshots.scan();
+        lastRun = lastRun(fate);
+        readLog();
+        snapshots.requireNoGap(log.firstIndex(), log.lastIndex());
+        if (!advice.isLossAccepted()) {
+            requireExpectedEnd();
+        }
+    }
+
+    /** Reads the log, or reads it again after one of its files was replaced. */
+    void readLog() throws IOException {
+        if (log != null) {
+            log.close();
+        }
+        log = new LogRecovery(segments, state.identity, advice, lastRun);
+        log.scan();
+    }
+
+    private void requirePageCache(final Fate fate, final PageCacheId cache) {
+        if (fate == Fate.KEPT || fate == Fate.UNKNOWN) {
+            return;
+        }
+        final String since = fate == Fate.REMOUNTED
+                ? " before its volume was mounted again or copied"
+                : HostBootId.isOfKernel(cache.boot()) ? " before the host was restarted"
+                : ", and neither boot id nor clocks rule out a restart of the host";
+        throw new StorageException(directory.path() + " was last used with durability = page-cache"
+                + " and not closed" + since + ", so what this member acknowledged last may be"
+                + " lost; " + advice.restoreOrAccept());
+    }
+
+    /**
+     * Where the fate of the page cache is unknown, a half-written batch is taken for what is safe.
+     * With {@code fsync} it was never acknowledged, so it may be a torn tail. With {@code
+     * page-cache} it was, so it is damage.
+     */
+    private PreviousRunInfo lastRun(final Fate fate) {
+        final boolean mayHaveLostWrites =
+                fate == Fate.UNKNOWN ? !state.usedPageCache : fate != Fate.KEPT;
+        return new PreviousRunInfo(state.logVersion() == 2, mayHaveLostWrites,
+                state.keptIndex > snapshots.lastIndex() ? state.keptIndex : 0,
+                state.stop == Stop.CLEAN ? state.endIndex : Long.MAX_VALUE,
+                snapshots.lastIndex(), snapshots.lastTerm());
+    }
+
+    /** The last entry that the hard state knows of. */
+    private long expectedEnd() {
+        return state.stop == Stop.CLEAN ? Math.max(state.keptIndex, state.endIndex)
+                : state.keptIndex;
+    }
+
+    /** Checks that the log goes as far as the hard state says. */
+    private void requireExpectedEnd() {
+        final long end = expectedEnd();
+        final long found = Math.max(log.lastIndex(), snapshots.lastIndex());
+        final boolean isNewestThere = log.newestFound() >= state.newestSegment;
+        if (isNewestThere && found >= end) {
+            return;
+        }
+        throw new StorageException((isNewestThere ? directory.log() + " has lost its end"
+                : segments.fileOf(state.newestSegment) + " is not there")
+                + ": the log ends with entry " + found + (found >= end ? ", and there may be more"
+                        : ", and went to " + end + " at least")
+                + "; nothing was changed: put the file back as it was, or " + advice.restore());
+    }
+
+    /** The bytes that a repair drops. */
+    List<Loss> losses() {
+        final List<Loss> losses = new ArrayList<>(snapshots.losses());
+        losses.addAll(log.losses());
+        return losses;
+    }
+
+    /**
+     * Sums up what a repair keeps and drops.
+     *
+     * @param refusal why the directory does not open by itself; null if it does
+     */
+    StorageInspection inspection(final String refusal) {
+        final long index = snapshots.lastIndex();
+        final long term = snapshots.lastTerm();
+        final boolean isLogKept = index == 0 || log.holds(index, term);
+        final long lastIndex = isLogKept ? log.lastIndex() : index;
+        final List<Loss> losses = losses();
+        final long reachedIndex = losses.stream().mapToLong(Loss::lastIndex)
+                .reduce(Math.max(lastIndex, expectedEnd()), Math::max);
+        return new StorageInspection(index, term, isLogKept ? log.firstIndex() : index + 1,
+                lastIndex, isLogKept ? log.lastTerm() : term, reachedIndex, refusal, losses);
+    }
+
+    /** Closes all files. Call it if no storage is opened from them. */
+    @Override
+    public void close() {
+        if (log != null) {
+            log.close();
+        }
+        if (snapshots.newest() != null) {
+            snapshots.newest().close();
+        }
+    }
+}
