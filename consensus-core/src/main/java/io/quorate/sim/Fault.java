@@ -131,7 +131,12 @@ public enum Fault {
     /** A repeated command went without its reply, as sessions held all {@code session.replies}. */
     UNKEPT_REPLY(0.1),
     /** Some members had keys, and a command of a session with an owner was executed. */
-    SESSION_OWNERS(0.1);
+    SESSION_OWNERS(0.1),
+    /**
+     * Acknowledged writes were lost, and an operator recovered members or restored a back-up. It
+     * happens after the run, in a second cluster with the simulator's own state machine.
+     */
+    ACCEPTED_LOSS(0.3);
 
     private final double share;
     private final boolean hasSwitch;

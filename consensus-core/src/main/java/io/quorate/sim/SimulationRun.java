@@ -26,6 +26,8 @@ import io.quorate.sim.faults.ProcessPauses;
 import io.quorate.sim.faults.RollingUpgrade;
 import io.quorate.sim.faults.WallClockSteps;
 import io.quorate.sim.network.SimulatedLiveness;
+import io.quorate.sim.recovery.RecoveryRun;
+import io.quorate.sim.settings.FaultSwitches;
 import io.quorate.sim.settings.MemberSettings;
 import io.quorate.sim.settings.RandomSettings;
 import io.quorate.sim.settings.RunParameters;
@@ -48,6 +50,7 @@ final class SimulationRun {
     private final Simulation simulation;
     private final SimulationContext sim;
     private final SeededRandom random;
+    private SimulationContext running;                   // this one, or that of the accidents
 
     SimulationRun(final Simulation simulation) {
         this.simulation = simulation;
@@ -59,6 +62,7 @@ final class SimulationRun {
                         : RandomSettings.health(randomOf(HEALTH), conditions.cluster()),
                 simulation.traceListener, random.fork());
 
+        running = sim;
         final int longest = sim.has(Fault.MIXED_TRAFFIC) ? MixedSizeLoad.LONGEST : 2048;
         sim.ingress = new IngressConfig(longest, simulation.maxReply, 1 << 15)
                 .withStaleness(sim.cluster.electionNsMax())
@@ -102,11 +106,11 @@ final class SimulationRun {
     private Workload workload(final SeededRandom ofLoad) {
         final boolean isOnesOwn = simulation.stateMachine != null || simulation.commands != null;
         if (!isOnesOwn && ofLoad.chance(0.5)) {
-            sim.machines = database -> KeyValueWorkload.machine();
+            sim.machines = node -> KeyValueWorkload.machine();
             return new KeyValueWorkload(sim, ofLoad.fork());
         }
-        sim.machines = simulation.stateMachine == null ? database -> new HashChainMachine()
-                : simulation.stateMachine;
+        sim.machines = simulation.stateMachine == null ? node -> new HashChainMachine()
+                : node -> simulation.stateMachine.apply(node.disk().database());
         return new OpaqueWorkload(
                 simulation.commands == null ? OpaqueWorkload.anyBytes(sim) : simulation.commands,
                 ofLoad.seed());
@@ -151,7 +155,26 @@ final class SimulationRun {
         upgrade.end();
         new LivenessChecker(sim, healing, load, losses, sessions).run(moves);
         sessions.check();
+        if (sim.has(Fault.ACCEPTED_LOSS) && sim.cluster.canRestart()) {
+            runAccidents();
+        }
         return checkAndReport(workload);
+    }
+
+    /** Runs a second cluster under the same conditions, which loses acknowledged writes. */
+    void runAccidents() {
+        final SeededRandom ofLoss = sim.faults.random(Fault.ACCEPTED_LOSS);
+        running = new SimulationContext(sim.conditions, FaultSwitches.none(), sim.detection,
+                sim.health, simulation.traceListener, ofLoss.fork());
+        running.ingress = sim.ingress;
+        running.plant = sim.plant;
+        running.links = SimulatedLiveness.draw(running, ofLoss.fork());
+        running.churn = new MembershipChurn(running, ofLoss.fork(), false);
+        running.founders = Configuration.ofVoters(
+                IntStream.rangeClosed(1, sim.cluster.nodes()).boxed().toList());
+        new RecoveryRun(running, ofLoss).run();
+        sim.countIf(Fault.ACCEPTED_LOSS, running.coverage.of(Fault.ACCEPTED_LOSS) > 0);
+        running = sim;
     }
 
     /** In some runs, aims faults at moments within duty cycles and at joint configurations. */
@@ -175,7 +198,7 @@ final class SimulationRun {
     }
 
     List<String> newestEvents() {
-        return sim.trace.newest();
+        return running.trace.newest();
     }
 
     String describe() {

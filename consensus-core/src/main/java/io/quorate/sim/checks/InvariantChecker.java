@@ -22,12 +22,13 @@ public final class InvariantChecker {
     public final ReplicatedClockChecker dates;
     final StateMachineSafetyChecker states;
     private final SimulationContext sim;
-    private final ElectionSafetyChecker elections = new ElectionSafetyChecker();
-    private final LogMatchingChecker logs = new LogMatchingChecker();
-    private final HardStateChecker hardStates;
+    private ElectionSafetyChecker elections = new ElectionSafetyChecker();
+    private LogMatchingChecker logs = new LogMatchingChecker();
+    private HardStateChecker hardStates;
     private final PreVoteChecker preVotes;
     private final UpgradeChecker upgrades;
     private final OfProcess[] processes;                 // by id
+    private boolean mayLoseWrites;
 
     public InvariantChecker(final SimulationContext sim) {
         this.sim = sim;
@@ -38,6 +39,22 @@ public final class InvariantChecker {
         preVotes = new PreVoteChecker(sim);
         upgrades = new UpgradeChecker(sim);
         processes = new OfProcess[sim.cluster.nodes() + 1];
+    }
+
+    /** Turns off the checkers that rely on one committed log; others must take their place. */
+    public void allowLostWrites() {
+        mayLoseWrites = true;
+    }
+
+    public boolean mayLoseWrites() {
+        return mayLoseWrites;
+    }
+
+    /** Forgets all terms and entries, as the members begin another cluster from a back-up. */
+    public void onOtherCluster() {
+        elections = new ElectionSafetyChecker();
+        logs = new LogMatchingChecker();
+        hardStates = new HardStateChecker(sim);
     }
 
     /** Called when a node starts, after its storage is opened and before its agent is created. */
@@ -62,7 +79,7 @@ public final class InvariantChecker {
             final long termBefore) {
         logs.onAppend(node, entry, termBefore);
         upgrades.onAppend(node, entry);
-        if (entry.type() == EntryType.COMMAND) {
+        if (entry.type() == EntryType.COMMAND && !mayLoseWrites) {
             sim.replies.onAppend(entry.chunk().getLong(entry.commandOffset()));
         }
     }
@@ -98,7 +115,7 @@ public final class InvariantChecker {
     public void onApply(final SimulatedNode node, final long index, final long command,
             final int reply) {
         sim.note(Event.APPLY, node, index, command);
-        if (states.onApply(node, index, reply)) {
+        if (!mayLoseWrites && states.onApply(node, index, reply)) {
             sim.replies.onFirstApply(command, index, reply);
         }
     }
@@ -124,7 +141,9 @@ public final class InvariantChecker {
         if (node.isLeader()) {
             onLeader(node, node.raft().term());
         }
-        commitment.afterCycle(node);
+        if (!mayLoseWrites) {
+            commitment.afterCycle(node);
+        }
     }
 
     /** Checks a node's invariants after each of its duty cycles. */
@@ -132,7 +151,9 @@ public final class InvariantChecker {
         final OfProcess process = processes[node.id()];
         process.positions.afterCycle(node);
         withinCycle(node);
-        upgrades.afterCycle(node);
+        if (!mayLoseWrites) {
+            upgrades.afterCycle(node);
+        }
         process.contact.afterCycle(node);
         process.handOvers.afterCycle(node);
         process.transfers.afterCycle(node);

@@ -20,7 +20,7 @@ final class NodeAgentFactory {
                 sim.settings.snapshots(node.id()), plant.storage(node, storage),
                 plant.transport(node, sim.builds.start(node, wire)),
                 plant.stateMachine(node, new ObservedStateMachine(sim, node,
-                        sim.machines.apply(node.disk().database()))),
+                        sim.machines.apply(node))),
                 plant.clocks(node, node.crashPoints().clocks(node.clock().both())), counters);
         sim.builds.onStarted(node, next);
         sim.fullState.limit(next);

@@ -72,7 +72,7 @@ public final class ScriptedCluster {
         final ScriptedClientChannel channel =
                 new ScriptedClientChannel(sim, sim.conditions.network().delayNs());
         sim.clients.add(channel);
-        sim.machines = database -> machines.get();
+        sim.machines = node -> machines.get();
         random.fork();                                   // skipped, so that seeds keep their runs
         sim.createNodes(random);
         return channel;

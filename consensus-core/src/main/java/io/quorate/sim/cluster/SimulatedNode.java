@@ -6,6 +6,7 @@ import io.quorate.node.NodeCounters;
 import io.quorate.node.Submitter;
 import io.quorate.port.Storage;
 import io.quorate.port.StorageException;
+import io.quorate.raft.LostHistoryException;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.Raft;
 import io.quorate.raft.RaftConfig;
@@ -44,6 +45,7 @@ public final class SimulatedNode {
     private long blockedUntilNs;                         // in one call of its state machine
     private int lives;                                   // over all its disks
     private boolean isAway;                              // it starts only when an operator says so
+    private boolean isGivenUp;                           // it refuses its directory for good
 
     public SimulatedNode(final SimulationContext sim, final int id, final SeededRandom random) {
         this.sim = sim;
@@ -56,7 +58,7 @@ public final class SimulatedNode {
     }
 
     public void start() {
-        if (isAway) {
+        if (isAway || isGivenUp) {
             return;
         }
         lives++;
@@ -231,6 +233,10 @@ public final class SimulatedNode {
         } else if (reason instanceof StorageException && disk.isPoisoned()) {
             sim.struck(Fault.DISK_ERROR, this);
             crash(random.chance(0.5));
+        } else if (reason instanceof LostHistoryException && sim.checks.mayLoseWrites()) {
+            sim.announce(id, "holds a history that was given up", 0);
+            isGivenUp = true;
+            stayAway();
         } else if (reason instanceof RuleViolation violation) {
             throw violation;
         } else {

@@ -11,7 +11,6 @@ import io.quorate.sim.Coverage;
 import io.quorate.sim.Event;
 import io.quorate.sim.Fault;
 import io.quorate.sim.Part;
-import io.quorate.sim.SimulatedDatabase;
 import io.quorate.sim.checks.InvariantChecker;
 import io.quorate.sim.checks.ReplyChecker;
 import io.quorate.sim.clients.OversizedReplies;
@@ -75,8 +74,8 @@ public final class SimulationContext {
     public final OldBuildSimulator builds = new OldBuildSimulator();
     /** What a test puts between the nodes and their parts. */
     public PlantedBug plant = PlantedBug.NONE;
-    /** Creates the state machine for one start of a node, whose disk has that database. */
-    public Function<SimulatedDatabase, StateMachine> machines;
+    /** Creates the state machine for one start of a node. */
+    public Function<SimulatedNode, StateMachine> machines;
     /** By which processes watch each other. */
     public SimulatedLiveness links;
     /** By which nodes ask their disks. */

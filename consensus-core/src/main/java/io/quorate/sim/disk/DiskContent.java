@@ -1,15 +1,20 @@
 package io.quorate.sim.disk;
 
+import io.quorate.port.Snapshot;
 import io.quorate.port.VoteStore;
 import io.quorate.storage.memory.MemorySnapshot;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** All that a disk surely keeps over a crash. */
 public final class DiskContent {
+    private static final long TERMS_PER_BLOCK = 1_000;
+
     public final long identity;
     public final EntryList log = new EntryList();
     public SimulatedVoteStore.HardState hardState =
             new SimulatedVoteStore.HardState(0, 0, 0, VoteStore.NOBODY, 0);
+    /** See {@link VoteStore#lossTerm}. */
+    long lossTerm;
     /** How many processes have opened the disk. */
     public int openings;
     MemorySnapshot snapshot;                             // the newest; null if there is none
@@ -25,10 +30,33 @@ public final class DiskContent {
         final DiskContent copy = new DiskContent(identity);
         copy.log.copyFrom(log);
         copy.hardState = hardState;
+        copy.lossTerm = lossTerm;
         copy.openings = openings;
         copy.snapshot = snapshot;
         copy.database = database;
         return copy;
+    }
+
+    /**
+     * What {@code recover} makes of a disk that has fallen back from {@code newest} to this. Each
+     * new block of terms and each mark of an upgrade was synced, so those are not lost.
+     */
+    public DiskContent afterLossOf(final DiskContent newest) {
+        final DiskContent left = copy();
+        left.lossTerm = (newest.hardState.term() / TERMS_PER_BLOCK + 1) * TERMS_PER_BLOCK;
+        left.hardState = new SimulatedVoteStore.HardState(left.lossTerm, VoteStore.NOBODY,
+                hardState.promiseNs(), hardState.logHolder(), newest.hardState.version());
+        return left;
+    }
+
+    /** The newest snapshot; null if there is none. */
+    public Snapshot snapshot() {
+        return snapshot;
+    }
+
+    /** Puts a snapshot on the disk. */
+    public void snapshot(final MemorySnapshot newest) {
+        snapshot = newest;
     }
 
     /** The last entry of the snapshot; 0 if there is none. */

@@ -34,6 +34,12 @@ public final class EntryList {
         return index == base ? baseTerm : has(index) ? get(index).term() : -1;
     }
 
+    /** Whether this log is less up to date than the other (§5.4.1). */
+    public boolean isBehind(final EntryList other) {
+        final long ahead = other.termAt(other.lastIndex()) - termAt(lastIndex());
+        return ahead > 0 || ahead == 0 && other.lastIndex() > lastIndex();
+    }
+
     /** Stores the entry at its index, after removing all entries from that index on. */
     void supersede(final SimulatedEntry entry) {
         truncateFrom(entry.index());

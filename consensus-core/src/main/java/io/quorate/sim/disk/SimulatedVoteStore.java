@@ -96,6 +96,11 @@ public final class SimulatedVoteStore implements VoteStore {
     }
 
     @Override
+    public long lossTerm() {
+        return content.lossTerm;
+    }
+
+    @Override
     public boolean isDurable() {
         disk.touch();
         return cache.unsynced().isEmpty();

@@ -1,0 +1,61 @@
+package io.quorate.sim;
+
+import io.quorate.port.ForwardingVotes;
+import io.quorate.port.Storage;
+import io.quorate.sim.cluster.PlantedBug;
+import io.quorate.sim.cluster.SimulatedNode;
+import io.quorate.wire.AppendEntries;
+import io.quorate.wire.Message;
+import io.quorate.wire.ReadReply;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+
+/** Bugs that show only after an operator has accepted a loss. */
+class PlantedRecoveryTest {
+    private static void assertFound(final TestInfo test, final String rule, final PlantedBug bug) {
+        new BugHunt(test).assertFound("I14 one history: .*" + rule + ".*",
+                seed -> Simulation.of(seed).minutes(1).with(Fault.ACCEPTED_LOSS).plant(bug));
+    }
+
+    @Test
+    void aRecoveryThatBeginsNoHistoryIsFound(final TestInfo test) {
+        assertFound(test, "no new history has begun", new PlantedBug() {
+            @Override
+            public Storage storage(final SimulatedNode node, final Storage storage) {
+                return new Storage(storage.log(), new ForwardingVotes(storage.votes()) {
+                    @Override
+                    public long lossTerm() {
+                        return 0;
+                    }
+                }, storage.snapshots());
+            }
+        });
+    }
+
+    @Test
+    void aFollowerThatKeepsALostHistoryIsFound(final TestInfo test) {
+        assertFound(test, "which was given up", new MessageForger() {
+            @Override
+            boolean forge(final SimulatedNode node, final AppendEntries message) {
+                return message.prevIndex() == 0 && message.bodyLength() == 0
+                        || !holdsLostHistory(node, message);
+            }
+
+            @Override
+            boolean forge(final SimulatedNode node, final ReadReply message) {
+                if (holdsLostHistory(node, message)) {
+                    message.readIndex(0);
+                }
+                return true;
+            }
+        });
+    }
+
+    /** Whether the sender's log lacks the last entry that the node has committed. */
+    private static boolean holdsLostHistory(final SimulatedNode node, final Message message) {
+        final long commit = node.raft().commitIndex();
+        final var leaders = node.sim().node(message.from()).disk().log().live();
+        return node.sim().checks.mayLoseWrites() && commit >= leaders.firstIndex()
+                && leaders.termAt(commit) != node.raft().compaction().termAt(commit);
+    }
+}
