@@ -100,28 +100,28 @@ public abstract class GoldenContract {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"d93fde2", "0e15c26a"})
+    @ValueSource(strings = {"d93fde2", "0e15c26a", "b527f619"})
     void aMemberThatWasStoppedHasAllItsKeys(final String commit) throws IOException {
         unpack(commit, "fsync-stopped");
         assertWholeTwice(Durability.FSYNC);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"d93fde2", "0e15c26a"})
+    @ValueSource(strings = {"d93fde2", "0e15c26a", "b527f619"})
     void aMemberThatWasKilledHasAllItsKeys(final String commit) throws IOException {
         unpack(commit, "fsync-killed");
         assertWholeTwice(Durability.FSYNC);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"d93fde2", "0e15c26a"})
+    @ValueSource(strings = {"d93fde2", "0e15c26a", "b527f619"})
     void aSnapshotAndTheLogBehindItMakeAllKeys(final String commit) throws IOException {
         unpack(commit, "snapshot");
         assertWholeTwice(Durability.FSYNC);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"d93fde2", "0e15c26a"})
+    @ValueSource(strings = {"d93fde2", "0e15c26a", "b527f619"})
     void theSessionsOfClientsAreThere(final String commit) throws IOException {
         unpack(commit, "sessions");
         try (GoldenMember member = GoldenMember.launch(config(1, 1, Durability.FSYNC))) {
@@ -132,7 +132,7 @@ public abstract class GoldenContract {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"d93fde2", "0e15c26a"})
+    @ValueSource(strings = {"d93fde2", "0e15c26a", "b527f619"})
     void aChangeOfMembersThatWasUnderWayIsEnded(final String commit) throws IOException {
         unpack(commit, "change");
         try (GoldenMember member = GoldenMember.launch(config(1, 2, Durability.FSYNC))) {
@@ -145,9 +145,11 @@ public abstract class GoldenContract {
         }
     }
 
-    @Test
-    void whatWasLeftToThePageCacheOpensAfterARestartOfTheHostIfItWasStopped() throws IOException {
-        unpack("0e15c26a", "page-cache-stopped");
+    @ParameterizedTest
+    @ValueSource(strings = {"0e15c26a", "b527f619"})
+    void whatWasLeftToThePageCacheOpensAfterARestartOfTheHostIfItWasStopped(final String commit)
+            throws IOException {
+        unpack(commit, "page-cache-stopped");
         SimulatedHostRestart.of(directory.resolve("member-1"));
         assertWholeTwice(Durability.PAGE_CACHE);
     }
@@ -164,7 +166,7 @@ public abstract class GoldenContract {
             final CompletableFuture<Void> upgraded = member.node().upgrade();
             member.runUntil(upgraded::isDone);
             upgraded.join();
-            assertEquals(6, hardStateVersion());
+            assertEquals(7, hardStateVersion());
 
             final long upgradeIndex = member.node().counters().get(NodeCounter.COMMIT_INDEX);
             member.put(1, GoldenMember.KEYS);
@@ -178,6 +180,19 @@ public abstract class GoldenContract {
         }
     }
 
+    @Test
+    void aDirectoryOfTheLastReleaseKeepsItsVersionUntilTheNextUpgrade() throws IOException {
+        unpack("b527f619", "snapshot");
+        try (GoldenMember member = GoldenMember.launch(config(1, 1, Durability.FSYNC))) {
+            member.put(1, 1);
+            assertEquals(6, hardStateVersion());
+            final CompletableFuture<Void> upgraded = member.node().upgrade();
+            member.runUntil(upgraded::isDone);
+            upgraded.join();
+            assertEquals(7, hardStateVersion());
+        }
+    }
+
     private int hardStateVersion() throws IOException {
         return Files.readAllBytes(directory.resolve("member-1/hard-state"))[7];
     }
@@ -185,7 +200,7 @@ public abstract class GoldenContract {
     /** Commit d93fde2 left no mark of a clean stop: a stopped member looks like a killed one. */
     @ParameterizedTest
     @CsvSource({"d93fde2, page-cache-stopped", "d93fde2, page-cache-killed",
-        "0e15c26a, page-cache-killed"})
+        "0e15c26a, page-cache-killed", "b527f619, page-cache-killed"})
     void whatWasLeftToThePageCacheOpensAfterARestartOfTheHostByTheExplicitCommand(
             final String commit, final String state) throws IOException {
         unpack(commit, state);
