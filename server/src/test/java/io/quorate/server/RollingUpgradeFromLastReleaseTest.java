@@ -80,23 +80,16 @@ class RollingUpgradeFromLastReleaseTest {
     }
 
     @Test
-    void aMemberOfTodayFollowsAndLeadsMembersOfTheRelease() throws Exception {
+    void membersOfTodayWorkBesideThoseOfTheReleaseUntilTheClusterIsUpgradedAgain() throws Exception {
         releasedSettings = ETHERNET;
         startTheRelease();
         restart(1, Build.TODAY);
         assertContains("runs an old build", upgrade());
         lead(1);
         assertContains("member 2 at " + builds.address(2) + " and member 3", upgrade());
-        endLoads();
-        requireValuesOnEachMember();
-    }
 
-    @Test
-    void aClusterThatTheReleaseHasFoundedIsUpgradedAgain() throws Exception {
-        startTheRelease();
-        for (int id = 1; id <= FOUNDERS; id++) {
-            exchange(id, Build.TODAY);
-        }
+        exchange(2, Build.TODAY);
+        exchange(3, Build.TODAY);
         assertEquals(new Formats(6, 5), status(leader()).formats());
         assertContains("the cluster is not upgraded", builds.client("status"));
         assertEquals("0 the cluster is upgraded", upgrade());
