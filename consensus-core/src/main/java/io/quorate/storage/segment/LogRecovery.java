@@ -5,6 +5,7 @@ import io.quorate.port.StorageInspection.Loss;
 import io.quorate.storage.LogChunks;
 import io.quorate.wire.EntryFrame;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -44,6 +45,18 @@ final class LogRecovery implements AutoCloseable {
     private long lastTerm;
     private long newestDurable = Long.MAX_VALUE;        // as the batch that was taken last has it
     private long confirmedDurable = Long.MAX_VALUE;
+
+    /** Ends the reading of a segment that the disk cannot read. It never leaves {@link #scan}. */
+    private static final class UnreadableSegment extends UncheckedIOException {
+        private static final long serialVersionUID = 1L;
+
+        final int ordinal;
+
+        UnreadableSegment(final int ordinal, final IOException cause) {
+            super(cause);
+            this.ordinal = ordinal;
+        }
+    }
 
     /** Opens the segments; {@link #scan} must follow. */
     LogRecovery(final Segments segments, final long identity,
@@ -114,19 +127,43 @@ final class LogRecovery implements AutoCloseable {
      *         operator accepts the loss: then the log ends before the damage
      */
     LogRecovery scan() {
-        begin = newestBeginning();
+        try {
+            begin = newestBeginning();
+            readSegments();
+        } catch (final UnreadableSegment e) {
+            readAfter(e);
+        }
+        return this;
+    }
+
+    /** Goes on behind a segment that the disk cannot read, if the snapshot covers it. */
+    private void readAfter(final UnreadableSegment failure) {
+        final String problem = sealed.get(failure.ordinal).file() + " cannot be read ("
+                + failure.getCause().getMessage() + ")";
+        try {
+            if (!resume(failure.ordinal + 1, 0, sealed.get(failure.ordinal), problem)) {
+                throw new StorageException(problem + ", so its disk fails; nothing was changed:"
+                        + " copy the directory to a sound disk while that is possible, or "
+                        + advice.restore(), failure.getCause());
+            }
+            readSegments();
+        } catch (final UnreadableSegment next) {
+            readAfter(next);
+        }
+    }
+
+    private void readSegments() {
         boolean isEnded = false;
         while (begin + tails.size() < sealed.size()) {
             final int ordinal = begin + tails.size();
             final SegmentTail tail = isEnded ? tailAfterEnd(sealed.get(ordinal)) : read(ordinal);
             if (isEnded || !tail.endsLog()) {
                 addTail(tail);
-            } else if (!resumeAfter(ordinal, tail.start())) {
+            } else if (!resume(ordinal, tail.start(), tail.segment(), tail.problem())) {
                 addTail(classify(ordinal, tail));
                 isEnded = true;
             }
         }
-        return this;
     }
 
     private void addTail(final SegmentTail tail) {
@@ -144,8 +181,11 @@ final class LogRecovery implements AutoCloseable {
     /**
      * Looks for a {@link LogResumption} from position {@code from} of a segment on. If there is
      * one, forgets all that was read, and lets the log begin there.
+     *
+     * @param problem says what is wrong with the segment {@code damaged}
      */
-    private boolean resumeAfter(final int ordinal, final int from) {
+    private boolean resume(final int ordinal, final int from, final SealedSegment damaged,
+            final String problem) {
         for (int later = ordinal; later < sealed.size() && lastRun.snapshotIndex() > 0; later++) {
             final SealedSegment segment = sealed.get(later);
             requireReadable(segment, segment.memory().capacity());
@@ -153,7 +193,7 @@ final class LogRecovery implements AutoCloseable {
                     at != SealedSegment.NONE; at = nextHeader(segment, at + Batch.HEADER_LENGTH)) {
                 final LogResumption found = LogResumption.in(segment.memory(), at, lastRun);
                 if (found != null) {
-                    losses.add(coveredLoss(sealed.get(ordinal), from, found));
+                    losses.add(coveredLoss(damaged, problem, found.firstIndex() - 1));
                     forget();
                     begin = later;
                     resumption = found;
@@ -164,12 +204,11 @@ final class LogRecovery implements AutoCloseable {
         return false;
     }
 
-    private Loss coveredLoss(final SealedSegment segment, final int at, final LogResumption next) {
-        final long last = next.firstIndex() - 1;
-        return new Loss(segment.file(), Math.min(kept.size() == 0 ? 1 : firstIndex(), last), last,
-                segment.file() + " does not continue the log at byte " + at + ", so the entries up"
-                        + " to " + last + " are dropped from the log; nothing is lost, because the"
-                        + " snapshot of entry " + lastRun.snapshotIndex() + " covers them");
+    private Loss coveredLoss(final SealedSegment damaged, final String problem, final long last) {
+        return new Loss(damaged.file(), Math.min(kept.size() == 0 ? 1 : firstIndex(), last), last,
+                problem + ", so the entries up to " + last + " are dropped from the log; nothing is"
+                        + " lost, because the snapshot of entry " + lastRun.snapshotIndex()
+                        + " covers them");
     }
 
     private void forget() {
@@ -238,9 +277,7 @@ final class LogRecovery implements AutoCloseable {
         try {
             segment.requireReadable(0, Math.min(to, segment.memory().capacity()));
         } catch (final IOException e) {
-            throw new StorageException(segment.file() + " cannot be read (" + e.getMessage()
-                    + "), so its disk fails; nothing was changed: copy the directory to a sound"
-                    + " disk while that is possible, or " + advice.restore(), e);
+            throw new UnreadableSegment(sealed.indexOf(segment), e);
         }
     }
 

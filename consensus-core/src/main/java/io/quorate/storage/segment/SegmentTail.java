@@ -74,11 +74,16 @@ record SegmentTail(SealedSegment segment, int start, boolean endsLog, int end) {
             last = Math.max(last, Batch.lastIndex(segment.memory(), at));
         }
         first = start > 0 || last == 0 ? Math.min(first, keptIndex + 1) : first;
-        return new Loss(segment.file(), first, last, segment.file() + " does not continue the log"
-                + " at byte " + start + ", so the rest of it is "
+        return new Loss(segment.file(), first, last, problem() + ", so the rest of it is "
                 + (end > start ? "set aside" : "dropped") + ", with "
                 + (last < first ? "any entries from " + first + " on"
-                        : "entries " + first + " to " + last + " and any later ones"));
+                        : (last == first ? "entry " : "entries " + first + " to ") + last
+                                + " and any later ones"));
+    }
+
+    /** Says where the log breaks off, as the start of a sentence. */
+    String problem() {
+        return segment.file() + " does not continue the log at byte " + start;
     }
 
     /** Returns this tail extended to the end of its segment. */

@@ -215,6 +215,35 @@ class LogRecoveryTest {
     }
 
     @Test
+    void segmentsThatAreUnreadableOrMissingCostNothingIfTheSnapshotCoversThem() throws IOException {
+        final TestDisk disk = new TestDisk(BATCH);       // one batch in each segment
+        try (SegmentedLog log = disk.open(IDENTITY, Durability.FSYNC, PAYLOAD)) {
+            for (int batch = 0; batch < 5; batch++) {
+                appendBatch(log);
+            }
+        }
+        final TestDisk found = disk.afterKill();
+        found.remove(4);
+        assertEquals(4 * ENTRIES + 1, scan(found, 4 * ENTRIES).firstIndex());
+        assertThrows(StorageException.class, () -> scan(found, 4 * ENTRIES - 1));
+
+        final TestDisk failing = disk.afterKill();
+        failing.file(1).spoil();
+        failing.file(3).spoil();
+        final LogRecovery recovery = scan(failing, 3 * ENTRIES);
+        assertEquals(3 * ENTRIES + 1, recovery.firstIndex());
+        assertEquals(5 * ENTRIES, recovery.lastIndex());
+        assertTrue(recovery.losses().get(0).description().startsWith("3.log cannot be read"));
+        assertThrows(StorageException.class, () -> scan(failing, 3 * ENTRIES - 1));
+    }
+
+    private static LogRecovery scan(final TestDisk disk, final long snapshotIndex)
+            throws IOException {
+        return new LogRecovery(disk, IDENTITY, DamagedStorageAdvice.REJOIN,
+                new PreviousRunInfo(false, false, 0, Long.MAX_VALUE, snapshotIndex, 1)).scan();
+    }
+
+    @Test
     void anOperatorWhoAcceptsTheLossKeepsReadableEntries() throws IOException {
         final TestDisk disk = damaged(bytes -> bytes[BATCH + 1_000] ^= 1);
         assertRefused(disk, BATCH + 1_000);
