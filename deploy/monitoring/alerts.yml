@@ -65,6 +65,23 @@ groups:
           summary: 'Member {{ $labels.member }} of {{ $labels.group }} refuses requests by breaker.{{ $labels.breaker }}'
           description: 'See "Requests are refused as OVERLOADED" in OPERATIONS.md.'
 
+      - alert: QuorateDiskDamagesData
+        expr: quorate_damage_total{place!="received"} > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Member {{ $labels.member }} of {{ $labels.group }} has found damage in its {{ $labels.place }}'
+          description: 'Its log names the file or the entries. Check its disk. A restart ends this alert.'
+
+      - alert: QuorateReceivesDamage
+        expr: rate(quorate_damage_total{place="received"}[5m]) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Member {{ $labels.member }} of {{ $labels.group }} keeps receiving damaged messages'
+          description: 'Its log names the sender. Check the network, and the disk of that member.'
+
       - alert: QuorateDiskNearlyFull
         expr: quorate_disk_free_bytes / quorate_disk_size_bytes < 0.1
         for: 5m

@@ -34,7 +34,9 @@ public record Explanation(String node, ClusterHealth cluster, List<Finding> find
         /** The node has stopped. */
         STOPPED,
         /** A member has a clone, or listens where nobody looks for it. */
-        ADDRESSES;
+        ADDRESSES,
+        /** Entries or snapshots were found damaged, on the node's disk or as they arrived. */
+        DAMAGE;
 
         String label() {
             return name().toLowerCase(Locale.ROOT);

@@ -161,7 +161,15 @@ public enum NodeCounter {
     /** New lists of keys that were refused. */
     KEY_LISTS_REFUSED("security: refused lists"),
     /** The wire version whose formats the cluster writes, as far as it knows. */
-    FORMAT_VERSION("format version");
+    FORMAT_VERSION("format version"),
+    /** How often it found damaged entries in its own log. */
+    DAMAGE_IN_LOG("damage: in the log"),
+    /** Snapshots of its own that it found damaged. */
+    DAMAGE_IN_SNAPSHOTS("damage: in snapshots"),
+    /** Messages, entries and snapshots that arrived damaged. */
+    DAMAGE_RECEIVED("damage: received"),
+    /** The term of the last entry in its log. */
+    LAST_TERM("lastTerm");
 
     private final String label;
 

@@ -22,6 +22,11 @@ public interface Snapshot {
     /** A digest of all checksums, which distinguishes two snapshots of the same entry. */
     long digest();
 
+    /** Names the snapshot in messages: by its file, if it has one. */
+    default String name() {
+        return "the snapshot of entry " + lastIndex();
+    }
+
     /** Copies {@code length} bytes from {@code position} on. The snapshot must have that many. */
     void read(long position, MutableDirectBuffer to, int offset, int length);
 

@@ -20,12 +20,18 @@ public interface SnapshotStore extends AutoCloseable {
         return true;
     }
 
+    /** Whether a new snapshot may have the last entry of {@link #newest}, to replace that one. */
+    default boolean canReplaceNewest() {
+        return false;
+    }
+
     /**
      * Starts to write a snapshot that covers entries up to {@code lastIndex}. An older one that is
      * still being written is abandoned. The snapshots that it replaces are deleted when the new one
      * is durable, not before.
      *
-     * @param lastIndex higher than that of {@link #newest}
+     * @param lastIndex higher than that of {@link #newest}; or the same, if {@link
+     *        #canReplaceNewest}
      */
     SnapshotWriter begin(long lastIndex, long lastTerm);
 

@@ -13,6 +13,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * that lacks older, committed entries gets those in between: a few messages in a cycle without new
  * entries, else {@value #GAIN} times as many as were appended, so that it catches up at any load
  * without delaying commits.
+ *
+ * <p>A peer drops damaged entries, and is then probed with the same ones. So this class checks only
+ * probes against their checksums, and finds all damage on its disk without work in the steady
+ * state. Damaged entries are not sent again; a snapshot that covers them takes their place.
  */
 final class EntrySender {
     private static final int IDLE_MESSAGES = 2;
@@ -24,6 +28,7 @@ final class EntrySender {
     private final LeaderLease lease;
     private final ProgressTracker tracker;
     private final SnapshotSender snapshots;
+    private final FrameScan scan;
     private final long[] credits = new long[MemberSlots.CAPACITY]; // in entries, by slot
     private long seenIndex;           // the log's last index a cycle ago
 
@@ -35,6 +40,7 @@ final class EntrySender {
         this.lease = lease;
         this.tracker = tracker;
         this.snapshots = snapshots;
+        scan = new FrameScan(state);
     }
 
     /** Starts a term: entries that are already in the log do not count as new. */
@@ -109,11 +115,14 @@ final class EntrySender {
     private boolean sendNext(final ReplicationProgress peer, final Outbound outbound) {
         final RaftLog log = state.log;
         final long next = peer.nextIndex();
-        if (next < log.firstIndex()) {
-            snapshots.begin(peer);                   // purged here: the peer needs a snapshot
+        if (next < log.firstIndex() || next <= state.damage.logIndex()) {
+            snapshots.begin(peer);                   // purged or damaged here
             return false;
         }
-        final long last = log.read(next, outbound.frameCapacity() - message.fixedLength());
+        final long last = read(peer, outbound.frameCapacity() - message.fixedLength());
+        if (last < 0) {
+            return false;
+        }
         final DirectBuffer entries = log.entries();
         fill(next - 1).version(state.upgrade.versionInLog());
         if (!outbound.send(peer.id, message, entries, 0, entries.capacity())) {
@@ -121,6 +130,27 @@ final class EntrySender {
         }
         peer.sent(last, entries.capacity());
         return true;
+    }
+
+    /**
+     * Reads a peer's next entries, and returns the last; -1 if damage has made them unfit for a
+     * message. Other damage is sent this once, so that the peer reports it too.
+     */
+    private long read(final ReplicationProgress peer, final int room) {
+        final RaftLog log = state.log;
+        final long last;
+        try {
+            last = log.read(peer.nextIndex(), room);
+        } catch (final IllegalArgumentException | IndexOutOfBoundsException e) {
+            if (scan.findsDamage(peer.nextIndex(), log.lastIndex())) {
+                return -1;
+            }
+            throw e;
+        }
+        final boolean isTooLong = log.entries().capacity() > room;
+        final boolean isDamaged = (isTooLong || peer.state() == ReplicationProgress.State.PROBE)
+                && scan.findsDamage(log.entries(), peer.nextIndex(), last);
+        return isDamaged && isTooLong ? -1 : last;
     }
 
     private AppendEntries fill(final long prevIndex) {

@@ -63,7 +63,8 @@ final class Follower {
         if (!received.check(message.buffer(), message.fixedLength(), message.bodyLength(),
                 prevIndex,
                 message.prevTerm(), message.term())) {
-            state.malformed++;
+            state.receivedDamage.record(ReceivedDamage.Kind.ENTRIES, message.from(),
+                    received.lastIndex() + 1);
             return;
         }
         round = Math.max(round, message.round());
@@ -100,6 +101,7 @@ final class Follower {
             if (index > state.commitIndex() && log.termAt(index) != term) {
                 Invariants.require(index > agreedIndex, "an agreed entry differs (§5.3)", state);
                 log.truncateFrom(index);
+                state.damage.onTruncated(index);
                 break;
             }
             received.skipFirst();

@@ -204,11 +204,12 @@ final class Leader {
     /**
      * Starts the heartbeat rounds that are due and counts the acknowledged ones.
      *
-     * @return false if this leader must step down, as it has lost its quorum or is no longer a
-     *     voter
+     * @return false if this leader must step down, as it has lost its quorum, is no longer a voter,
+     *     or has an uncommitted entry that is damaged
      */
     boolean onTime(final long nowNs) {
-        if (nowNs - quorumContactNs(nowNs) > state.config.electionTimeoutNsMin()) {
+        if (nowNs - quorumContactNs(nowNs) > state.config.electionTimeoutNsMin()
+                || state.damage.logIndex() > state.commitIndex()) {
             return false;
         }
         appendFirstEntries();

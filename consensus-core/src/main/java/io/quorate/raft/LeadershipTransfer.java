@@ -94,13 +94,18 @@ final class LeadershipTransfer {
         for (final ReplicationProgress peer : peers) {
             if (remainsVoter(peer)
                     && ElectionPriority.mayStartElection(state.configuration(), peer.id)
-                    && !peer.isUnhealthy()
+                    && !peer.isUnhealthy() && canCatchUp(peer)
                     && state.nowNs() - peer.contactNs() < timeoutNs
                     && (best == null || isBetter(peer, best))) {
                 best = peer;
             }
         }
         return best;
+    }
+
+    /** Whether a peer lacks no entry that is damaged here. */
+    private boolean canCatchUp(final ReplicationProgress peer) {
+        return peer.agreedIndex() >= state.damage.logIndex();
     }
 
     /**

@@ -160,6 +160,16 @@ public final class Raft {
         return troubles;
     }
 
+    /** Returns the damage that this member has found in its own log and snapshots. */
+    public StoredDamage storedDamage() {
+        return state.damage;
+    }
+
+    /** Returns the damage that this member has found in entries and snapshots from others. */
+    public ReceivedDamage receivedDamage() {
+        return state.receivedDamage;
+    }
+
     /** Returns the read-only view of this member for counters, metrics and explanations. */
     public RaftStatusView status() {
         return status;

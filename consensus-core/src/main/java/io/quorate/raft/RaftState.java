@@ -18,6 +18,8 @@ final class RaftState {
     final FormatUpgrade upgrade;
     final StateSizeLimits stateLimits;
     final ClusterIdentity cluster;
+    final StoredDamage damage;
+    final ReceivedDamage receivedDamage = new ReceivedDamage(this);
     /** Messages ignored as their entries or snapshot chunks were damaged or impossible. */
     long malformed;
     /** Replies ignored as their sender has since reopened its storage. */
@@ -56,6 +58,7 @@ final class RaftState {
         commitIndex = Math.max(log.firstIndex() - 1, newest == null ? 0 : newest.lastIndex());
         durableIndex = log.storage.durableIndex();
         cluster = new ClusterIdentity(this);
+        damage = new StoredDamage(this, disk.snapshots());
     }
 
     /** Fills in this member as the sender of a reusable message. */
@@ -204,6 +207,7 @@ final class RaftState {
     /** Replaces the log by a snapshot, whose entries are all committed. */
     void install(final Snapshot snapshot) {
         log.resetTo(snapshot);
+        damage.onTruncated(0);
         commitIndex = snapshot.lastIndex();
     }
 

@@ -20,6 +20,11 @@ public class RaftStatusView {
                 : state.leaderId();
     }
 
+    /** The term of the log's last entry; 0 if there never was one. */
+    public long lastTerm() {
+        return state.log.lastTerm();
+    }
+
     /** The last entry that a follower is known to have stored; 0 unless this member leads. */
     public long matchIndex(final int followerId) {
         if (state.role() == Role.LEADER) {

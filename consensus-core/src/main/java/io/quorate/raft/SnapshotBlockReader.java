@@ -47,8 +47,8 @@ public class SnapshotBlockReader {
     }
 
     private IllegalStateException damaged() {
-        return new IllegalStateException("the snapshot of entry " + snapshot.lastIndex()
-                + " was sound and is damaged now at byte " + position);
+        return new IllegalStateException(snapshot.name() + " was sound and is damaged now at byte "
+                + position + "; check the disk, and start this member again or let it rejoin");
     }
 
     /** Returns the offset in the snapshot at which this block ends. */

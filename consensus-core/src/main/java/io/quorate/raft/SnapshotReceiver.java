@@ -21,6 +21,7 @@ final class SnapshotReceiver {
     private final SnapshotStore store;
     private final SnapshotReply reply;
     private SnapshotWriter writer;           // null while none is being received
+    private int senderId;
     private long length;
     private long digest;
     private long accepted;
@@ -43,6 +44,12 @@ final class SnapshotReceiver {
             state.malformed++;
             return;
         }
+        if (!message.isBodySound()) {
+            state.receivedDamage.record(ReceivedDamage.Kind.CHUNK, message.from(),
+                    message.lastIndex());
+            return;
+        }
+        senderId = message.from();
         round = message.term() > term ? message.round() : Math.max(round, message.round());
         term = message.term();
         state.requireSameHistory(message.lastIndex(), message.lastTerm());
@@ -63,8 +70,7 @@ final class SnapshotReceiver {
         return message.lastIndex() > 0
                 && message.lastTerm() > 0 && message.lastTerm() <= message.term()
                 && message.offset() >= 0 && message.bodyLength() > 0
-                && message.offset() <= message.length() - message.bodyLength()
-                && message.isBodySound();
+                && message.offset() <= message.length() - message.bodyLength();
     }
 
     /** Whether this log lacks the snapshot's last entry. */
@@ -120,7 +126,10 @@ final class SnapshotReceiver {
             follower.onSnapshotAgreed(snapshot.lastIndex(), term == state.term() ? round : 0);
             writer = null;
         } else if (writerState == State.DAMAGED) {
-            state.malformed++;
+            if (store.isReady()) {           // else this disk has failed, which the store reports
+                state.receivedDamage.record(ReceivedDamage.Kind.SNAPSHOT, senderId,
+                        writer.lastIndex());
+            }
             writer = null;                   // the next chunk starts it again
         } else if (state.commitIndex() >= writer.lastIndex()) {
             abandon();

@@ -19,6 +19,7 @@ final class SnapshotSender {
     private final InstallSnapshot message;
     private final int windowBytes;
     private final UnsafeBuffer chunk = new UnsafeBuffer(0, 0);
+    private final OutgoingSnapshot[] readers = new OutgoingSnapshot[MemberSlots.CAPACITY];
 
     SnapshotSender(final RaftState state, final SnapshotStore store) {
         this.state = state;
@@ -27,11 +28,17 @@ final class SnapshotSender {
         windowBytes = Math.min(state.config.windowBytes(), WINDOW_BYTES_MAX);
     }
 
-    /** Starts to send the newest snapshot to a peer, if there is one and the peer is alive. */
+    /**
+     * Starts to send the newest snapshot to a peer that is alive, unless the snapshot is damaged or
+     * ends before the damage in the log.
+     */
     void begin(final ReplicationProgress peer) {
         final Snapshot newest = store.newest();
-        if (newest != null && isAlive(peer)) {
+        if (newest != null && isAlive(peer) && !state.damage.isDamaged(newest)
+                && newest.lastIndex() >= state.damage.logIndex()) {
             peer.becomeSnapshot(newest);
+            readers[peer.slot] =
+                    new OutgoingSnapshot(newest, state.config.clusterId(), state.damage);
         }
     }
 
@@ -49,10 +56,18 @@ final class SnapshotSender {
     }
 
     int emit(final ReplicationProgress peer, final long round, final Outbound outbound) {
+        if (peer.snapshotTransfer.snapshot() == null) {
+            readers[peer.slot] = null;
+            return 0;
+        }
+        final OutgoingSnapshot reader = readers[peer.slot];
         int sent = 0;
         while (sent < CHUNKS_PER_CYCLE && peer.snapshotTransfer.isDue(windowBytes)
-                && send(peer, round, outbound)) {
+                && !reader.isDamaged() && send(peer, round, outbound)) {
             sent++;
+        }
+        if (reader.isDamaged()) {
+            peer.cancelSnapshot();           // after the damaged chunk, so the peer drops its copy
         }
         return sent;
     }
@@ -66,7 +81,9 @@ final class SnapshotSender {
         if (chunk.capacity() < length) {
             chunk.wrap(new byte[room]);
         }
-        snapshot.read(transfer.sent(), chunk, 0, length);
+        if (!readers[peer.slot].read(transfer.sent(), chunk, length)) {
+            return false;
+        }
         message.term(state.term()).last(snapshot.lastIndex(), snapshot.lastTerm())
                 .content(snapshot.length(), snapshot.digest()).offset(transfer.sent())
                 .round(round).promiseNs(state.config.promiseNs()).body(chunk, 0, length);

@@ -16,7 +16,9 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
@@ -26,6 +28,8 @@ final class BackupClusters implements AutoCloseable {
     final long id = ThreadLocalRandom.current().nextLong(1, 1L << 40);
     final List<RaftNode> nodes = new ArrayList<>();
 
+    /** Further settings, for the members that are configured from now on. */
+    final Map<String, String> settings = new HashMap<>();
     private final Path home;
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
@@ -44,6 +48,7 @@ final class BackupClusters implements AutoCloseable {
                     .set("shards", Integer.toString(shards)).heartbeat(Duration.ofMillis(20))
                     .electionTimeout(Duration.ofMillis(200), Duration.ofMillis(400));
             IntStream.of(ids).forEach(member -> config.member(member, ""));
+            settings.forEach(config::set);
             return config.build();
         }).toList();
     }

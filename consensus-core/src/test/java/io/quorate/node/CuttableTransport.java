@@ -24,6 +24,7 @@ final class CuttableTransport extends ForwardingTransport {
     private BiConsumer<Long, ClientReply> onReply = (client, message) -> {};
     private final Deque<byte[]> frames = new ArrayDeque<>();
     private final Deque<Long> clients = new ArrayDeque<>();
+    private int bodiesToDamage;
     private int said;
     private int batches;
     private boolean refusesReplies;
@@ -35,6 +36,11 @@ final class CuttableTransport extends ForwardingTransport {
 
     void cut(final boolean cut) {
         isCut = cut;
+    }
+
+    /** Flips a bit in each of the next so many bodies that are sent to members. */
+    void damageBodies(final int count) {
+        bodiesToDamage = count;
     }
 
     /** Something that happens while messages are polled. */
@@ -150,6 +156,13 @@ final class CuttableTransport extends ForwardingTransport {
     public boolean send(final int to, final Message message, final DirectBuffer body,
             final int offset, final int length) {
         said++;
+        if (!isCut && length > 0 && bodiesToDamage > 0) {
+            bodiesToDamage--;
+            final byte[] damaged = new byte[length];
+            body.getBytes(offset, damaged);
+            damaged[Math.min(length - 1, Integer.BYTES)] ^= (byte) 1;
+            return transport.send(to, message, new UnsafeBuffer(damaged), 0, length);
+        }
         return isCut || transport.send(to, message, body, offset, length);
     }
 }

@@ -9,7 +9,6 @@ import io.quorate.node.replies.ResponseRouter;
 import io.quorate.node.requests.IncomingRequest;
 import io.quorate.node.snapshots.SnapshotManager;
 import io.quorate.port.Snapshot;
-import io.quorate.port.StorageException;
 import io.quorate.raft.Raft;
 import io.quorate.wire.BackupSnapshotOffer;
 import java.util.LinkedHashMap;
@@ -21,7 +20,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Hands snapshots to clients that make a back-up, a piece for each request;
  * {@link BackupSnapshotOffer} has the protocol. A snapshot stays on the disk while it is fetched,
  * even if newer ones replace it. So that clients which have died cost little, only a few are held,
- * and none for long after its last request. A client whose snapshot is gone begins again.
+ * and none for long after its last request. A client whose snapshot is gone or turns out to
+ * be damaged begins again.
  */
 final class BackupRequestHandler {
     private static final int EXPORTS_MAX = 4;
@@ -65,7 +65,7 @@ final class BackupRequestHandler {
         final int pieceBytes = Math.min(PIECE_BYTES, router.longestReplyTo(request.requester));
         return switch (request.level) {
             case BackupSnapshotOffer.OPEN -> open(number, pieceBytes);
-            case BackupSnapshotOffer.READ -> read(exports.get(number), position, pieceBytes);
+            case BackupSnapshotOffer.READ -> read(number, position, pieceBytes);
             case BackupSnapshotOffer.CLOSE -> close(number);
             default -> OutgoingReply.of(Outcome.UNSUPPORTED);
         };
@@ -94,8 +94,8 @@ final class BackupRequestHandler {
                         Quorate.version()).encode());
     }
 
-    private OutgoingReply read(final BackupSnapshotProvider export, final long position,
-            final int pieceBytes) {
+    private OutgoingReply read(final long number, final long position, final int pieceBytes) {
+        final BackupSnapshotProvider export = exports.get(number);
         if (export == null || export.snapshot == null) {
             return OutgoingReply.of(Outcome.ANSWERED);
         }
@@ -105,12 +105,11 @@ final class BackupRequestHandler {
             return OutgoingReply.refused("the snapshot has no byte " + position);
         }
         final byte[] piece = new byte[(int) Math.min(pieceBytes, snapshot.length() - position)];
-        try {
-            snapshot.read(position, new UnsafeBuffer(piece), 0, piece.length);
-            return OutgoingReply.of(Outcome.ANSWERED, snapshot.lastIndex(), piece);
-        } catch (final StorageException e) {
-            return OutgoingReply.refused(e.getMessage());   // no request stops a member
+        if (!export.reader.read(position, new UnsafeBuffer(piece), piece.length)
+                || export.reader.isDamaged()) {
+            return close(number);            // the client begins again, and gets a new snapshot
         }
+        return OutgoingReply.of(Outcome.ANSWERED, snapshot.lastIndex(), piece);
     }
 
     private OutgoingReply close(final long number) {

@@ -2,6 +2,7 @@ package io.quorate.node.admin;
 
 import io.quorate.node.snapshots.SnapshotManager;
 import io.quorate.port.Snapshot;
+import io.quorate.raft.OutgoingSnapshot;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Reads;
 
@@ -15,6 +16,8 @@ final class BackupSnapshotProvider {
 
     /** Retained; null until there is one. */
     Snapshot snapshot;
+    /** Reads and checks it; null until there is one. */
+    OutgoingSnapshot reader;
     /** Rises whenever the snapshot makes progress. */
     long progress;
     /** The time of the client's last request. */
@@ -40,9 +43,11 @@ final class BackupSnapshotProvider {
             return;
         }
         final Snapshot newest = snapshots.newest();
-        if (newest != null && newest.lastIndex() >= readIndex) {
+        if (newest != null && newest.lastIndex() >= readIndex
+                && !raft.storedDamage().isDamaged(newest)) {
             snapshot = newest;
             snapshot.retain();
+            reader = new OutgoingSnapshot(newest, snapshots.clusterId(), raft.storedDamage());
         } else if (appliedIndex < readIndex) {
             noteProgress(appliedIndex, 0);
         } else if (!isAsked) {

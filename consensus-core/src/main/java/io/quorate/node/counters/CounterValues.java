@@ -16,6 +16,11 @@ public final class CounterValues {
         values[indexOf(counter)] = value;
     }
 
+    /** Returns a counter's value in this cycle. */
+    public long get(final NodeCounter counter) {
+        return values[indexOf(counter)];
+    }
+
     /** Adds to a counter. */
     public void add(final NodeCounter counter, final long more) {
         values[indexOf(counter)] += more;

@@ -53,7 +53,8 @@ public final class ApplyPipeline {
         this.raft = raft;
         this.requests = requests;
         notices = requests.notices;
-        applier = new Applier(storage.log(), stateMachine, requests.sessions, requests.pending,
+        applier = new Applier(raft.storedDamage().checkedLog(), stateMachine, requests.sessions,
+                requests.pending,
                 new Applier.Budget(clocks.monotonic(),
                         config.heartbeatNs() / BUDGETS_PER_HEARTBEAT),
                 limits, requests.time, raft.upgrade()::isInEffectAt);

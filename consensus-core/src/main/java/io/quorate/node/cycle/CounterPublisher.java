@@ -52,6 +52,7 @@ public final class CounterPublisher {
         counters.set(NodeCounter.TERM, raft.term());
         counters.set(NodeCounter.LEADER, raft.leaderId());
         counters.set(NodeCounter.LAST_INDEX, raft.lastIndex());
+        counters.set(NodeCounter.LAST_TERM, raft.status().lastTerm());
         counters.set(NodeCounter.DURABLE_INDEX, raft.durableIndex());
         counters.set(NodeCounter.COMMIT_INDEX, raft.commitIndex());
         counters.set(NodeCounter.APPLIED_INDEX, applier.appliedIndex());
@@ -66,6 +67,7 @@ public final class CounterPublisher {
         counters.set(NodeCounter.FORMAT_VERSION, raft.upgrade().versionAt(raft.commitIndex()));
         counters.set(NodeCounter.UPGRADED, raft.upgrade().isInEffectAt(raft.commitIndex()) ? 1 : 0);
         publishHealth(health);
+        publishDamage();
         publishState(pipeline.room.machine());
         counters.set(NodeCounter.READS_WAITING, pipeline.reads.waiting());
         counters.set(NodeCounter.SESSIONS, pipeline.sessions.size());
@@ -81,6 +83,13 @@ public final class CounterPublisher {
         counters.set(NodeCounter.LINK_ENDED_NS, liveness.endedNs());
         elections.publish(raft, nowNs);
         published.publish();
+    }
+
+    private void publishDamage() {
+        counters.set(NodeCounter.DAMAGE_IN_LOG, raft.storedDamage().inLog());
+        counters.set(NodeCounter.DAMAGE_IN_SNAPSHOTS, raft.storedDamage().inSnapshots());
+        counters.set(NodeCounter.DAMAGE_RECEIVED,
+                raft.receivedDamage().count() + counters.get(NodeCounter.CORRUPT));
     }
 
     private void publishState(final GrowingStateMachine machine) {

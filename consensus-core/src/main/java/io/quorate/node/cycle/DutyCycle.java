@@ -8,6 +8,7 @@ import io.quorate.node.IngressConfig;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.SnapshotPolicy;
 import io.quorate.node.admin.AdminRequestHandler;
+import io.quorate.node.health.DamageReport;
 import io.quorate.node.health.ExplanationBuilder;
 import io.quorate.node.health.HealthyLeaderPolicy;
 import io.quorate.node.membership.AddressWarnings;
@@ -134,10 +135,11 @@ public final class DutyCycle {
 
     /** Explains why the cluster makes no progress. */
     public Explanation explain() {
-        return addressWarnings.addTo(ExplanationBuilder.of(raft.status().standing(),
+        final Explanation waits = ExplanationBuilder.of(raft.status().standing(),
                 health.waiting(nowNs, apply.applier.appliedIndex(), pipeline.reads.waiting(),
                         pipeline.admission.recent(nowNs)),
-                ClusterHealth.of(raft)));
+                ClusterHealth.of(raft));
+        return DamageReport.addTo(addressWarnings.addTo(waits), raft);
     }
 
     /** Returns the time, on the node's clock, at which work is due even if no message arrives. */

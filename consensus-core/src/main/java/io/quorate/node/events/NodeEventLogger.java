@@ -34,6 +34,7 @@ public final class NodeEventLogger {
     private final MemberProblemLogger troubles;
     private final UpgradeLogger upgrade;
     private final NewHistoryLogger history;
+    private final DamageLogger damage;
     private long nextNs;
     private int cycles;
     private boolean isReceiving;         // a snapshot, at any time since the last look
@@ -63,6 +64,7 @@ public final class NodeEventLogger {
         troubles = new MemberProblemLogger(config.self(), raft, log);
         upgrade = new UpgradeLogger(raft, log);
         history = new NewHistoryLogger(raft, log);
+        damage = new DamageLogger(raft, counters, nowNs, log);
         nextNs = nowNs;
     }
 
@@ -102,6 +104,7 @@ public final class NodeEventLogger {
         troubles.report(nowNs);
         upgrade.report();
         history.report();
+        damage.report(nowNs);
         counterEvents.report(nowNs, raft.role() == Role.LEADER, isReceiving);
         isReceiving = raft.compaction().isReceiving();
         members.report(membership.get(), counters.applyAsLong(NodeCounter.COMMIT_INDEX));

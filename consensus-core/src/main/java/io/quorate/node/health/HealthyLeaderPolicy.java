@@ -13,7 +13,8 @@ import io.quorate.raft.Role;
  * Keeps leadership with healthy members. An unhealthy leader transfers leadership if a healthy
  * member can take over; otherwise it goes on leading. An unhealthy follower starts no election
  * until there has been no leader for several election timeouts, so that two unhealthy voters still
- * form a cluster. It votes like any other member, and reports its health to the leader.
+ * form a cluster. It votes like any other member, and reports its health to the leader. A member
+ * with damage on its disk counts as unhealthy, whatever the limits.
  */
 public final class HealthyLeaderPolicy {
     private static final int ANYBODY = 0;
@@ -62,7 +63,8 @@ public final class HealthyLeaderPolicy {
         monitor.onCycle(nowNs, dueNs);
         monitor.onProbe(probe.waitedNs());
         final boolean isHealthy = monitor.judge(raft.lastIndex(), raft.durableIndex(),
-                raft.commitIndex(), appliedIndex) == Health.HEALTHY;
+                raft.commitIndex(), appliedIndex) == Health.HEALTHY
+                && !raft.storedDamage().forbidsLeading();
         leaderSeenNs = raft.leaderId() == 0 ? leaderSeenNs : nowNs;
         raft.onFitness(isHealthy ? Fitness.FIT
                 : nowNs - leaderSeenNs < electAfterNs ? Fitness.UNFIT : Fitness.NEEDED);

@@ -36,6 +36,9 @@ public final class MetricCatalog {
         catalog.addLeadership(sampler);
         catalog.addLog(sampler);
         catalog.addRequests();
+        catalog.addDamage("log", NodeCounter.DAMAGE_IN_LOG);
+        catalog.addDamage("snapshot", NodeCounter.DAMAGE_IN_SNAPSHOTS);
+        catalog.addDamage("received", NodeCounter.DAMAGE_RECEIVED);
         return List.copyOf(catalog.all);
     }
 
@@ -91,6 +94,11 @@ public final class MetricCatalog {
             add(Kind.COUNTER, "breaker.trips", NO_UNIT, "Requests that a circuit breaker refused.",
                     tag, of(breaker.trips()));
         }
+    }
+
+    private void addDamage(final String place, final NodeCounter counter) {
+        add(Kind.COUNTER, "damage", NO_UNIT, "Failed checksums: in this member's log, in its"
+                + " snapshots, or in what it received.", Map.of("place", place), of(counter));
     }
 
     private boolean isRunning() {

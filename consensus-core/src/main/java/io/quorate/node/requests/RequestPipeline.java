@@ -89,7 +89,7 @@ public final class RequestPipeline {
         admission = new AdmissionControl(limits.admission(),
                 () -> pending.bytes() + forwarded.bytes() + reads.bytes(),
                 pending::uncommittedBytes, new UnappliedBytes(storage.log()), counters);
-        room = new StateSizeLimiter(stateMachine, raft, storage.log());
+        room = new StateSizeLimiter(stateMachine, raft, raft.storedDamage().checkedLog());
         proposer = new Proposer(raft, this, limits, clock, storage.log().maxPayloadLength());
         requests = new RequestDispatcher(raft, config.clusterId(), this, counters, limits);
         receiver = new MessageReceiver(config, raft, requests, forwarded, counters);

@@ -199,9 +199,12 @@ public final class SnapshotManager {
                 : raft.compaction().configurationAsOf(index);
     }
 
-    /** Whether the state has changed since the newest snapshot, and can be snapshotted. */
+    /** Whether a snapshot would be newer than the newest, or replace a damaged one. */
     private boolean hasNewState() {
-        return !takesNone && applier.appliedIndex() > newestIndex();
+        return !takesNone && (applier.appliedIndex() > newestIndex()
+                || applier.appliedIndex() == newestIndex()
+                        && raft.storedDamage().isSnapshotDamaged()
+                        && storage.snapshots().canReplaceNewest());
     }
 
     private boolean isDue(final long nowNs) {
@@ -214,7 +217,8 @@ public final class SnapshotManager {
         if (taker.hasFailed()) {
             return taker.isRetryDue(nowNs);
         }
-        return isOwed || schedule.isDue(nowNs);
+        return isOwed || schedule.isDue(nowNs)
+                || raft.storedDamage().isRepairedBySnapshotOf(applier.appliedIndex());
     }
 
     private boolean begin(final long nowNs) {

@@ -23,6 +23,11 @@ public final class MemorySnapshotStore implements SnapshotStore {
     }
 
     @Override
+    public boolean canReplaceNewest() {
+        return true;
+    }
+
+    @Override
     public SnapshotWriter begin(final long lastIndex, final long lastTerm) {
         close();
         begun = new MemorySnapshot(clusterId, lastIndex, lastTerm, this::kept);

@@ -120,9 +120,16 @@ final class FileSnapshotStore implements SnapshotStore {
             final SnapshotFile older = newest;
             newest = made;
             if (older != null) {
-                older.supersede(this::scheduleDelete);
+                // At the same entry the rename has removed the older file, and the name is taken.
+                older.supersede(older.file().equals(made.file()) ? SnapshotFile::close
+                        : this::scheduleDelete);
             }
         }
+    }
+
+    @Override
+    public boolean canReplaceNewest() {
+        return true;
     }
 
     @Override

@@ -43,6 +43,11 @@ final class SnapshotFile implements Snapshot {
     }
 
     @Override
+    public String name() {
+        return "the snapshot " + file;
+    }
+
+    @Override
     public long lastIndex() {
         return lastIndex;
     }

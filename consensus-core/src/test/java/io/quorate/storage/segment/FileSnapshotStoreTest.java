@@ -79,6 +79,21 @@ class FileSnapshotStoreTest {
     }
 
     @Test
+    void aSnapshotOfTheSameEntryReplacesADamagedOneAndStays() throws IOException {
+        begin(true);
+        try (Storage storage = open()) {
+            flip(TEN, 2_000);
+            write(storage, 10, 3, SnapshotBytes.of(10, 3, 3_000));
+            assertTrue(storage.snapshots().newest().name().endsWith(TEN));
+        }
+
+        assertEquals(List.of(TEN), names());
+        try (Storage storage = open()) {
+            assertEquals(10, storage.snapshots().newest().lastIndex());
+        }
+    }
+
+    @Test
     void theOldSnapshotIsDeletedOnlyAfterTheNewOneIsRenamed() throws IOException {
         begin(true);
         try (Storage storage = open()) {
