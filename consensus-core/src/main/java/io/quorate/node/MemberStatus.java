@@ -26,6 +26,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *  +-------+-------+---------------+---------------+---------------+ 120
  *  |snapshot length|   received    |   restored    | version, 32 bytes of ASCII, 0 behind it
  *  +---------------+---------------+---------------+---------------+ 176
+ *  |   last term   |
+ *  +---------------+ 184
  * </pre>
  *
  * @param id        the member
@@ -42,17 +44,20 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param loading   how far it is with a snapshot that it receives or restores
  * @param version   its version of Quorate; empty if it does not tell
  * @param formats   the formats that its build reads, and those that its cluster writes
+ * @param lastTerm  the term of its log's last entry; {@link #UNKNOWN_TERM} if it does not report it
  */
 public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderId, Health health,
         ClusterHealth cluster, long term, Positions positions, UpgradeState upgrade,
-        StateSize state, Loading loading, String version, Formats formats) {
+        StateSize state, Loading loading, String version, Formats formats, long lastTerm) {
+    /** The {@link #lastTerm} of a member that does not report it, such as an older build. */
+    public static final long UNKNOWN_TERM = -1;
     /** Creates the status of a member whose build knows one upgrade at most. */
     public MemberStatus(final int id, final Role role, final MemberRole memberRole,
             final int leaderId, final Health health, final ClusterHealth cluster, final long term,
             final Positions positions, final UpgradeState upgrade, final StateSize state,
             final Loading loading, final String version) {
         this(id, role, memberRole, leaderId, health, cluster, term, positions, upgrade, state,
-                loading, version, Formats.of(upgrade));
+                loading, version, Formats.of(upgrade), UNKNOWN_TERM);
     }
 
     /** Creates the status of a member that runs an old build. */
@@ -127,7 +132,7 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
     }
 
     @Internal
-    public static final int LENGTH = 176;
+    public static final int LENGTH = 184;
     /** The part that each reply has room for; a submitter with short replies gets no more. */
     @Internal
     public static final int LENGTH_MIN = 120;
@@ -144,6 +149,7 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
     private static final int STATE = 96;
     private static final int VERSION = 144;
     private static final int VERSION_BYTES = 32;
+    private static final int LAST_TERM = 176;
     private static final Role[] ROLES = Role.values();
     private static final MemberRole[] MEMBER_ROLES = MemberRole.values();
     private static final Health[] HEALTHS = Health.values();
@@ -172,6 +178,7 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
         putLongs(target, TERM, FROM_TERM, counters);
         putLongs(target, STATE, FROM_STATE, counters);
         target.putStringWithoutLengthAscii(VERSION, version, 0, VERSION_BYTES);
+        target.putLong(LAST_TERM, counters.get(NodeCounter.LAST_TERM), LITTLE_ENDIAN);
     }
 
     private static void putLongs(final MutableDirectBuffer target, final int at,
@@ -196,6 +203,7 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
             case TERM -> term;
             case FIRST_INDEX -> positions.first;
             case LAST_INDEX -> positions.last;
+            case LAST_TERM -> Math.max(0, lastTerm);
             case DURABLE_INDEX -> positions.durable;
             case COMMIT_INDEX -> positions.commit;
             case APPLIED_INDEX -> positions.applied;
@@ -232,9 +240,10 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
                 oneOf(HEALTHS, body, HEALTH), oneOf(CLUSTERS, body, CLUSTER), log[0],
                 new Positions(log[1], log[2], log[3], log[4], log[5], log[6], log[7]),
                 upgradeIn(body), new StateSize(state[0], state[1], state[2]),
-                new Loading(loading[0], loading[1], loading[2]), bytes.length < LENGTH ? ""
+                new Loading(loading[0], loading[1], loading[2]), bytes.length < LAST_TERM ? ""
                         : body.getStringWithoutLengthAscii(VERSION, VERSION_BYTES).trim(),
-                formatsIn(body));
+                formatsIn(body),
+                bytes.length < LENGTH ? UNKNOWN_TERM : body.getLong(LAST_TERM, LITTLE_ENDIAN));
     }
 
     private static Formats formatsIn(final DirectBuffer body) {

@@ -1,10 +1,12 @@
 package io.quorate.node;
 
+import io.quorate.Internal;
 import io.quorate.node.config.LostHistoryMarker;
 import io.quorate.port.LogStorage;
 import io.quorate.port.Snapshot;
 import io.quorate.port.Storage;
 import io.quorate.port.StorageFactory;
+import io.quorate.port.StorageInspection;
 import io.quorate.port.VoteStore;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.LastResort;
@@ -54,11 +56,13 @@ public final class Recovery {
      * new history, which ends all sessions.
      *
      * @return what is left, in words
-     * @throws ConfigException                  if a snapshot is missing that the log needs
+     * @throws ConfigException                  if a snapshot is missing that the log needs, or the
+     *                                          cluster has given up this member's history
      * @throws io.quorate.port.StorageException if the directory belongs to another member or is in
      *                                          use
      */
     public static String acceptLoss(final NodeConfig config) {
+        requireCurrentHistory(config);
         try (Storage storage = open(config)) {
             final LogStorage log = storage.log();
             final Snapshot snapshot = storage.snapshots().newest();
@@ -76,6 +80,29 @@ public final class Recovery {
                     : "a snapshot of entry " + snapshot.lastIndex() + ", and ";
             return covered + "entries " + log.firstIndex() + " to " + log.lastIndex()
                     + " of the log";
+        }
+    }
+
+    /**
+     * Reports what {@link #acceptLoss} and {@link #force} would keep of a stopped member's
+     * directory and what they would drop, without changing a byte.
+     *
+     * @throws io.quorate.port.StorageException if the directory belongs to another member or is in
+     *                                          use, or its storage cannot be inspected
+     */
+    public static StorageInspection inspect(final NodeConfig config) {
+        return storageOf(config).inspect(existing(config));
+    }
+
+    /** Throws if the cluster has given up this member's history, which no accepted loss repairs. */
+    @Internal
+    public static void requireCurrentHistory(final NodeConfig config) {
+        try {
+            LostHistoryMarker.requireNone(config.disk().directory());
+        } catch (final ConfigException e) {
+            throw new ConfigException("nothing was done: " + e.getMessage() + ". To give up the new"
+                    + " history instead, stop all other members for good, and recover this one"
+                    + " with --members " + config.raft().self(), e);
         }
     }
 

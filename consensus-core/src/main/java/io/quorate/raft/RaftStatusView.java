@@ -25,6 +25,15 @@ public class RaftStatusView {
         return state.log.lastTerm();
     }
 
+    /**
+     * Returns for how long this member still waits for all voters, although a quorum would elect
+     * it, because some of that quorum may have lost entries; 0 if it does not.
+     */
+    public long waitAfterLossNs() {
+        return state.leaderId() != 0 ? 0
+                : raft.election.tally.afterLoss.waitLeftNs(raft.election.timer.leaderlessNs());
+    }
+
     /** The last entry that a follower is known to have stored; 0 unless this member leads. */
     public long matchIndex(final int followerId) {
         if (state.role() == Role.LEADER) {

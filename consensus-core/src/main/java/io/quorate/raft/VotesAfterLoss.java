@@ -51,12 +51,22 @@ final class VotesAfterLoss {
         if (proveCompleteLog() || areUnanimous()) {
             return true;
         }
-        if (!isWaiting || state.nowNs() - waitingSinceNs > leaderlessNs) {
+        if (!hasBegunToWait(leaderlessNs)) {
             isWaiting = true;
             waitingSinceNs = state.nowNs();
         }
-        return state.nowNs() - waitingSinceNs
-                >= PATIENCE_TIMEOUTS * state.config.electionTimeoutNsMax();
+        return waitLeftNs(leaderlessNs) == 0;
+    }
+
+    /** For how long this member still waits for the other voters; 0 if it does not. */
+    long waitLeftNs(final long leaderlessNs) {
+        final long patienceNs = PATIENCE_TIMEOUTS * state.config.electionTimeoutNsMax();
+        return hasBegunToWait(leaderlessNs)
+                ? Math.max(0, patienceNs - (state.nowNs() - waitingSinceNs)) : 0;
+    }
+
+    private boolean hasBegunToWait(final long leaderlessNs) {
+        return isWaiting && state.nowNs() - waitingSinceNs <= leaderlessNs;
     }
 
     private boolean areUnanimous() {

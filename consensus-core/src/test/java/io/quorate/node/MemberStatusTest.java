@@ -17,6 +17,7 @@ class MemberStatusTest {
         counters.values().set(NodeCounter.SNAPSHOT_LOADING_BYTES, 900);
         counters.values().set(NodeCounter.SNAPSHOT_RECEIVED_BYTES, 800);
         counters.values().set(NodeCounter.SNAPSHOT_RESTORED_BYTES, 70);
+        counters.values().set(NodeCounter.LAST_TERM, 5);
         counters.publish();
         MemberStatus.write(new UnsafeBuffer(body), 2, MemberRole.VOTER, counters, "1.2.3");
     }
@@ -25,6 +26,15 @@ class MemberStatusTest {
     void itTellsTheVersionAndHowFarASnapshotIsLoaded() {
         assertEquals("1.2.3", MemberStatus.of(body).version());
         assertEquals(new MemberStatus.Loading(900, 800, 70), MemberStatus.of(body).loading());
+    }
+
+    @Test
+    void onlyTheStatusOfThisBuildHasTheTermOfTheLastEntry() {
+        final MemberStatus older = MemberStatus.of(Arrays.copyOf(body, 176));
+
+        assertEquals(5, MemberStatus.of(body).lastTerm());
+        assertEquals(MemberStatus.UNKNOWN_TERM, older.lastTerm());
+        assertEquals("1.2.3", older.version());
     }
 
     @Test

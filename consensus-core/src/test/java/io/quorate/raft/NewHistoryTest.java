@@ -70,9 +70,11 @@ class NewHistoryTest {
         cluster.heal();
         cluster.isolate(1);
         assertEquals(List.of(), cluster.run(4 * TIMEOUT_MAX).leaders());
+        assertTrue(third.raft().status().waitAfterLossNs() > 0);
 
         cluster.heal();
         assertEquals(first, awaitLeader(first, second, third));
+        assertEquals(0, third.raft().status().waitAfterLossNs());
         assertHistoryAt(0, first, second, third);
     }
 

@@ -26,6 +26,8 @@ record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
         out.set("members", answers.stream().map(StatusJson::of).toList());
         out.set("requiredCutsOffNobody", SecurityStatusText.couldRequire(answers));
         StatusExplanation.print(answers, shards, out);
+        IntStream.range(0, shards).forEach(shard -> choice(shard).flatMap(SurvivorChoice::advice)
+                .ifPresent(advice -> out.note("\n" + advice)));
         answers.forEach(answer -> noteLoading(answer, out));
         SecurityStatusText.of(answers).forEach(out::note);
         UpgradeCommand.advice(shards, answers).ifPresent(out::note);
@@ -35,9 +37,19 @@ record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
 
     private Json shardJson(final int shard) {
         final Optional<MemberStatus> witness = witness(shard);
+        final Optional<Integer> best = choice(shard).flatMap(SurvivorChoice::best);
         return new Json().with("shard", shard)
                 .with("health", witness.map(MemberStatus::cluster).orElse(ClusterHealth.RED))
-                .with("leader", witness.map(MemberStatus::leaderId).orElse(null));
+                .with("leader", witness.map(MemberStatus::leaderId).orElse(null))
+                .with("mostComplete", best.orElse(null))
+                .with("recover", best.flatMap(id -> choice(shard)).map(SurvivorChoice::command)
+                        .orElse(null));
+    }
+
+    /** The choice among the survivors of a shard; empty while it has a leader. */
+    private Optional<SurvivorChoice> choice(final int shard) {
+        return witness(shard).isPresent() ? Optional.empty()
+                : Optional.of(SurvivorChoice.of(shard, shards, answers));
     }
 
     /**

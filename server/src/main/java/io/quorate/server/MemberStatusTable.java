@@ -15,7 +15,7 @@ final class MemberStatusTable {
     static Columns of(final List<MemberShardStatuses> answers) {
         final Columns table = new Columns("member", "address", "role", "term", "leader", "first",
                 "last", "durable", "commit", "applied", "snapshot", "keys", "bytes", "health",
-                "cluster", "version");
+                "cluster", "version", "last-term");
         for (final MemberShardStatuses answer : answers) {
             final Peer member = answer.member();
             if (answer.isSilent()) {
@@ -33,7 +33,8 @@ final class MemberStatusTable {
             status.leaderId() == 0 ? "-" : status.leaderId(), at.first(), at.last(), at.durable(),
             at.commit(), at.applied(), at.snapshot() == 0 ? "-" : at.snapshot(),
             keysOf(status), bytesOf(status), words(status.health()), words(status.cluster()),
-            status.version().isEmpty() ? "-" : status.version()};
+            status.version().isEmpty() ? "-" : status.version(),
+            LogEnd.of(status).isKnown() ? status.lastTerm() : "-"};
     }
 
     /** Returns the number of keys in a member's store; a dash if the member does not report it. */

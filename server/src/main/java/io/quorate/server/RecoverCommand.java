@@ -4,9 +4,10 @@ import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.Recovery;
 import io.quorate.port.StorageException;
+import io.quorate.port.StorageInspection;
 import io.quorate.shard.ShardConfig;
 import java.nio.file.Path;
-import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -20,27 +21,39 @@ import picocli.CommandLine.Parameters;
         synopsisHeading = "%nUsage: ",
         description = """
 
-        DANGER. What was acknowledged may be lost.
+        DANGER. What was acknowledged may be lost. Run it with --dry-run first: that changes
+        nothing, and prints what would be kept and what would be lost.
 
-        Without --members it makes a member start again that refuses its directory, because a power
-        cut or a disk took a part of it: what can still be read counts from then on as all that
-        there was. Keep a copy of the directory first. If other members hold the data, let this one
-        rejoin instead.
+        Without --members it lets a member start again that refuses its directory, because a power
+        cut or a disk took a part of it. From then on only what can still be read counts. Keep a
+        copy of the directory first. If other members hold the data, let this one rejoin instead.
+        If several members need it, recover all of them first and then start them together. A
+        majority waits only five election timeouts for the other voters, so that the most complete
+        log wins.
 
         With --members it makes the survivors of a lost majority the only voters; they may not hold
         all that was acknowledged. If members that are left out still run, there may be two
         clusters, and each takes writes. Use it only when a majority of the voters is gone for
         good, and never when it may come back.
 
-        Stop all survivors first. Run it once, for the survivor whose log is the longest (its
-        counters say lastIndex and term); start that member, then the others. They follow it.
+        Run it once, on the survivor with the most complete log, which "quorate client FILE status"
+        names. That is the log whose last entry has the highest term, and among those the longest.
+        Stop only that member: recover asks the other survivors that still run, and refuses if one
+        has a more complete log. Then start the member. The others follow it.
+
+        Either way the cluster begins a new history, which ends all sessions, unless a majority that
+        has lost nothing elects the next leader. A member that has committed entries which the new
+        history lacks stops, and refuses its directory from then on.
         """,
         footer = """
+
+        See what is left of a member:
+          quorate recover 1.properties --dry-run
 
         A member that stands alone was not closed before the power failed:
           quorate recover 1.properties --i-may-lose-acknowledged-writes
 
-        Members 1 and 4 of five are left:
+        Members 1 and 4 of five are left, and status names member 1:
           quorate recover 1.properties --members 1,4 --i-may-lose-acknowledged-writes""")
 public final class RecoverCommand extends Verb {
     @Parameters(index = "0", paramLabel = "FILE", description = "The member's configuration.")
@@ -55,27 +68,33 @@ public final class RecoverCommand extends Verb {
     private Set<Integer> shards = new TreeSet<>();
 
     @Option(names = "--i-may-lose-acknowledged-writes",
-            description = "Says that you know; without it nothing is done.")
+            description = "Says that you know; without it nothing is changed.")
     private boolean isMeant;
+
+    @Option(names = "--dry-run",
+            description = "Changes nothing; prints what would be kept and what would be lost.")
+    private boolean isDryRun;
 
     @Override
     public Integer call() {
-        if (!isMeant) {
+        if (!isMeant && !isDryRun) {
             throw new BadInputException("nothing was done: recover may lose acknowledged writes"
-                    + " and split the cluster in two; read \"quorate recover --help\", and add"
-                    + " --i-may-lose-acknowledged-writes if that is what is left");
+                    + " and split the cluster in two; read \"quorate recover --help\", try"
+                    + " --dry-run, and add --i-may-lose-acknowledged-writes if that is what is"
+                    + " left");
         }
         try {
             final NodeConfig config = NodeConfig.load(file);
-            for (final int shard : shardsOf(config)) {
-                final NodeConfig group = ShardConfig.of(config, shard);
-                out().println((config.shards() == 1 ? "" : "shard " + shard + ": ")
-                        + (members.isEmpty()
-                                ? "from now on there are " + Recovery.acceptLoss(group)
-                                : "from now on, in this member's log: "
-                                        + Recovery.force(group, members)));
+            final List<Integer> chosen = shardsOf(config);
+            if (isDryRun) {
+                chosen.forEach(shard -> preview(config, shard));
             }
-            out().println(members.isEmpty() ? "start the member now"
+            check(config, chosen);
+            if (!isDryRun) {
+                chosen.forEach(shard -> recover(config, shard));
+            }
+            out().println(isDryRun ? "nothing was changed"
+                    : members.isEmpty() ? "start the member now"
                     : "start it now, then the other survivors; never start those left out");
             return ExitCode.OK;
         } catch (final ConfigException | StorageException e) {
@@ -83,20 +102,66 @@ public final class RecoverCommand extends Verb {
         }
     }
 
+    private void preview(final NodeConfig config, final int shard) {
+        RecoveryPreview.of(Recovery.inspect(ShardConfig.of(config, shard)), members)
+                .forEach(line -> out().println(prefix(config, shard) + line));
+        out().flush();
+    }
+
+    /** Refuses before the first shard is changed, if recovering any of them would be a mistake. */
+    private void check(final NodeConfig config, final List<Integer> chosen) {
+        if (members.isEmpty()) {
+            chosen.forEach(shard -> Recovery.requireCurrentHistory(ShardConfig.of(config, shard)));
+            return;
+        }
+        final Set<Integer> others = new TreeSet<>(members);
+        if (!others.remove(config.raft().self())) {
+            throw new BadInputException("nothing was done: the member whose log this is, "
+                    + config.raft().self() + ", must be among the survivors: " + members);
+        }
+        final SurvivorComparison survivors =
+                SurvivorComparison.ask(file, others, chosen, this::note);
+        for (final int shard : chosen) {
+            survivors.requireNoneMoreComplete(shard, prefix(config, shard), () -> {
+                final StorageInspection own = Recovery.inspect(ShardConfig.of(config, shard));
+                return new LogEnd(own.lastTerm(), own.lastIndex());
+            });
+            survivors.silent(shard).forEach(id -> note(prefix(config, shard) + "member " + id
+                    + " does not answer, so its log was not compared with this one"));
+        }
+    }
+
+    private void recover(final NodeConfig config, final int shard) {
+        final NodeConfig group = ShardConfig.of(config, shard);
+        out().println(prefix(config, shard) + (members.isEmpty()
+                ? "from now on there are " + Recovery.acceptLoss(group)
+                : "from now on, in this member's log: " + Recovery.force(group, members)));
+    }
+
+    private void note(final String words) {
+        spec.commandLine().getErr().println(words);
+        spec.commandLine().getErr().flush();
+    }
+
+    private static String prefix(final NodeConfig config, final int shard) {
+        return config.shards() == 1 ? "" : "shard " + shard + ": ";
+    }
+
     /**
      * Returns the shards to recover. If the members change, {@code --shards} is required, because
      * the best survivor may differ from shard to shard.
      */
-    private Collection<Integer> shardsOf(final NodeConfig config) {
+    private List<Integer> shardsOf(final NodeConfig config) {
         if (shards.isEmpty() && config.shards() > 1 && !members.isEmpty()) {
             throw new BadInputException("this cluster has " + config.shards() + " shards, and for"
-                    + " each the survivor with its longest log decides; name those of this member"
-                    + " by --shards, such as --shards 0,3");
+                    + " each the survivor with its most complete log decides; name those of this"
+                    + " member by --shards, such as --shards 0,3");
         }
         if (shards.stream().anyMatch(shard -> shard < 0 || shard >= config.shards())) {
             throw new BadInputException("--shards " + shards + " names one that is not there; they"
                     + " are numbered from 0 to " + (config.shards() - 1));
         }
-        return shards.isEmpty() ? IntStream.range(0, config.shards()).boxed().toList() : shards;
+        return shards.isEmpty() ? IntStream.range(0, config.shards()).boxed().toList()
+                : List.copyOf(shards);
     }
 }

@@ -14,6 +14,9 @@ import picocli.CommandLine.Command;
         a copy is missing or behind; RED, nobody leads. Standard error says who keeps the cluster
         from being GREEN and why, and how far a member is with a snapshot that it loads.
 
+        last-term is the term of the log's last entry. Without a leader, standard error names the
+        member with the most complete log, for each shard, and the recover command for it.
+
         Ends with 1 while there is no leader or a member does not answer; with --json or
         --exit-codes, with 5 or 6.
         """)

@@ -33,7 +33,8 @@ final class StatusJson {
                 .with("health", status.health()).with("cluster", status.cluster())
                 .with("upgrade", status.upgrade()).with("loading", of(status.loading()))
                 .with("format", status.formats().inEffect())
-                .with("newestFormat", status.formats().newest());
+                .with("newestFormat", status.formats().newest())
+                .with("lastTerm", LogEnd.of(status).isKnown() ? status.lastTerm() : null);
     }
 
     private static Json of(final SecurityStatus security) {

@@ -103,7 +103,8 @@ class ClientCommandTest {
         final String status = client("status --timeout 1m");
         final List<String> lines = out.toString().lines().toList();
         assertEquals(MEMBERS + 1, lines.size(), status);
-        assertTrue(lines.get(0).matches("member +address +role +term +leader +first .* version"),
+        assertTrue(lines.get(0)
+                .matches("member +address +role +term +leader +first .* version +last-term"),
                 status);
         assertEquals(1, lines.stream().filter(line -> line.matches("\\d +\\S+ +leader .*"))
                 .count(), status);

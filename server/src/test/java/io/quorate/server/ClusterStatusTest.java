@@ -28,8 +28,8 @@ class ClusterStatusTest {
                 id == leader ? Role.LEADER : Role.FOLLOWER, MemberRole.VOTER, leader,
                 Health.HEALTHY, leader == 0 ? ClusterHealth.RED : ClusterHealth.YELLOW, 1,
                 new MemberStatus.Positions(1, 1, 1, 1, 1, 0, 1), UpgradeState.UPGRADED,
-                MemberStatus.StateSize.UNKNOWN, loading, "1.2.3", new MemberStatus.Formats(6, 6))),
-                null, Map.of());
+                MemberStatus.StateSize.UNKNOWN, loading, "1.2.3", new MemberStatus.Formats(6, 6),
+                1)), null, Map.of());
     }
 
     private static MemberShardStatuses down(final int id) {

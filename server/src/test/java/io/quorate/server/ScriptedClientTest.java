@@ -93,11 +93,12 @@ class ScriptedClientTest {
         final JsonNode member = status.at("/members/0");
 
         assertEquals(List.of("ok", "shards", "members", "requiredCutsOffNobody"), fields(status));
-        assertEquals(List.of("shard", "health", "leader"), fields(status.at("/shards/0")));
+        assertEquals(List.of("shard", "health", "leader", "mostComplete", "recover"),
+                fields(status.at("/shards/0")));
         assertEquals(List.of("id", "address", "up", "version", "security", "shards"),
                 fields(member));
         assertEquals("shard role membership term leader first last durable commit applied snapshot"
-                + " keys bytes health cluster upgrade loading format newestFormat",
+                + " keys bytes health cluster upgrade loading format newestFormat lastTerm",
                 String.join(" ", fields(member.at("/shards/0"))));
         assertEquals(cluster.node(1).leaderId(), status.at("/shards/0/leader").asInt());
         assertEquals(Quorate.version(), member.get("version").asText());

@@ -52,10 +52,12 @@ public final class ExplanationBuilder {
      * @param founding     what keeps this member from founding a cluster; null if nothing does
      * @param troubles     the members that the leader cannot count on, by id
      * @param foreign      a member that belongs to another cluster; 0 if none is known
+     * @param afterLossNs  how long this member still waits for all voters after an accepted loss
      */
     public record Waiting(long leaderlessNs, long commitIdleNs, Health health, long healthNs,
             long applied, long applyNs, long reads, Overload overload,
-            BootstrapBlockedReport founding, Map<Integer, MemberProblem> troubles, int foreign) {
+            BootstrapBlockedReport founding, Map<Integer, MemberProblem> troubles, int foreign,
+            long afterLossNs) {
     }
 
     private ExplanationBuilder(final Standing standing, final Waiting waiting) {
@@ -125,6 +127,12 @@ public final class ExplanationBuilder {
         } else {
             find(LEADER, since + founding.reason(), founding.details());
             founding.remedy().forEach(sentence -> find(MEMBERS, sentence, List.of()));
+        }
+        if (waiting.afterLossNs() > 0) {
+            find(LEADER, "a majority would elect this member, but after \"quorate recover\" it may"
+                    + " lack acknowledged writes; it waits " + time(waiting.afterLossNs())
+                    + " more for the other voters, so that the most complete log wins: start them",
+                    List.of());
         }
     }
 

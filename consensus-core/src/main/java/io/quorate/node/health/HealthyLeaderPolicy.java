@@ -121,6 +121,6 @@ public final class HealthyLeaderPolicy {
         return new ExplanationBuilder.Waiting(nowNs - leaderSeenNs, nowNs - committedNs,
                 monitor.health(), nowNs - monitor.sinceNs(), appliedIndex, monitor.applyNs(), reads,
                 overload, founding.isWaiting() ? founding : null, raft.troubles().all(),
-                raft.cluster().foreignMember());
+                raft.cluster().foreignMember(), raft.status().waitAfterLossNs());
     }
 }

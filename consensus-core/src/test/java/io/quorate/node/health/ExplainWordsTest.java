@@ -57,6 +57,17 @@ class ExplainWordsTest {
                         members), 0).sentence());
     }
 
+    @Test
+    void anElectionThatWaitsForAllVotersAfterALossSaysSo() {
+        final String sentence =
+                finding(standing(Role.PRE_CANDIDATE, 0, SOUND, List.of(), List.of(), 0), 1,
+                        700 * MS).sentence();
+
+        assertEquals("a majority would elect this member, but after \"quorate recover\" it may"
+                + " lack acknowledged writes; it waits 700 ms more for the other voters, so that"
+                + " the most complete log wins: start them", sentence);
+    }
+
     @ParameterizedTest
     @CsvSource({
         // granted, refusal, ago ms
@@ -100,9 +111,14 @@ class ExplainWordsTest {
     }
 
     private static Explanation.Finding finding(final Standing standing, final int nth) {
+        return finding(standing, nth, 0);
+    }
+
+    private static Explanation.Finding finding(final Standing standing, final int nth,
+            final long afterLossNs) {
         return ExplanationBuilder.of(standing,
                 new ExplanationBuilder.Waiting(900 * MS, 0, Health.HEALTHY, 0, 7, 0, 2, null, null,
-                        Map.of(), 0),
+                        Map.of(), 0, afterLossNs),
                 ClusterHealth.RED).findings().get(nth);
     }
 

@@ -1,0 +1,32 @@
+package io.quorate.server;
+
+import io.quorate.node.MemberStatus;
+import java.util.Comparator;
+
+/**
+ * The last entry of a log. The greater of two belongs to the more complete log (§5.4.1): the term
+ * of the entry decides, and then its index. The member's own term says nothing about its log.
+ */
+record LogEnd(long term, long index) implements Comparable<LogEnd> {
+    private static final Comparator<LogEnd> ORDER =
+            Comparator.comparingLong(LogEnd::term).thenComparingLong(LogEnd::index);
+
+    static LogEnd of(final MemberStatus status) {
+        return new LogEnd(status.lastTerm(), status.positions().last());
+    }
+
+    /** Whether the member has reported the term; older builds do not. */
+    boolean isKnown() {
+        return term != MemberStatus.UNKNOWN_TERM;
+    }
+
+    @Override
+    public int compareTo(final LogEnd other) {
+        return ORDER.compare(this, other);
+    }
+
+    @Override
+    public String toString() {
+        return "entry " + index + (isKnown() ? " of term " + term : " of an unknown term");
+    }
+}
