@@ -5,6 +5,7 @@ import io.quorate.Uninterrupted;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.NodeConfig;
 import io.quorate.port.StorageException;
+import io.quorate.session.TokenFloor;
 import io.quorate.shard.ShardedClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,26 +28,40 @@ public final class Backup {
     private final Path file;
     private final Duration timeout;
     private final BackupProgress progress;
+    private final long tokenFloor;
 
-    private Backup(final Path file, final Duration timeout, final BackupProgress progress) {
+    private Backup(final Path file, final Duration timeout, final BackupProgress progress,
+            final long tokenFloor) {
         this.file = file;
         this.timeout = timeout;
         this.progress = progress;
+        this.tokenFloor = tokenFloor;
     }
 
     /** The back-up in that file, which need not exist yet. */
     public static Backup at(final Path file) {
-        return new Backup(file, TIMEOUT, (step, doneBytes, totalBytes) -> {});
+        return new Backup(file, TIMEOUT, (step, doneBytes, totalBytes) -> {}, 0);
     }
 
     /** A copy that reports its progress to that listener. */
     public Backup reportingTo(final BackupProgress listener) {
-        return new Backup(file, timeout, listener);
+        return new Backup(file, timeout, listener, tokenFloor);
     }
 
     /** A copy that gives up on a stalled snapshot after {@code limit}; a minute by default. */
     public Backup withTimeout(final Duration limit) {
-        return new Backup(file, limit, progress);
+        return new Backup(file, limit, progress, tokenFloor);
+    }
+
+    /**
+     * A copy whose {@link #restore} makes all fencing tokens of the new cluster higher than
+     * {@code floor}. Name one if a clock may have been wrong since the backup was saved. If each
+     * host restores its own member, all must name the same.
+     *
+     * @param floor the highest token that another system has seen; 0 to 8 * 10^15
+     */
+    public Backup withTokenFloor(final long floor) {
+        return new Backup(file, timeout, progress, TokenFloor.check(floor));
     }
 
     /**
@@ -114,7 +129,9 @@ public final class Backup {
     public BackupInfo restore(final List<NodeConfig> members, final String name) {
         return run("restored", () -> {
             try (BackupReader reader = new BackupReader(file)) {
-                new BackupRestorer(reader, List.copyOf(members), name, progress).run();
+                final List<NodeConfig> copy = List.copyOf(members);
+                new BackupRestorer(reader, copy,
+                        new RestorePlan(reader.index(), copy, name, tokenFloor), progress).run();
                 return reader.index().info();
             }
         });

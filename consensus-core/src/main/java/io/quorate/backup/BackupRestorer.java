@@ -30,12 +30,12 @@ final class BackupRestorer {
     private final RestorePlan plan;
     private final BackupProgress progress;
 
-    BackupRestorer(final BackupReader backup, final List<NodeConfig> members, final String name,
-            final BackupProgress progress) {
+    BackupRestorer(final BackupReader backup, final List<NodeConfig> members,
+            final RestorePlan plan, final BackupProgress progress) {
         this.backup = backup;
         this.members = members;
         this.progress = progress;
-        plan = new RestorePlan(backup.index(), members, name);
+        this.plan = plan;
     }
 
     /**
@@ -49,6 +49,7 @@ final class BackupRestorer {
             requireFree(directory);
         }
         backup.check(progress);
+        plan.requireFloorFits(backup);
         final List<ExclusiveFile> marks = new ArrayList<>();
         try {
             for (final Path directory : directories) {
@@ -56,10 +57,12 @@ final class BackupRestorer {
                 requireFree(directory);                  // again: the check may have taken long
                 marks.add(ExclusiveFile.open(UnfinishedRestoreMarker.in(directory),
                         "another restore"));
+                marks.get(marks.size() - 1).channel().force(true);
                 DurableFiles.forceDirectory(directory);
             }
             for (final NodeConfig member : members) {
                 restore(member);
+                forceDirectories(member.disk().directory());
             }
             unmark(directories);
         } finally {
@@ -116,6 +119,21 @@ final class BackupRestorer {
             });
             target.finish();
         }
+    }
+
+    /**
+     * Makes all names in a restored directory durable, and the removal of an earlier attempt's
+     * files. Otherwise a power failure could keep the removal of the marker alone.
+     */
+    private static void forceDirectories(final Path top) throws IOException {
+        for (final Path entry : contents(top)) {
+            try (Stream<Path> files = Files.walk(entry)) {
+                for (final Path directory : files.filter(Files::isDirectory).toList()) {
+                    DurableFiles.forceDirectory(directory);
+                }
+            }
+        }
+        DurableFiles.forceDirectory(top);
     }
 
     /**

@@ -2,8 +2,9 @@ package io.quorate.port;
 
 /**
  * Optional: a {@link StateMachine} that implements this learns when its cluster goes on from an
- * earlier state: after the recovery from a lost majority, or from a back-up. Commands that were
- * acknowledged may be missing then, and clients may remember what the state never had.
+ * earlier state: after a recovery that may have lost entries, or from a backup. Commands that were
+ * acknowledged may be missing then, and clients may remember what the state never had. Log indexes
+ * are used again, so a number that was derived from one may be issued twice.
  */
 public interface HistoryListener {
     /**

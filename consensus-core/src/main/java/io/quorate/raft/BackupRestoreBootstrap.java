@@ -20,11 +20,23 @@ import org.agrona.MutableDirectBuffer;
 public final class BackupRestoreBootstrap {
     private final Configuration members;
     private final long identity;
+    private final long floorMs;
 
-    /** For the members of the settings, and a cluster identity other than 0. */
-    public BackupRestoreBootstrap(final RaftConfig config, final long identity) {
+    /**
+     * For the members of the settings, and a cluster identity other than 0.
+     *
+     * @param floorMs see {@link Configuration#floorMs}
+     */
+    public BackupRestoreBootstrap(final RaftConfig config, final long identity,
+            final long floorMs) {
+        this.floorMs = floorMs;
         members = config.configuration();
         this.identity = identity;
+    }
+
+    /** The same without a floor. */
+    public BackupRestoreBootstrap(final RaftConfig config, final long identity) {
+        this(config, identity, 0);
     }
 
     /** The wire version that was in effect at a snapshot with that configuration block. */
@@ -47,7 +59,7 @@ public final class BackupRestoreBootstrap {
         final Snapshot snapshot = disk.snapshots().newest();
         final long term = snapshot.lastTerm() + 1;
         final DirectBuffer entry = Configuration.forced(members.members())
-                .withClusterIdentity(identity, true).encode();
+                .withClusterIdentity(identity, true).withFloorMs(floorMs).encode();
         disk.votes().store(term, VoteStore.NOBODY, 0);
         disk.log().resetTo(snapshot.lastIndex(), snapshot.lastTerm());
         disk.log().append(term, EntryType.CONFIGURATION, entry, 0, entry.capacity());

@@ -2,6 +2,7 @@ package io.quorate.raft;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.quorate.Internal;
 import io.quorate.wire.Message;
 import io.quorate.wire.UpgradeEntry;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +29,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *  +--------+--------+              4 = that identity was committed before this entry
  *                                   8 = in a snapshot: it is of an upgraded cluster, and the
  *                                       second byte counts its wire versions beyond 5
+ *                                  16 = a restore's floor of tokens comes last, 8 bytes
  *  0        4      5      6        8                16       20       24
  *  +--------+------+------+--------+----------------+--------+--------+------------------+
  *  |   id   |before| after| length |    identity    |priority|reserved| address, padded  |
@@ -61,6 +63,7 @@ public final class Configuration {
     private static final int IDENTIFIED = 2;
     private static final int AGREED = 4;
     private static final int UPGRADED = 8;
+    private static final int FLOORED = 16;
 
     /**
      * One member.
@@ -108,9 +111,16 @@ public final class Configuration {
     private final boolean isJoint;
     private final long clusterIdentity;
     private final boolean isClusterIdentityCommitted;
+    private final long floorMs;
 
     private Configuration(final List<Member> members, final boolean isForced,
             final long clusterIdentity, final boolean isIdentityAgreed) {
+        this(members, isForced, clusterIdentity, isIdentityAgreed, 0);
+    }
+
+    private Configuration(final List<Member> members, final boolean isForced,
+            final long clusterIdentity, final boolean isIdentityAgreed, final long floorMs) {
+        this.floorMs = floorMs;
         this.members = members;
         this.isForced = isForced;
         this.clusterIdentity = clusterIdentity;
@@ -185,7 +195,9 @@ public final class Configuration {
         }
         final int flags = length < HEADER_LENGTH ? 0 : payload.getInt(offset + 4, LITTLE_ENDIAN);
         final boolean isIdentified = (flags & IDENTIFIED) != 0;
-        if (members.size() != count || at + (isIdentified ? Long.BYTES : 0) != length
+        final int floorAt = at + (isIdentified ? Long.BYTES : 0);
+        final boolean hasFloor = (flags & FLOORED) != 0;
+        if (members.size() != count || floorAt + (hasFloor ? Long.BYTES : 0) != length
                 || count > MEMBERS_MAX) {
             throw new IllegalStateException("a configuration entry of " + length + " bytes for "
                     + count + " members");
@@ -193,7 +205,8 @@ public final class Configuration {
         return checked(members, (flags & FORCED) != 0).withClusterIdentity(
                 isIdentified ? payload.getLong(offset + at, LITTLE_ENDIAN)
                         : ClusterIdentity.UNKNOWN,
-                (flags & AGREED) != 0);
+                (flags & AGREED) != 0)
+                .withFloorMs(hasFloor ? payload.getLong(offset + floorAt, LITTLE_ENDIAN) : 0);
     }
 
     private static Member memberAt(final DirectBuffer payload, final int at, final int limit) {
@@ -213,11 +226,12 @@ public final class Configuration {
     public MutableDirectBuffer encode() {
         final boolean isIdentified = clusterIdentity != ClusterIdentity.UNKNOWN;
         final int length = members.stream().mapToInt(Member::length).sum()
-                + (isIdentified ? Long.BYTES : 0);
+                + (isIdentified ? Long.BYTES : 0) + (floorMs != 0 ? Long.BYTES : 0);
         final UnsafeBuffer payload = new UnsafeBuffer(new byte[HEADER_LENGTH + length]);
         payload.putInt(0, members.size(), LITTLE_ENDIAN);
         payload.putInt(4, (isForced ? FORCED : 0) | (isIdentified ? IDENTIFIED : 0)
-                | (isClusterIdentityCommitted ? AGREED : 0), LITTLE_ENDIAN);
+                | (isClusterIdentityCommitted ? AGREED : 0) | (floorMs != 0 ? FLOORED : 0),
+                LITTLE_ENDIAN);
         int at = HEADER_LENGTH;
         for (final Member member : members) {
             payload.putInt(at, member.id, LITTLE_ENDIAN);
@@ -232,6 +246,9 @@ public final class Configuration {
         }
         if (isIdentified) {
             payload.putLong(at, clusterIdentity, LITTLE_ENDIAN);
+        }
+        if (floorMs != 0) {
+            payload.putLong(payload.capacity() - Long.BYTES, floorMs, LITTLE_ENDIAN);
         }
         return payload;
     }
@@ -261,8 +278,21 @@ public final class Configuration {
     }
 
     /** Returns the random number that identifies the cluster; 0 in older logs. */
-    long clusterIdentity() {
+    @Internal
+    public long clusterIdentity() {
         return clusterIdentity;
+    }
+
+    /** The same with a {@link #floorMs}, which only wire version 6 and later ones can read. */
+    Configuration withFloorMs(final long ms) {
+        return new Configuration(members, isForced, clusterIdentity, isClusterIdentityCommitted,
+                ms);
+    }
+
+    /** The millisecond from which a restored cluster's tokens start at the least; 0 for none. */
+    @Internal
+    public long floorMs() {
+        return floorMs;
     }
 
     /** Whether the cluster's identity was committed before this entry was appended. */

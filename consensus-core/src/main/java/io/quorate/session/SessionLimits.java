@@ -9,8 +9,12 @@ package io.quorate.session;
  * @param timeoutMs   the silence after which a session expires, in milliseconds; at least 1
  * @param replyBytes  how many bytes of replies all sessions together keep for repeated commands; 1
  *                    to 2^30. Replies of up to 32 bytes do not count, and are always kept
+ * @param lockTimeoutMsMax the longest timeout of a session that holds locks, in milliseconds, and
+ *                    so how long a new history waits before it grants one; at least 1
  */
-public record SessionLimits(int maxSessions, int window, long timeoutMs, int replyBytes) {
+public record SessionLimits(int maxSessions, int window, long timeoutMs, int replyBytes,
+        long lockTimeoutMsMax) {
+    static final long LOCK_TIMEOUT_MS_USUAL = 60_000;
     private static final int REPLY_BYTES = 64 << 20;
     private static final int REPLY_BYTES_MAX = 1 << 30;
     private static final int SESSIONS_MAX = 1 << 24;
@@ -27,6 +31,16 @@ public record SessionLimits(int maxSessions, int window, long timeoutMs, int rep
             throw new IllegalArgumentException("sessions must keep 1 to " + REPLY_BYTES_MAX
                     + " bytes of replies, not " + replyBytes);
         }
+        if (lockTimeoutMsMax < 1) {
+            throw new IllegalArgumentException("the longest timeout of a lock's session must be"
+                    + " 1 ms or more, not " + lockTimeoutMsMax);
+        }
+    }
+
+    /** Creates limits under which a session that holds locks has a timeout of a minute at most. */
+    public SessionLimits(final int maxSessions, final int window, final long timeoutMs,
+            final int replyBytes) {
+        this(maxSessions, window, timeoutMs, replyBytes, LOCK_TIMEOUT_MS_USUAL);
     }
 
     /** Creates limits with 64 MiB of replies. */

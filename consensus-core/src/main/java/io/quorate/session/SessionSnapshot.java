@@ -26,8 +26,8 @@ import org.agrona.MutableDirectBuffer;
  * outstanding number, {@code newest} the last executed. The {@code length} of a reply that was too
  * long to keep is -1, that of a skipped command -2, that of one without room -3. {@code KEPT} is
  * there once the log has limited the bytes of replies. {@code OWNER} follows a session that has
- * one. A record contains whole items. The copy of 10,000 sessions with ten replies each has about 6
- * MB and takes about as many milliseconds.
+ * one. {@link HistoryState} has an item of its own. A record contains whole items. The copy of
+ * 10,000 sessions with ten replies each has about 6 MB and takes about as many milliseconds.
  */
 final class SessionSnapshot implements SnapshotView {
     private static final int HEAD = 1;
@@ -78,6 +78,7 @@ final class SessionSnapshot implements SnapshotView {
             case SESSION -> SESSION_LENGTH;
             case SKIPPED -> SKIPPED_LENGTH;
             case KEPT_BYTES -> KEPT_BYTES_LENGTH;
+            case HistoryState.KIND -> HistoryState.ITEM_LENGTH;
             case OWNER -> OWNER_LENGTH + length;
             case ANSWER -> ANSWER_LENGTH + Math.max(0, length);
             default -> throw new IllegalStateException(
@@ -97,6 +98,7 @@ final class SessionSnapshot implements SnapshotView {
         if (table.keptBytesMax != 0) {
             at = putInts(out, at, KEPT_BYTES, table.keptBytesMax);
         }
+        at = table.history().write(out, at);
         for (final long index : table.skipped) {
             at = putLongs(out, at, SKIPPED, index);
         }
@@ -160,6 +162,7 @@ final class SessionSnapshot implements SnapshotView {
                 table.sessions.lastExecuted[table.slot] = in.getLong(at + 32, LITTLE_ENDIAN);
             }
             case OWNER -> table.own(in.getStringWithoutLengthAscii(at + OWNER_LENGTH, value));
+            case HistoryState.KIND -> table.history().read(in, at);
             case KEPT_BYTES -> table.limitKeptBytes(value);
             case SKIPPED -> table.skipped(in.getLong(at + 8, LITTLE_ENDIAN));
             default -> table.replies.append(table.slot, in.getLong(at + 8, LITTLE_ENDIAN), 0,

@@ -45,6 +45,7 @@ public final class SessionTable implements SnapshotPart {
     SessionLimits limits;
     boolean areLimitsOfLog;              // else they are this member's own, and nothing uses them
 
+    private final HistoryState history;
     private int maxReply = SessionEntry.NO_MAX_REPLY;
     private long seq;                    // of the command that was applied last
     private int repeatedReply;
@@ -54,6 +55,7 @@ public final class SessionTable implements SnapshotPart {
         sessions = new SessionRegistry(limits.maxSessions());
         replies = new CachedReplies(sessions.ids.length);
         this.limits = limits;
+        history = new HistoryState(this::nowMs, limits.lockTimeoutMsMax());
     }
 
     /**
@@ -160,8 +162,38 @@ public final class SessionTable implements SnapshotPart {
         if (sessions.size >= limits.maxSessions()) {
             return SessionAction.FULL;
         }
-        add(index, nowMs);
+        add(idOpenedAt(index), nowMs);
         return SessionAction.OPENED;
+    }
+
+    /**
+     * Returns the id of the session that the entry at {@code index} opens. A new history uses
+     * indexes again, so its id is added: a client of a lost history must find no session.
+     */
+    public long idOpenedAt(final long index) {
+        return history.id() + index;
+    }
+
+    /**
+     * Ends all sessions, because their clients may have had replies that the new history lacks.
+     *
+     * @param id      see {@link HistoryState#idOf}
+     * @param floorMs the least value of the date plus {@link HistoryState#leadMs}; 0 for none
+     */
+    public void beginHistory(final long id, final long floorMs) {
+        removeAll();
+        history.begin(id, floorMs);
+    }
+
+    private void removeAll() {
+        while (sessions.oldest() != SessionRegistry.NONE) {
+            remove(sessions.oldest());
+        }
+    }
+
+    /** The history to which the sessions belong. */
+    public HistoryState history() {
+        return history;
     }
 
     void add(final long id, final long heardMs) {
@@ -293,9 +325,8 @@ public final class SessionTable implements SnapshotPart {
 
     @Override
     public void beginRestore() {
-        while (sessions.oldest() != SessionRegistry.NONE) {
-            remove(sessions.oldest());
-        }
+        removeAll();
+        history.clear();
         nowMs = Long.MIN_VALUE;
         maxReply = SessionEntry.NO_MAX_REPLY;
         keptBytesMax = 0;

@@ -15,6 +15,10 @@
  * {@code max-reply}) are stored in the entry that opens a session, so members with different
  * settings agree.
  *
+ * <p>A new history ends all sessions. It uses log indexes again, so it adds its own id to those of
+ * its sessions ({@link io.quorate.session.HistoryState}). Clients treat a session's id as opaque,
+ * so those of every build are told that their session has expired.
+ *
  * <p>A session executes commands in the order of their numbers. After a session has expired, a
  * client sends a command again in the next session only if it provably was not executed: it never
  * left the client, or each attempt was refused before the next was sent, or an earlier command of

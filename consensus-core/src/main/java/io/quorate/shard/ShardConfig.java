@@ -130,7 +130,7 @@ public final class ShardConfig {
 
     private static SessionLimits sessions(final SessionLimits all, final int shards) {
         return new SessionLimits(all.maxSessions(), all.window(), all.timeoutMs(),
-                (int) share(all.replyBytes(), shards));
+                (int) share(all.replyBytes(), shards), all.lockTimeoutMsMax());
     }
 
     /**

@@ -125,7 +125,7 @@ public final class SessionEntry {
         return payload.getLong(at + STAMP_MS, LITTLE_ENDIAN);
     }
 
-    /** The id of the session: the index of the entry that opened it. */
+    /** The id of the session: the index of the entry that opened it, plus its history's id. */
     public static long session(final DirectBuffer payload, final int at) {
         return payload.getLong(at + SESSION, LITTLE_ENDIAN);
     }

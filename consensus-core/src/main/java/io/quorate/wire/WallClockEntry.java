@@ -15,12 +15,16 @@ import org.agrona.MutableDirectBuffer;
  *  |    stampMs     |       0        |    offsetMs    |  1 for a jump  |
  *  +----------------+-------  -------+----------------+----------------+
  * </pre>
- * All methods are static and thread safe.
+ * The first one of a new history has 8 more bytes: the leader's {@code locks.max-timeout} in
+ * milliseconds. All methods are static and thread safe.
  */
 @Internal
 public final class WallClockEntry {
     /** The length of the payload in bytes. */
     public static final int LENGTH = 48;
+
+    /** The length of the payload that dates a new history. */
+    public static final int HISTORY_LENGTH = LENGTH + Long.BYTES;
 
     private static final int OFFSET_MS = SessionEntry.HEAD_LENGTH;
     private static final int JUMP = OFFSET_MS + Long.BYTES;
@@ -35,6 +39,16 @@ public final class WallClockEntry {
         SessionEntry.write(target, 0, 0, 0, 0);
         target.putLong(OFFSET_MS, offsetMs, LITTLE_ENDIAN);
         target.putLong(JUMP, isJump ? 1 : 0, LITTLE_ENDIAN);
+    }
+
+    /** Extends the payload at offset 0 to {@link #HISTORY_LENGTH}. */
+    public static void writeLockWaitMs(final MutableDirectBuffer target, final long waitMs) {
+        target.putLong(LENGTH, waitMs, LITTLE_ENDIAN);
+    }
+
+    /** Returns how long a new history grants no lock, from a payload of {@link #HISTORY_LENGTH}. */
+    public static long lockWaitMs(final DirectBuffer payload, final int at) {
+        return payload.getLong(at + LENGTH, LITTLE_ENDIAN);
     }
 
     /** Returns the milliseconds to add to an entry's timestamp to get the right date. */

@@ -3,6 +3,7 @@ package io.quorate.node;
 import io.quorate.port.LogStorage;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Storage;
+import io.quorate.raft.LastResort;
 import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Role;
 import io.quorate.session.SessionLimits;
@@ -13,6 +14,7 @@ import io.quorate.transport.loopback.LoopbackNetwork;
 import io.quorate.wire.SessionEntry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -89,6 +91,15 @@ final class InlineCluster implements AutoCloseable {
                 transports.get(id - 1), stateMachines.apply(id),
                 new Clocks(() -> nowNs, () -> nowNs / MS + skewMs[id - 1]),
                 counters.get(id - 1)));
+    }
+
+    /** Cuts a stopped member's log after that entry, and makes it the only voter. */
+    void recoverAlone(final int id, final long lastKept) {
+        if (lastKept < log(id).lastIndex()) {
+            log(id).truncateFrom(lastKept + 1);
+        }
+        LastResort.prepare(config(id), disks.get(id - 1), Set.of(id));
+        LastResort.force(config(id), disks.get(id - 1), Set.of(id));
     }
 
     /** Members that send writes on to their leader. */

@@ -3,6 +3,7 @@ package io.quorate.node;
 import io.quorate.Await;
 import io.quorate.client.ChangedRequests;
 import io.quorate.client.QuorateClient;
+import io.quorate.port.Durability;
 import io.quorate.port.ForwardingTransport;
 import io.quorate.port.SenderListener;
 import io.quorate.port.StateMachine;
@@ -17,6 +18,7 @@ import io.quorate.security.SecurityMode;
 import io.quorate.security.TrustedKey;
 import io.quorate.transport.loopback.LoopbackTransportFactory;
 import io.quorate.wire.ClientRequest;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,6 +56,7 @@ final class KeyedCluster implements TransportFactory, AutoCloseable {
     private final LoopbackTransportFactory loopback = new LoopbackTransportFactory();
     private final Map<Long, TrustedKey> clientKeys = new HashMap<>();
     private final List<QuorateClient> clients = new ArrayList<>();
+    private final Path home;
     private long nowNs;
 
     /** Answers each command and query with its sender, and remembers those of the commands. */
@@ -83,9 +86,28 @@ final class KeyedCluster implements TransportFactory, AutoCloseable {
 
     /** Starts the members, each with the keyring that is made of its usual one. */
     KeyedCluster(final BiFunction<Integer, Keyring, Keyring> change) {
+        this(change, null);
+    }
+
+    /** The same with files under {@code home}; in memory if that is null. */
+    KeyedCluster(final BiFunction<Integer, Keyring, Keyring> change, final Path home) {
+        this.home = home;
         for (int id = 1; id <= 3; id++) {
             keyrings.put(id,
                     change.apply(id, Keyring.of(SecurityMode.REQUIRED, key("m" + id), LIST)));
+        }
+        launch();
+    }
+
+    /** Stops all members, accepts a loss on each, and starts them in a new history. */
+    void recover() {
+        nodes.values().forEach(RaftNode::close);
+        nodes.keySet().forEach(id -> Recovery.acceptLoss(config(id).build()));
+        launch();
+    }
+
+    private void launch() {
+        for (int id = 1; id <= 3; id++) {
             machines.put(id, new SenderMachine());
             nodes.put(id, RaftNode.launch(config(id).security(keyrings.get(id)).build(),
                     machines.get(id), NodeParts.standard().transport(this)
@@ -122,9 +144,13 @@ final class KeyedCluster implements TransportFactory, AutoCloseable {
 
     /** Only member 1 leads, so a test knows which way a request takes. */
     NodeConfigBuilder config(final int id) {
-        return NodeConfig.builder().cluster(clusterId).self(id).member(1, "").member(2, "")
-                .member(3, "").priority(2, 0).priority(3, 0).transport("loopback")
-                .storage("memory").threading(Threading.INLINE).set("breaker.heap", "100");
+        final NodeConfigBuilder config = NodeConfig.builder().cluster(clusterId).self(id)
+                .member(1, "").member(2, "").member(3, "").priority(2, 0).priority(3, 0)
+                .transport("loopback").threading(Threading.INLINE).set("breaker.heap", "100");
+        return home == null ? config.storage("memory")
+                : config.storage("mapped", Durability.PAGE_CACHE).bootstrap(true)
+                        .directory(home.resolve("member-" + id)).set("segment", "256KiB")
+                        .set("max-command", "4KiB");
     }
 
     static OwnKey key(final String name) {

@@ -14,15 +14,18 @@ import io.quorate.security.Keyring;
 import io.quorate.security.Right;
 import io.quorate.security.SecurityMode;
 import io.quorate.wire.ClientRequest;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -190,6 +193,27 @@ class RightsTest {
         assertEquals(reply, submit(other, "theirs"), "the owner gets the kept reply again");
         assertEquals("shop".equals(name) ? 0 : 1, cluster.count(1, NodeCounter.SESSION_EXPIRED));
         assertEquals("shop:next", submit(shop, "next"));
+    }
+
+    @Test
+    void inANewHistoryASessionStillExistsForItsOwnerAlone(@TempDir final Path home) {
+        cluster = new KeyedCluster((id, keys) -> keys, home);
+        cluster.recover();
+        final AtomicLong session = new AtomicLong();
+        final QuorateClient shop =
+                cluster.connect("shop", 1, request -> session.accumulateAndGet(request.session(),
+                        Math::max));
+        assertEquals("shop:secret", submit(shop, "secret"));
+        assertTrue(session.get() > cluster.count(1, NodeCounter.LAST_INDEX), "it is no index");
+        final AtomicBoolean isFirst = new AtomicBoolean(true);
+        final QuorateClient mill = cluster.connect("mill", 1, request -> {
+            if (request.kind() == ClientRequest.COMMAND && isFirst.getAndSet(false)) {
+                request.session(session.get());
+            }
+        });
+
+        assertEquals("mill:theirs", submit(mill, "theirs"));
+        assertEquals(1, cluster.count(1, NodeCounter.SESSION_EXPIRED));
     }
 
     @Test

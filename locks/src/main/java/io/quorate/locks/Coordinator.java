@@ -14,6 +14,7 @@ import io.quorate.node.RaftNode;
 import io.quorate.port.CloseableStateMachine;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.GrowingStateMachine;
+import io.quorate.port.HistoryAwareStateMachine;
 import io.quorate.port.HistoryListener;
 import io.quorate.port.PersistentStateMachine;
 import io.quorate.port.SenderListener;
@@ -24,6 +25,7 @@ import io.quorate.port.TimerStateMachine;
 import io.quorate.port.Timers;
 import io.quorate.port.UpgradeListener;
 import io.quorate.port.WaitingStateMachine;
+import io.quorate.session.HistoryState;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -170,6 +172,17 @@ public final class Coordinator extends ForwardingStateMachine
     }
 
     @Override
+    public void onUpgrade(final int version, final long index) {
+        if (version == HistoryState.FIRST_VERSION) {
+            tables.onVersion6(index);
+        }
+        if (ownStore != null) {
+            ownStore.onUpgrade(version, index);
+        }
+        tell(UpgradeListener.class, service -> service.onUpgrade(version, index));
+    }
+
+    @Override
     public void onNewHistory() {
         tables.onNewHistory();
         tell(HistoryListener.class, HistoryListener::onNewHistory);
@@ -232,6 +245,9 @@ public final class Coordinator extends ForwardingStateMachine
 
     @Override
     public <T> T ability(final Class<T> type) {
+        if (type == HistoryAwareStateMachine.class) {
+            return type.cast((HistoryAwareStateMachine) tables::useHistory);
+        }
         final T found = super.ability(type);
         return type == PersistentStateMachine.class && found != null
                 ? type.cast(new CoordinatorCheckpointer((PersistentStateMachine) found, snapshots))

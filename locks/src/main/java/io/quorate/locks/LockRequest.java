@@ -54,6 +54,9 @@ final class LockRequest {
     }
 
     private void onResponse(final Opcode op, final CoordinatorResponse response) {
+        if (response.graceMs() > 0) {
+            lease.onGracePeriod(response.graceMs());
+        }
         if (response.status() == ResponseStatus.OK && response.number() == 0) {
             lease.connection.await(request(Opcode.TURN), turn -> turn.number() != 0,
                     this::isWaiting, turn -> onResponse(op, turn));

@@ -13,4 +13,7 @@ interface Scheduler {
 
     /** Runs the user's code, which may block, without the connection's monitor. */
     void execute(Runnable userCode);
+
+    /** Logs a warning. */
+    void warn(String text);
 }

@@ -28,7 +28,8 @@ public final class SessionBuilder {
 
     /**
      * Sets how long the session may be silent before the cluster ends it: 100 ms to a day, 10 s by
-     * default. The session survives a pause or a failover of half that time.
+     * default. The session survives a pause or a failover of half that time. A timeout above the
+     * members' {@code locks.max-timeout}, a minute by default, is cut to it with a warning.
      */
     public SessionBuilder timeout(final Duration timeout) {
         timeoutMs = timeout.toMillis();
@@ -91,10 +92,10 @@ public final class SessionBuilder {
      */
     public Session open() {
         final Store store = Store.of(client);
-        store.checkCoordinator();
+        final long allowedMs = allowedTimeoutMs(store.askTimeoutMsMax());
         final OwnerLivenessPort listener = isListening ? listen() : null;
         CoordinatorRequest opening = CoordinatorRequest.of(Opcode.OPEN)
-                .withName(owner).withMs(timeoutMs);
+                .withName(owner).withMs(allowedMs);
         if (listener != null) {
             opening = opening.withNumber(listener.id).withBody(OwnerLivenessPort
                     .textOf(advertised == null ? listener.address : advertised)
@@ -102,6 +103,17 @@ public final class SessionBuilder {
         }
         return new Session(new SessionKeepAlive(new CoordinatorConnection(client,
                 SystemScheduler.INSTANCE), opening), store, listener).opened();
+    }
+
+    /** Cuts the timeout to the cluster's limit, which is how long a new history waits for it. */
+    private long allowedTimeoutMs(final long maxMs) {
+        if (maxMs == 0 || timeoutMs <= maxMs) {
+            return timeoutMs;
+        }
+        SystemScheduler.LOGGER.log(Level.WARNING, "the session of '" + owner + "' gets a timeout"
+                + " of " + maxMs + " ms instead of " + timeoutMs + " ms; raise locks.max-timeout in"
+                + " the members' files to allow more");
+        return maxMs;
     }
 
     /**

@@ -4,6 +4,7 @@ import io.quorate.locks.protocol.CoordinatorRequest;
 import io.quorate.locks.protocol.CoordinatorResponse;
 import io.quorate.locks.protocol.Opcode;
 import io.quorate.locks.protocol.ResponseStatus;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,6 +29,7 @@ class SessionKeepAlive {
     private long id;                                     // 0 until it is open
     private Moment renewed;
     private long lastClaim;
+    private boolean hasReportedGrace;
     private String endReason;                            // null until it has ended
 
     private record Moment(long ns, long wallMs) {
@@ -86,6 +88,15 @@ class SessionKeepAlive {
     void onRefusal(final CoordinatorResponse response) {
         end(response.status() == ResponseStatus.NO_SESSION ? "the cluster has ended it"
                 : response.text());
+    }
+
+    /** Explains, once for each session, why the cluster grants no lock. */
+    void onGracePeriod(final long remainingMs) {
+        if (!hasReportedGrace) {
+            hasReportedGrace = true;
+            connection.scheduler.warn(this + " must wait: "
+                    + LockRecovery.explain(Duration.ofMillis(remainingMs)));
+        }
     }
 
     private void checkInTime() {

@@ -132,11 +132,18 @@ public final class Store {
      * Checks once that the cluster runs a coordinator. It uses a query, as an unknown command could
      * stop a state machine.
      */
-    void checkCoordinator() {
+    private void checkCoordinator() {
         if (!isChecked) {
-            bodyOf(read(CoordinatorRequest.of(Opcode.CHECK)));
-            isChecked = true;
+            askTimeoutMsMax();
         }
+    }
+
+    /** Asks for the longest timeout of a session; 0 if the cluster is too old to have a limit. */
+    long askTimeoutMsMax() {
+        final CoordinatorResponse response = read(CoordinatorRequest.of(Opcode.CHECK));
+        bodyOf(response);
+        isChecked = true;
+        return response.number();
     }
 
     private CoordinatorResponse read(final CoordinatorRequest query) {

@@ -47,6 +47,11 @@ final class SystemScheduler implements Scheduler {
         callbacks.execute(userCode);
     }
 
+    @Override
+    public void warn(final String text) {
+        LOGGER.log(System.Logger.Level.WARNING, text);
+    }
+
     /** Runs an action, and logs what it throws. */
     static void logged(final String what, final Runnable action) {
         try {

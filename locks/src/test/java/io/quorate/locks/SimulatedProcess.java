@@ -112,6 +112,11 @@ final class SimulatedProcess implements Scheduler, Channel {
     }
 
     @Override
+    public void warn(final String text) {
+        // nobody reads the log of a simulated process
+    }
+
+    @Override
     public boolean send(final int member, final ClientRequest request, final DirectBuffer body,
             final int offset, final int length) {
         if (losesOnlyReplies || world.nowNs() >= reconnectedNs) {

@@ -85,15 +85,28 @@ public final class BackupCommand extends Verb {
                 + " hosts, and a new one for each restore.")
         private String name;
 
+        @Option(names = "--token-floor", paramLabel = "TOKEN",
+                description = "Makes all fencing tokens higher than this one. Give the same on all"
+                + " hosts.")
+        private long tokenFloor;
+
         @Override
         void run(final Backup backup, final CommandOutput out) {
             final List<NodeConfig> members = files.stream().map(ClusterConfig::loadNode).toList();
-            BackupInfoPrinter.print("restored", backup.restore(members, name), out);
+            BackupInfoPrinter.print("restored", withFloor(backup).restore(members, name), out);
             for (final NodeConfig member : members) {
                 final String directory = member.disk().directory().toString();
                 out.print("member " + member.memberId() + " can start on " + directory);
                 out.add("members",
                         new Json().with("id", member.memberId()).with("directory", directory));
+            }
+        }
+
+        private Backup withFloor(final Backup backup) {
+            try {
+                return backup.withTokenFloor(tokenFloor);
+            } catch (final IllegalArgumentException e) {
+                throw new ConfigException(e.getMessage(), e);
             }
         }
     }

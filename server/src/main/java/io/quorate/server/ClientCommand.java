@@ -12,7 +12,7 @@ import picocli.CommandLine.ScopeType;
     SingleKeyCommand.Get.class, SingleKeyCommand.Put.class, SingleKeyCommand.Cas.class,
     SingleKeyCommand.Delete.class, ListKeysCommand.class,
     StatusCommand.class, ExplainCommand.class, CountersCommand.class, BugReportCommand.class,
-    LockCommand.class, RunWhileLeaderCommand.class, WatchCommand.class,
+    LockCommand.class, RunWhileLeaderCommand.class, LockRecoveryCommand.class, WatchCommand.class,
     MembersCommand.class, TransferCommand.class, SnapshotCommand.class,
     BackupSaveCommand.Parent.class,
     FoundClusterCommand.class, UpgradeCommand.class, SkipEntryCommand.class},

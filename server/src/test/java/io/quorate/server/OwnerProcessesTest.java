@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class OwnerProcessesTest {
     private static final Duration LONG = Duration.ofHours(1);    // no test waits for this timeout
+    private static final String ALLOW_LONG = "locks.max-timeout = 60min";
 
     @TempDir
     Path home;
@@ -51,7 +52,7 @@ class OwnerProcessesTest {
     void start() {
         cluster = new OperatedCluster(home);
         List.of(1, 2, 3).forEach(cluster::listAtNewPort);
-        List.of(1, 2, 3).forEach(id -> cluster.start(id, "bootstrap = true"));
+        List.of(1, 2, 3).forEach(id -> cluster.start(id, "bootstrap = true", ALLOW_LONG));
         cluster.awaitGreen();
         client = connect();
         store = Store.of(client);
@@ -211,7 +212,7 @@ class OwnerProcessesTest {
         cluster.kill(leader);
         followers.forEach(id -> cluster.signal(id, "CONT"));
         final T value = result.get(2, TimeUnit.MINUTES);
-        cluster.start(leader);
+        cluster.start(leader, ALLOW_LONG);
         cluster.awaitGreen();
         return value;
     }
@@ -232,9 +233,11 @@ class OwnerProcessesTest {
         cluster.start(3);
 
         try (Session after = open("after")) {
+            assertEquals(Optional.empty(), after.tryLock("job"), "its old owner may trust it");
+            assertThrows(SessionLostException.class, () -> before.lock("other"));
+            cluster.client("locks --end-wait");
             assertTrue(after.tryLock("job").orElseThrow().token() > lostToken);
             assertEquals(Optional.empty(), store.get("here/before"));
-            assertThrows(SessionLostException.class, () -> before.lock("other"));
             assertFalse(before.isOpen());
         }
         before.close();
@@ -263,6 +266,7 @@ class OwnerProcessesTest {
         List.of(1, 2, 3).forEach(cluster::start);
         client = connect();
 
+        cluster.client("locks --end-wait");
         try (Session after = open("after")) {
             assertTrue(after.tryLock("job").orElseThrow().token() > lostToken);
         }

@@ -5,12 +5,13 @@ import io.quorate.node.replies.PendingCommands;
 import io.quorate.port.BatchListener;
 import io.quorate.port.LogStorage;
 import io.quorate.port.StateMachine;
+import io.quorate.raft.Configuration;
+import io.quorate.raft.FormatUpgrade;
 import io.quorate.session.SessionTable;
 import io.quorate.wire.CommandRun;
 import io.quorate.wire.EntryFrame;
 import io.quorate.wire.EntryType;
 import io.quorate.wire.SessionEntry;
-import java.util.function.LongPredicate;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -33,6 +34,7 @@ public final class Applier {
     private final EntryExecutor executor;
     private final TimeAndTimerDispatcher time;
     private final MembershipNotifier members;
+    private final HistoryStarter histories;
     private final BatchListener batches;                 // null if the state machine has none
     private final UnsafeBuffer run = new UnsafeBuffer(0, 0);
     private int stride;                  // entries until the clock is read again
@@ -55,16 +57,18 @@ public final class Applier {
     public Applier(final LogStorage log, final StateMachine stateMachine, final SessionTable table,
             final PendingCommands pending, final Budget budget,
             final IngressConfig limits, final TimeAndTimerDispatcher time,
-            final LongPredicate isUpgradedAt) {
+            final FormatUpgrade upgrade) {
         this.log = log;
         this.time = time;
         members = new MembershipNotifier(stateMachine);
+        histories = new HistoryStarter(stateMachine, table, upgrade);
         batches = stateMachine.ability(BatchListener.class);
         this.pending = pending;
         clock = budget.clock();
         budgetNs = budget.ns();
         this.table = table;
-        executor = new EntryExecutor(log, stateMachine, table, time, limits, isUpgradedAt);
+        executor = new EntryExecutor(log, stateMachine, table, time, limits,
+                upgrade::isInEffectAt);
         appliedIndex = log.firstIndex() - 1;
         executor.limitReplies(appliedIndex);
     }
@@ -163,6 +167,8 @@ public final class Applier {
         if (type == EntryType.NO_OP) {
             leaderTerm = term;
         } else if (type == EntryType.CONFIGURATION) {
+            histories.onConfiguration(appliedIndex, term,
+                    Configuration.decode(run, payload, length));
             members.onConfiguration(run, payload, length);
         }
         executor.execute(appliedIndex, type, run, payload, length);

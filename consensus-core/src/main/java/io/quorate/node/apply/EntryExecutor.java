@@ -86,7 +86,7 @@ public final class EntryExecutor {
         } else {
             reply.set(Outcome.COMMITTED, index, buffer, 0);
             if (type == EntryType.DATE) {
-                time.onDate(index, payload, at);
+                time.onDate(index, payload, at, length);
             } else if (type == EntryType.SKIP) {
                 held.onDecision(index, payload, at);
             }
@@ -127,7 +127,7 @@ public final class EntryExecutor {
             case OPENED -> {
                 buffer.putLong(0, table.timeoutMs(), LITTLE_ENDIAN);
                 buffer.putInt(Long.BYTES, table.window(), LITTLE_ENDIAN);
-                answer(index, OPENED_LENGTH);
+                answer(table.idOpenedAt(index), OPENED_LENGTH);
             }
             case DONE -> answer(index, 0);
             case EXPIRED -> reply.set(Outcome.SESSION_EXPIRED);

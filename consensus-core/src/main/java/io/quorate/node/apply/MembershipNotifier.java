@@ -1,6 +1,5 @@
 package io.quorate.node.apply;
 
-import io.quorate.port.HistoryListener;
 import io.quorate.port.MembershipListener;
 import io.quorate.port.StateMachine;
 import io.quorate.raft.Configuration;
@@ -16,13 +15,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class MembershipNotifier {
     private final MembershipListener listener;           // null if the state machine has none
-    private final HistoryListener history;               // likewise
     private List<MembershipListener.Member> members = List.of();
     private DirectBuffer configuration = new UnsafeBuffer(new byte[0]);
 
     MembershipNotifier(final StateMachine stateMachine) {
         listener = stateMachine.ability(MembershipListener.class);
-        history = stateMachine.ability(HistoryListener.class);
     }
 
     /**
@@ -34,14 +31,11 @@ final class MembershipNotifier {
         configuration = encoded;
     }
 
-    /** Reports an applied configuration to the state machine; a forced one as a new history. */
+    /** Reports an applied configuration to the state machine. */
     void onConfiguration(final DirectBuffer buffer, final int offset, final int length) {
         final UnsafeBuffer copy = new UnsafeBuffer(new byte[length]);
         copy.putBytes(0, buffer, offset, length);
         configuration = copy;
-        if (history != null && Configuration.decode(copy, 0, length).isForced()) {
-            history.onNewHistory();
-        }
         tell();
     }
 

@@ -1,9 +1,11 @@
 package io.quorate.node.apply;
 
 import io.quorate.node.ApplyException;
+import io.quorate.port.HistoryAwareStateMachine;
 import io.quorate.port.StateMachine;
 import io.quorate.port.TimedStateMachine;
 import io.quorate.port.TimerStateMachine;
+import io.quorate.session.HistoryState;
 import io.quorate.session.SessionTable;
 import io.quorate.wire.EntryType;
 import io.quorate.wire.WallClockEntry;
@@ -33,6 +35,7 @@ public final class TimeAndTimerDispatcher {
     private final ReplicatedWallClock date = new ReplicatedWallClock();
     private final StateMachineTimers timers;
     private final ClockAndTimersCodec records;
+    private final boolean isHistoryUsed;
     private long toldMs = UNKNOWN;
     private long expiredWith;                            // timers have expired with this entry
 
@@ -46,6 +49,21 @@ public final class TimeAndTimerDispatcher {
         if (machine != null) {
             machine.useTimers(timers);
         }
+        final HistoryAwareStateMachine aware = stateMachine.ability(HistoryAwareStateMachine.class);
+        isHistoryUsed = aware != null;
+        if (isHistoryUsed) {
+            aware.useHistory(sessions.history());
+        }
+    }
+
+    /** Whether the state machine reads {@link #history}, as one with locks does. */
+    public boolean isHistoryUsed() {
+        return isHistoryUsed;
+    }
+
+    /** The present history, as of the last entry that was applied. */
+    public HistoryState history() {
+        return sessions.history();
     }
 
     /** Whether the state machine needs the time of each command. */
@@ -81,14 +99,22 @@ public final class TimeAndTimerDispatcher {
     /**
      * Applies a {@link WallClockEntry}, which also advances the sessions' time like any time stamp.
      */
-    void onDate(final long index, final DirectBuffer payload, final int at) {
+    void onDate(final long index, final DirectBuffer payload, final int at, final int length) {
         final boolean isFirstTime = sessions.nowMs() == UNKNOWN;
+        final long aheadMs = isFirstTime ? 0
+                : Math.max(0, date.offsetAt(sessions.nowMs()) - date.targetOffsetMs());
         sessions.onEntry(index, EntryType.SESSION_KEEP_ALIVE, payload, at);
         if (isFirstTime) {
             date.begin(sessions.nowMs(), WallClockEntry.offsetMs(payload, at));
         } else {
             date.correct(sessions.nowMs(), WallClockEntry.offsetMs(payload, at),
                     WallClockEntry.isJump(payload, at));
+        }
+        if (length >= WallClockEntry.HISTORY_LENGTH && sessions.history().isUndated()) {
+            // A date that was ahead of the clocks only drifts back, so the lost history's date can
+            // still be ahead of them by as much.
+            sessions.history().onDate(dateMs(), sessions.nowMs() + date.targetOffsetMs() + aheadMs,
+                    WallClockEntry.lockWaitMs(payload, at));
         }
     }
 

@@ -182,6 +182,10 @@ public final class Settings {
                     + " have them; replies of up to 32 bytes do not count. A reply beyond it is"
                     + " sent, but cannot be sent again. The leader's setting holds for all members,"
                     + " once the cluster is upgraded.");
+    public static final Setting<Long> LOCKS_MAX_TIMEOUT = Setting.duration("locks.max-timeout",
+            "100ms", "1440min", "1min", "The longest timeout of a session that holds locks. After"
+                    + " a recovery or a restore, the cluster grants no lock for this long. Give all"
+                    + " members the same value.");
     public static final Setting<Long> HEALTH_DISK = Setting.duration("health.disk", "0", "10min",
             null, "The age of the oldest entry that is not durable on its disk, above which a"
                     + " node becomes unhealthy after a while: a leader transfers leadership, and"
@@ -220,8 +224,8 @@ public final class Settings {
             TRUST_CLOCK, STALENESS, PREFERENCE_HOLD, STORAGE, DURABILITY, SEGMENT,
             TRANSPORT, THREADING, IDLE, WINDOW, WINDOW_BYTES, MAX_UNCOMMITTED, MAX_COMMAND,
             MAX_REPLY, MAX_STATE, IN_FLIGHT, UNCOMMITTED, BACKLOG, TOTAL, HEAP, WRITES,
-            SESSIONS, SESSION_TIMEOUT, SESSION_WINDOW, SESSION_REPLIES, SNAPSHOT_ENTRIES,
-            SNAPSHOT_BYTES, SNAPSHOT_INTERVAL, SNAPSHOT_KEEP, HOLD, HEALTH_DISK,
+            SESSIONS, SESSION_TIMEOUT, SESSION_WINDOW, SESSION_REPLIES, LOCKS_MAX_TIMEOUT,
+            SNAPSHOT_ENTRIES, SNAPSHOT_BYTES, SNAPSHOT_INTERVAL, SNAPSHOT_KEEP, HOLD, HEALTH_DISK,
             HEALTH_PROBE, HEALTH_APPLY, HEALTH_LOOP, HEALTH_QUIET, HEALTH_STAND_AFTER,
             METRICS_ADDRESS, SEED);
 

@@ -57,7 +57,7 @@ public final class ApplyPipeline {
                 requests.pending,
                 new Applier.Budget(clocks.monotonic(),
                         config.heartbeatNs() / BUDGETS_PER_HEARTBEAT),
-                limits, requests.time, raft.upgrade()::isInEffectAt);
+                limits, requests.time, raft.upgrade());
         committed = new StoredNodeState(config.clusterId(), storage.log(), requests.sessions,
                 requests.time.records(), applier, stateMachine);
         snapshots = new SnapshotManager(policy, config.clusterId(), storage, raft, applier,

@@ -90,6 +90,13 @@ final class ClockCorrectionLogger {
         }
     }
 
+    /** Warns that the new history, which this leader has just dated, delays locks. */
+    void onLockWait(final long waitMs) {
+        notices.warn("begins a new history, and grants no lock for at least " + seconds(waitMs)
+                + " (locks.max-timeout), because owners of the old history may still trust theirs;"
+                + " if they have all stopped, `quorate client FILE locks --end-wait` ends that");
+    }
+
     private static String distance(final long behindMs) {
         return seconds(Math.abs(behindMs)) + (behindMs > 0 ? " behind" : " ahead");
     }

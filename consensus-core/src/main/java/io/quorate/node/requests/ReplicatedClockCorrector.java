@@ -10,6 +10,7 @@ import io.quorate.node.events.NodeLoggerFacade;
 import io.quorate.raft.Raft;
 import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Role;
+import io.quorate.session.HistoryState;
 import io.quorate.wire.EntryType;
 import io.quorate.wire.WallClockEntry;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -19,6 +20,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * {@link WallClockEntry} when the date differs from the one that a majority of the voters' clocks
  * agree on. Without such a majority the date only drifts, towards this member's clock. Until the
  * cluster is upgraded it appends nothing, and {@link LogClock} drifts instead.
+ *
+ * <p>A new history always gets such an entry before its first command, so that the state machine
+ * never goes on from the date of the state that has survived.
  *
  * <p>It also tells a new leader when it may stamp entries: see {@link #isTimeKnown}.
  */
@@ -31,11 +35,13 @@ public final class ReplicatedClockCorrector {
     private final Clocks clocks;
     private final LogClock clock;
     private final ReplicatedWallClock date;
+    private final HistoryState history;
     private final ClockCorrectionLogger reports;
     private final boolean isNeeded;
+    private final boolean hasLocks;
     private final long intervalNs;
     private final long waitNs;                           // for clocks that agree
-    private final UnsafeBuffer payload = new UnsafeBuffer(new byte[WallClockEntry.LENGTH]);
+    private final UnsafeBuffer payload = new UnsafeBuffer(new byte[WallClockEntry.HISTORY_LENGTH]);
     private long ledTerm;                      // the last that this member has led
     private long ledNs;                        // since when
     private long replayedTerm;                 // led, and all entries of earlier terms are applied
@@ -51,6 +57,9 @@ public final class ReplicatedClockCorrector {
         this.clocks = clocks;
         this.clock = clock;
         date = time.date();
+        history = time.history();
+        hasLocks = time.isHistoryUsed();
+        WallClockEntry.writeLockWaitMs(payload, history.ownLockTimeoutMsMax());
         reports = new ClockCorrectionLogger(raft, config.self(), notices);
         isNeeded = time.isNeeded();
         intervalNs = config.heartbeatNs();
@@ -71,7 +80,8 @@ public final class ReplicatedClockCorrector {
             return true;
         }
         if (isNeeded && raft.upgrade().isInLog()) {
-            return replayedTerm == raft.term() && date.isSet() && isDateOfOwnClock();
+            return replayedTerm == raft.term() && date.isSet() && !history.isUndated()
+                    && isDateOfOwnClock();
         }
         return clock.isSet() || replayedTerm == raft.term();
     }
@@ -117,13 +127,25 @@ public final class ReplicatedClockCorrector {
             ledNs = nowNs;
         }
         if (replayedTerm != raft.term() && raft.compaction()
-                .termAt(Math.min(appliedIndex + 1, raft.lastIndex())) == raft.term()) {
+                .termAt(Math.min(appliedIndex + 1, raft.lastIndex())) == raft.term()
+                && !isHistoryToBegin(appliedIndex)) {
             replayedTerm = raft.term();
             entryIndex = 0;
             agreedNs = nowNs;
             reports.begin();
         }
         return replayedTerm == raft.term();
+    }
+
+    /** Whether a forced configuration follows the applied entries. It may be this leader's own. */
+    private boolean isHistoryToBegin(final long appliedIndex) {
+        for (long index = raft.configurationIndex(); index > appliedIndex;
+                index = raft.compaction().configurationIndexAsOf(index - 1)) {
+            if (raft.membership().asOf(index).isForced()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
@@ -151,19 +173,24 @@ public final class ReplicatedClockCorrector {
         final long offsetMs = dateMs - stampMs;
         final long behindMs = offsetMs - date.offsetAt(stampMs);
         final long targetBehindMs = offsetMs - date.targetOffsetMs();
-        if (date.isSet() && targetBehindMs <= BEHIND_MS_MAX && -targetBehindMs <= AHEAD_MS_MAX
+        if (date.isSet() && !history.isUndated()
+                && targetBehindMs <= BEHIND_MS_MAX && -targetBehindMs <= AHEAD_MS_MAX
                 && !(isAgreed && behindMs > BEHIND_MS_MAX)) {
             checkedTerm = raft.term();
             return 0;
         }
         WallClockEntry.write(payload, stampMs, offsetMs, isAgreed);
-        entryIndex = raft.propose(EntryType.DATE, payload, 0, WallClockEntry.LENGTH);
+        entryIndex = raft.propose(EntryType.DATE, payload, 0,
+                history.isUndated() ? WallClockEntry.HISTORY_LENGTH : WallClockEntry.LENGTH);
         if (entryIndex < 0) {
             return 0;                                    // no room: it is tried again
         }
         checkedTerm = raft.term();
         if (isAgreed && clock.hasStamps()) {
             reports.onCorrection(behindMs);
+        }
+        if (hasLocks && history.isUndated()) {
+            reports.onLockWait(history.ownLockTimeoutMsMax());
         }
         return 1;
     }

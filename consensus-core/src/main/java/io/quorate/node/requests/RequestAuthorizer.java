@@ -12,6 +12,7 @@ import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
 import io.quorate.security.SecurityStatus;
 import io.quorate.security.TrustedKey;
+import io.quorate.session.HistoryState;
 import io.quorate.session.SessionTable;
 import io.quorate.wire.ClientRequest;
 
@@ -91,16 +92,28 @@ public final class RequestAuthorizer implements AutoCloseable {
         if (session == 0 || raft.role() != Role.LEADER || sender.equals(SenderListener.MEMBER)) {
             return true;
         }
-        if (session > appliedIndex && session <= raft.lastIndex()) {
-            // A new leader has yet to apply the entry that opens it.
+        final long openedIndex = session - sessions.history().id();
+        if (mayOpenLater(openedIndex)) {
             refuse(request, OutgoingReply.of(Outcome.BACK_PRESSURED));
             return false;
         }
         final String owner = sessions.ownerOf(session);
-        if (session > appliedIndex || !(owner.isEmpty() || owner.equals(sender))) {
+        if (openedIndex > appliedIndex || !(owner.isEmpty() || owner.equals(sender))) {
             request.session = NO_SUCH_SESSION;
         }
         return true;
+    }
+
+    /**
+     * Whether a new leader may have yet to apply the entry that opens a session. An index outside
+     * the log is that of another history, which may begin with a configuration that is not applied.
+     */
+    private boolean mayOpenLater(final long openedIndex) {
+        if (openedIndex > 0 && openedIndex <= raft.lastIndex()) {
+            return openedIndex > appliedIndex;
+        }
+        return raft.configurationIndex() > appliedIndex
+                && raft.upgrade().isInLog(HistoryState.FIRST_VERSION);
     }
 
     /** Refuses a request, or each command of a run. */

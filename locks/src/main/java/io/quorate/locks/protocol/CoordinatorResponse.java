@@ -38,6 +38,19 @@ public record CoordinatorResponse(ResponseStatus status, long number, long versi
         return of(ResponseStatus.OK, number, NOTHING);
     }
 
+    /** The answer to a claim. Its body has the rest of a grace period, if there is one. */
+    public static CoordinatorResponse ofClaim(final ResponseStatus status, final long token,
+            final long graceMs) {
+        return of(status, token,
+                graceMs == 0 ? NOTHING : ByteBuffer.allocate(Long.BYTES).putLong(graceMs).array());
+    }
+
+    /** In the answer to a claim: for how much longer the cluster grants no lock at all. */
+    public long graceMs() {
+        return status != ResponseStatus.REFUSED && body.length == Long.BYTES
+                ? ByteBuffer.wrap(body).getLong() : 0;
+    }
+
     public static CoordinatorResponse refused(final String reason) {
         return of(ResponseStatus.REFUSED, 0, reason.getBytes(UTF_8));
     }

@@ -5,7 +5,10 @@ package io.quorate.locks.protocol;
  * ordinals, so new ones go to the end.
  */
 public enum Opcode {
-    /** Query: whether the cluster takes these requests. */
+    /**
+     * Query: whether the cluster takes these requests. From wire version 6 on, the answer is the
+     * longest timeout that a session may have; before, it is 0.
+     */
     CHECK,
     /** Opens a session: owner {@code name}, timeout {@code ms}, listener {@code number, body}. */
     OPEN,
@@ -39,5 +42,11 @@ public enum Opcode {
     /** Query: the changes of keys {@code name} after version {@code number}; waits {@code ms}. */
     CHANGES,
     /** Query: the next keys and values of the keys {@code name}, behind the key {@code body}. */
-    PAGE
+    PAGE,
+    /** Tells for how many more milliseconds a new history grants no lock. From wire version 6. */
+    GRACE_LEFT,
+    /** The same, and ends that time. From wire version 6. */
+    END_GRACE,
+    /** Makes all later tokens higher than {@code number}. From wire version 6. */
+    RAISE_TOKENS
 }

@@ -9,6 +9,7 @@ import io.quorate.locks.state.LockTable.Claim;
 import io.quorate.port.GrowingStateMachine;
 import io.quorate.port.SenderListener;
 import io.quorate.port.StateMachine;
+import io.quorate.session.TokenFloor;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -51,15 +52,18 @@ public final class CoordinatorCommandApplier {
             case GUARDED -> isHeld(request) ? pass(service, index, request, reply)
                     : CoordinatorResponse.of(ResponseStatus.NOT_HELD)
                             .write(reply, tables.version());
-            default -> execute(request, client).write(reply, tables.version());
+            default -> execute(index, request, client).write(reply, tables.version());
         };
         tables.listenIfNeeded();
         return length;
     }
 
-    private CoordinatorResponse execute(final CoordinatorRequest request, final String client) {
+    private CoordinatorResponse execute(final long index, final CoordinatorRequest request,
+            final String client) {
         return switch (request.op()) {
-            case OPEN -> open(request, client);
+            case OPEN -> open(index, request, client);
+            case GRACE_LEFT, END_GRACE, RAISE_TOKENS ->
+                tables.hasVersion6At(index) ? executeForOperator(request) : MALFORMED;
             case WATCH -> CoordinatorResponse.ok(
                     tables.feeds.watch(WatchedKeys.decode(request.name())).version());
             case KEEP_ALIVE, CLOSE, OWNER_DIED, LOCK, TRY_LOCK, UNLOCK -> {
@@ -69,6 +73,20 @@ public final class CoordinatorCommandApplier {
             }
             default -> MALFORMED;
         };
+    }
+
+    private CoordinatorResponse executeForOperator(final CoordinatorRequest request) {
+        if (request.op() == Opcode.RAISE_TOKENS) {
+            return TokenFloor.isValid(request.number())
+                    ? CoordinatorResponse.ok(tables.versions.raiseAbove(request.number()))
+                    : MALFORMED;
+        }
+        final long remainingMs = tables.grace.remainingMs();
+        if (request.op() == Opcode.END_GRACE && remainingMs > 0) {
+            tables.versions.next();              // from now on, snapshots include the tables
+            tables.grace.end();
+        }
+        return CoordinatorResponse.ok(remainingMs);
     }
 
     /**
@@ -83,14 +101,18 @@ public final class CoordinatorCommandApplier {
                         : session.client) ? session : null;
     }
 
-    private CoordinatorResponse open(final CoordinatorRequest request, final String client) {
+    private CoordinatorResponse open(final long index, final CoordinatorRequest request,
+            final String client) {
         final SessionOwnerAddress address = new SessionOwnerAddress((int) request.number(),
                 new UnsafeBuffer(request.body()).getStringWithoutLengthUtf8(0,
                         request.body().length));
         if (request.ms() < TIMEOUT_MS_MIN || request.ms() > TIMEOUT_MS_MAX || !address.isValid()) {
             return MALFORMED;
         }
-        final long id = tables.versions.next();
+        if (tables.hasVersion6At(index)) {
+            tables.grace.onSessionTimeout(request.ms());
+        }
+        final long id = tables.versions.nextSessionId();
         tables.sessions.open(
                 new SessionTable.Entry(id, request.name(), client, request.ms(), address));
         return CoordinatorResponse.ok(id);
@@ -117,19 +139,23 @@ public final class CoordinatorCommandApplier {
             final CoordinatorRequest request) {
         final Claim known = tables.locks.find(session.id, request.number());
         if (known != null) {
-            return CoordinatorResponse.ok(known.token);
+            return answerClaim(ResponseStatus.OK, known.token);
         }
         if (request.number() <= session.lastClaim) {
             return CoordinatorResponse.of(ResponseStatus.NO_CLAIM);
         }
         session.lastClaim = request.number();
         if (request.op() == Opcode.TRY_LOCK
-                && tables.locks.holder(request.name()) != null) {
-            return CoordinatorResponse.of(ResponseStatus.NOT_HELD);
+                && (tables.locks.first(request.name()) != null || tables.grace.remainingMs() > 0)) {
+            return answerClaim(ResponseStatus.NOT_HELD, 0);
         }
         final Claim claim = new Claim(session.id, request.number(), request.name());
         tables.locks.enqueue(claim);
-        return CoordinatorResponse.ok(claim.token);
+        return answerClaim(ResponseStatus.OK, claim.token);
+    }
+
+    private CoordinatorResponse answerClaim(final ResponseStatus status, final long token) {
+        return CoordinatorResponse.ofClaim(status, token, tables.grace.remainingMs());
     }
 
     private void unlock(final SessionTable.Entry session, final long number) {

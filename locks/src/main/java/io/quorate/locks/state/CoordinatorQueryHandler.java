@@ -70,7 +70,7 @@ public final class CoordinatorQueryHandler {
 
     private CoordinatorResponse answer(final CoordinatorRequest query, final int room) {
         return switch (query.op()) {
-            case CHECK -> CoordinatorResponse.ok(0);
+            case CHECK -> CoordinatorResponse.ok(tables.timeoutMsMax());
             case TURN -> turn(query);
             case HOLDER -> holder(query.name());
             case CHANGES, PAGE -> {
@@ -94,8 +94,8 @@ public final class CoordinatorQueryHandler {
     }
 
     private CoordinatorResponse holder(final String name) {
-        final Claim holder = tables.locks.holder(name);
-        return holder == null ? CoordinatorResponse.ok(0)
+        final Claim holder = tables.locks.first(name);
+        return holder == null || holder.token == 0 ? CoordinatorResponse.ok(0)
                 : CoordinatorResponse.of(ResponseStatus.OK, holder.token,
                         tables.sessions.find(holder.session).owner.getBytes(UTF_8));
     }

@@ -2,6 +2,7 @@ package io.quorate.locks.state;
 
 import io.quorate.kv.KeyValue;
 import io.quorate.kv.KeyValueStore;
+import io.quorate.port.HistoryAwareStateMachine.History;
 import io.quorate.port.Timers;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -21,18 +22,43 @@ public final class CoordinatorTables implements KeyValueStore.Listener {
     final LockTable locks;
     final EphemeralKeyTable lifetimes;
     final ChangeFeedTable feeds;
+    final GracePeriod grace;
     /** Receives each key that is put, after its former lifetime has ended; null for none. */
     Consumer<byte[]> onPut;
     private final CoordinatorTimers deadlines = new CoordinatorTimers();
     private final UnsafeBuffer unreadReply = new UnsafeBuffer(new byte[Long.BYTES]);
     private Consumer<Object> waker = topic -> {};
+    private History history;
+    private long version6Index = Long.MAX_VALUE;
 
     public CoordinatorTables(final KeyValueStore store, final SessionOwnerMonitor monitor) {
         this.store = store;
         sessions = new SessionTable(deadlines, monitor, this::onSessionEnded);
-        locks = new LockTable(versions, this::wake);
+        grace = new GracePeriod(deadlines, this::onGraceEnded);
+        locks = new LockTable(versions, this::wake, grace::delaysGrant);
         lifetimes = new EphemeralKeyTable(versions, deadlines, this::delete);
         feeds = new ChangeFeedTable(versions, deadlines, this::wake);
+        useHistory(FirstHistory.INSTANCE);
+    }
+
+    public void useHistory(final History present) {
+        history = present;
+        versions.use(present);
+        grace.use(present);
+    }
+
+    /** Notes where wire version 6 begins, which brings the grace period and the token floor. */
+    public void onVersion6(final long index) {
+        version6Index = index;
+    }
+
+    boolean hasVersion6At(final long index) {
+        return index > version6Index;
+    }
+
+    /** The longest timeout that a client may give its session; 0 before wire version 6. */
+    long timeoutMsMax() {
+        return hasVersion6At(Long.MAX_VALUE) ? history.ownLockTimeoutMsMax() : 0;
     }
 
     public void useTimers(final Timers timers) {
@@ -61,7 +87,15 @@ public final class CoordinatorTables implements KeyValueStore.Listener {
     /** Ends all sessions and watches after the cluster has gone back to an earlier state. */
     public void onNewHistory() {
         feeds.removeAll();
+        if (history.id() != 0) {
+            sessions.all().forEach(session -> grace.onSessionTimeout(session.timeoutMs));
+        }
         sessions.all().forEach(sessions::end);
+        grace.onNewHistory();
+    }
+
+    private void onGraceEnded() {
+        locks.grantAll();
     }
 
     private void onSessionEnded(final SessionTable.Entry session) {
@@ -112,7 +146,8 @@ public final class CoordinatorTables implements KeyValueStore.Listener {
 
     /** Empties the tables, but not the store. */
     void clear() {
-        versions.restore(0);
+        versions.restore(0, 0);
+        grace.clear();
         deadlines.clear();
         sessions.clear();
         locks.clear();
@@ -121,7 +156,10 @@ public final class CoordinatorTables implements KeyValueStore.Listener {
         listenIfNeeded();
     }
 
-    /** The tables as bytes, without the store. */
+    /**
+     * The tables as bytes, without the store. What wire version 6 has added comes last, and only if
+     * it was used, so older builds read all that is written before that upgrade.
+     */
     byte[] encode() {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -130,6 +168,10 @@ public final class CoordinatorTables implements KeyValueStore.Listener {
             locks.write(out);
             lifetimes.write(out);
             feeds.write(out);
+            if (versions.floorLead() != 0 || !grace.isBlank()) {
+                out.writeLong(versions.floorLead());
+                grace.write(out);
+            }
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -139,11 +181,15 @@ public final class CoordinatorTables implements KeyValueStore.Listener {
     /** Fills empty tables with what {@link #encode} has written. */
     void decode(final byte[] bytes) {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
-            versions.restore(in.readLong());
+            versions.restore(in.readLong(), 0);
             sessions.read(in);
             locks.read(in);
             lifetimes.read(in);
             feeds.read(in);
+            if (in.available() > 0) {
+                versions.restore(versions.last(), in.readLong());
+                grace.read(in);
+            }
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }

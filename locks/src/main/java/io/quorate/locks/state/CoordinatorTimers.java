@@ -33,6 +33,10 @@ final class CoordinatorTimers {
         timers.scheduleAfter(id ^ SCRAMBLE, delayMs);
     }
 
+    boolean isRegistered(final long id) {
+        return actions.containsKey(id);
+    }
+
     void cancel(final long id) {
         if (actions.remove(id) != null) {
             timers.cancel(id ^ SCRAMBLE);

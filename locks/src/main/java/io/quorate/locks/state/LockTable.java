@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
  * The locks: for each name a queue of claims, of which the first holds the lock. A lock without
  * claims takes no memory. A change of hands wakes the next claim and the lock's observers.
+ * During a {@link GracePeriod} the first claim waits too.
  */
 final class LockTable {
     /** An estimate of what a claim takes beside its name. */
@@ -42,9 +44,12 @@ final class LockTable {
     private final Map<Long, Map<Long, Claim>> bySession = new HashMap<>();
     private final VersionSequence versions;
     private final Consumer<Object> waker;
+    private final BooleanSupplier isGrantDelayed;
     private long usedBytes;
 
-    LockTable(final VersionSequence versions, final Consumer<Object> waker) {
+    LockTable(final VersionSequence versions, final Consumer<Object> waker,
+            final BooleanSupplier isGrantDelayed) {
+        this.isGrantDelayed = isGrantDelayed;
         this.versions = versions;
         this.waker = waker;
     }
@@ -54,16 +59,16 @@ final class LockTable {
         return bySession.getOrDefault(session, Map.of()).get(number);
     }
 
-    /** The claim that holds a lock; null if it is free. */
-    Claim holder(final String name) {
+    /** The claim that holds a lock, or is the next to get it; null if there is none. */
+    Claim first(final String name) {
         final Set<Claim> queue = queues.get(name);
         return queue == null ? null : queue.iterator().next();
     }
 
     /** The token of a lock's holder; 0 if it is free. */
     long token(final String name) {
-        final Claim holder = holder(name);
-        return holder == null ? 0 : holder.token;
+        final Claim first = first(name);
+        return first == null ? 0 : first.token;
     }
 
     void enqueue(final Claim claim) {
@@ -111,9 +116,14 @@ final class LockTable {
         waker.accept(claim);
     }
 
+    /** Grants the locks whose first claims have waited for the end of a grace period. */
+    void grantAll() {
+        queues.keySet().forEach(this::grant);
+    }
+
     private void grant(final String name) {
-        final Claim first = holder(name);
-        if (first != null && first.token == 0) {
+        final Claim first = first(name);
+        if (first != null && first.token == 0 && !isGrantDelayed.getAsBoolean()) {
             first.token = versions.next();
             waker.accept(first);
             waker.accept(new HolderOf(name));
