@@ -13,6 +13,9 @@ import org.agrona.DirectBuffer;
  * <p>If the store is empty or too old for the log, the node restores a snapshot and replays the log
  * as usual: {@link SnapshotPart#beginRestore} must clear the store. A crash during that must leave
  * the store empty or as it was before.
+ *
+ * <p>The node refuses to start with a store of another cluster or shard, or with one that has
+ * entries which the log has lost. A cluster that is restored from a backup is another cluster.
  */
 public interface PersistentStateMachine {
     /**

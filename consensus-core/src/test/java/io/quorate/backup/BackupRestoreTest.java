@@ -20,6 +20,8 @@ import io.quorate.node.NodeCounter;
 import io.quorate.node.RaftNode;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.HistoryListener;
+import io.quorate.port.NodeState;
+import io.quorate.port.PersistentStateMachine;
 import io.quorate.shard.ShardedClient;
 import io.quorate.shard.ShardedNode;
 import java.io.IOException;
@@ -27,6 +29,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -112,6 +116,48 @@ class BackupRestoreTest {
 
         assertHoldsTheBackup(clusters.connect(copy.get(0)));
         assertEquals(1, machine.histories.get());
+    }
+
+    @Test
+    void theOriginalsDatabaseIsRefusedByTheRestoredCluster() {
+        final NodeConfig original = configs("original", 1).get(0);
+        final Persistent database = new Persistent(null);
+        clusters.launch(original, database);
+        final QuorateClient client = clusters.connect(original);
+        fill(client, 1);
+        backup.save(client);
+        clusters.close();
+        final List<NodeConfig> copy = configs("copy", 1);
+        backup.restore(copy);
+
+        final String refusal = assertThrows(RuntimeException.class,
+                () -> clusters.launch(copy.get(0), new Persistent(database.state))).getMessage();
+
+        assertTrue(refusal.contains("a restored backup is another cluster"), refusal);
+    }
+
+    /** A store of keys that commits the node's state at each checkpoint. */
+    private static final class Persistent extends ForwardingStateMachine
+            implements
+                PersistentStateMachine {
+        private volatile DirectBuffer state;
+
+        Persistent(final DirectBuffer state) {
+            super(new KeyValueStore());
+            this.state = state;
+        }
+
+        @Override
+        public DirectBuffer committedState() {
+            return state;
+        }
+
+        @Override
+        public void onCheckpoint(final long index, final NodeState next) {
+            final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
+            next.write(bytes, 0);
+            state = bytes;
+        }
     }
 
     /** A store of keys that counts new histories. */

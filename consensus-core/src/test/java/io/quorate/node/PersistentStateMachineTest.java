@@ -220,6 +220,81 @@ class PersistentStateMachineTest {
         assertTrue(machines[2].appliedInThisLife.size() < 10);
     }
 
+    private void assertRefused(final int id, final String words) {
+        final String refusal =
+                assertThrows(IllegalStateException.class, () -> cluster.start(id)).getMessage();
+        cluster.transports.get(id - 1).close();
+        assertTrue(refusal.contains(words) && refusal.contains("empty the store"), refusal);
+    }
+
+    /** Returns a node state of a cluster with the same {@code cluster.id} and another identity. */
+    private static UnsafeBuffer foreignState() {
+        final Store store = new Store();
+        try (InlineCluster trial = new InlineCluster(1, id -> new Machine(store))) {
+            trial.node(1).onClose();                     // the identity is drawn from its life
+            trial.start(1);
+            final SessionClient client = new SessionClient(trial.lead());
+            client.open(trial);
+            for (int seq = 1; seq <= 10; seq++) {
+                client.call(trial, seq, 1);
+            }
+        }
+        return store.nodeState;
+    }
+
+    @Test
+    void aStoreOfAnotherClusterIsRefused() {
+        call(40);
+        cluster.node(2).onClose();
+        stores.get(2).nodeState = foreignState();
+
+        assertRefused(2, "belongs to another cluster");
+    }
+
+    @Test
+    void aStoreOfAnotherClusterIsNotOverwrittenThoughItIsOlderThanTheLog() {
+        cluster.close();
+        cluster = begin(new SnapshotPolicy(10, 0, 0, 0));
+        for (int i = 0; i < 4; i++) {
+            call(40);
+        }
+        assertTrue(cluster.log(2).firstIndex() > 30, "log from " + cluster.log(2).firstIndex());
+        cluster.node(2).onClose();
+        stores.get(2).nodeState = foreignState();
+        final int restores = stores.get(2).restores;
+
+        assertRefused(2, "belongs to another cluster");
+        assertEquals(restores, stores.get(2).restores);
+    }
+
+    @Test
+    void aStoreOfALostHistoryIsRefusedHoweverFarTheNewOneHasCome() {
+        final long kept = cluster.lead().raft().lastIndex();
+        call(20);
+        cluster.close();
+        final Store store = stores.get(1);
+        final UnsafeBuffer lost = store.nodeState;
+        cluster.recoverAlone(1, kept);
+        assertRefused(1, "but the log ends with");
+
+        store.nodeState = null;
+        store.applied = List.of();
+        cluster.start(1);
+        call(40);
+        cluster.node(1).onClose();
+        store.nodeState = lost;
+
+        assertRefused(1, "is of another history");
+    }
+
+    @Test
+    void noCheckpointIsOfferedBeforeTheLogNamesItsCluster() {
+        cluster.runUntil(() -> machines[1].checkpoints > 0);
+
+        assertTrue(cluster.node(1).raft().compaction()
+                .configurationIndexAsOf(cluster.node(1).appliedIndex()) > 0);
+    }
+
     @Test
     void aDamagedStoreIsRefusedWithARemedy() {
         call(40);

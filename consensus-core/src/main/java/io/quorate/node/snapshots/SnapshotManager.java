@@ -54,7 +54,7 @@ public final class SnapshotManager {
      * snapshot.
      */
     public void start(final StoredNodeState committed) {
-        if (committed.restore()) {
+        if (committed.restore(new StoreOriginCheck(clusterId, storage, raft))) {
             raft.alreadyCommitted(applier.appliedIndex());
             noteNewest();
             schedule.onContinued(storage.log());

@@ -1,5 +1,6 @@
 package io.quorate.node.snapshots;
 
+import static io.quorate.node.snapshots.StoreOriginCheck.require;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.node.apply.Applier;
@@ -73,10 +74,12 @@ public final class StoredNodeState implements NodeState {
     /**
      * Lets the state machine commit what was applied since the last checkpoint. Call it in each
      * cycle, after entries were applied. No checkpoint is made within a frame, as the log can only
-     * be read from the start of a frame.
+     * be read from the start of a frame. None is made before the first configuration either,
+     * because only that tells which cluster the store belongs to.
      */
     public void checkpoint() {
-        if (machine != null && applier.appliedIndex() > index && applier.hasWholeFrames()) {
+        if (machine != null && applier.appliedIndex() > index
+                && applier.configuration().capacity() > 0 && applier.hasWholeFrames()) {
             index = applier.appliedIndex();
             machine.onCheckpoint(index, this);
         }
@@ -118,37 +121,29 @@ public final class StoredNodeState implements NodeState {
     /**
      * Resumes from the state that a persistent state machine has in its own store.
      *
-     * @return false if the store is empty, or so old that the log no longer has all entries after
-     * it
+     * @return false if the store is empty, or must be filled anew from a snapshot
      * @throws IllegalStateException if the store does not match the log
      */
-    boolean restore() {
+    boolean restore(final StoreOriginCheck origin) {
         final DirectBuffer stored = machine == null ? null : machine.committedState();
         if (stored == null || stored.capacity() == 0) {
             return false;
         }
         requireSound(stored);
         final long last = stored.getLong(INDEX, LITTLE_ENDIAN);
-        require(stored.getLong(CLUSTER_ID, LITTLE_ENDIAN) == clusterId,
-                "belongs to another cluster; give it the one of this cluster");
-        if (last < log.firstIndex() - 1) {
-            return false;
-        }
-        require(last <= log.lastIndex(), "contains entry " + last + ", and the log ends with entry "
-                + log.lastIndex() + "; the log has lost entries: empty the store if other members"
-                + " have them");
-        require(stored.getLong(TERM, LITTLE_ENDIAN) == termOf(last),
-                "contains another entry " + last + " than the log; empty the store, or bring back"
-                        + " the log that belongs to it");
         final int timersAt = HEAD_LENGTH + stored.getInt(SESSIONS_LENGTH, LITTLE_ENDIAN);
         final int membersAt = timersAt + stored.getInt(TIMERS_LENGTH, LITTLE_ENDIAN);
+        final UnsafeBuffer members =
+                new UnsafeBuffer(new byte[stored.getInt(MEMBERS_LENGTH, LITTLE_ENDIAN)]);
+        members.putBytes(0, stored, membersAt, members.capacity());
+        if (!origin.mayContinue(stored.getLong(CLUSTER_ID, LITTLE_ENDIAN), members, last,
+                stored.getLong(TERM, LITTLE_ENDIAN))) {
+            return false;
+        }
         sessions.beginRestore();
         sessions.restore(stored, HEAD_LENGTH, timersAt - HEAD_LENGTH);
         time.decode(stored, timersAt, membersAt - timersAt,
                 stored.getInt(FORMAT_AT, LITTLE_ENDIAN) == FORMAT_WITH_DATE);
-        final UnsafeBuffer members =
-                new UnsafeBuffer(new byte[stored.getInt(MEMBERS_LENGTH, LITTLE_ENDIAN)]);
-        members.putBytes(0, stored, membersAt, members.capacity());
         index = last;
         applier.skipTo(last, members);
         return true;
@@ -165,11 +160,5 @@ public final class StoredNodeState implements NodeState {
         final int format = stored.getInt(FORMAT_AT, LITTLE_ENDIAN);
         require(format == FORMAT || format == FORMAT_WITH_DATE, "was written by a newer version"
                 + " of Quorate; use that version, or empty the store to rebuild it");
-    }
-
-    private static void require(final boolean holds, final String problem) {
-        if (!holds) {
-            throw new IllegalStateException("the state machine's store " + problem);
-        }
     }
 }
