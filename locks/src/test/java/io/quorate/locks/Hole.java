@@ -3,10 +3,14 @@ package io.quorate.locks;
 import io.quorate.locks.protocol.CoordinatorRequest;
 import io.quorate.locks.protocol.CoordinatorResponse;
 import io.quorate.locks.protocol.Opcode;
+import io.quorate.port.ForwardingStateMachine;
+import io.quorate.port.HistoryAwareStateMachine;
+import io.quorate.port.HistoryListener;
+import io.quorate.port.StateMachine;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** The known holes of lock services, each planted in the client's side, and the rule it breaks. */
+/** The known holes of lock services, each planted in clients or members, and its rule. */
 enum Hole {
     NONE(0, null),
 
@@ -30,7 +34,7 @@ enum Hole {
     },
 
     /** After a reconnect it competes again while its last callback still runs. */
-    TWO_LEADERS_AFTER_A_RECONNECT(1, "a term begins when the last callback has returned") {
+    TWO_LEADERS_AFTER_A_RECONNECT(10, "a term begins when the last callback has returned") {
         @Override
         LeadershipCampaign.Callbacks callbacks(final LeadershipCampaign.Callbacks real) {
             return new LeadershipCampaign.Callbacks() {
@@ -77,7 +81,7 @@ enum Hole {
     },
 
     /** A release that gets no answer is not repeated, and its session lives on. */
-    LEFTOVER_BLOCKS_ALL(16, "nothing that was given up blocks others") {
+    LEFTOVER_BLOCKS_ALL(46, "nothing that was given up blocks others") {
         @Override
         CoordinatorConnection connection(final SimulatedProcess process) {
             return new CoordinatorConnection(process.client, process) {
@@ -112,6 +116,43 @@ enum Hole {
                 }
             };
         }
+    },
+    /** The coordinator is not told of a loss: sessions go on, and locks are granted at once. */
+    SESSIONS_SURVIVE_A_LOSS(198, "no lock has two holders") {
+        @Override
+        StateMachine machine(final Coordinator real) {
+            return new ForwardingStateMachine(real) {
+                @Override
+                public <T> T ability(final Class<T> type) {
+                    return type == HistoryListener.class || type == HistoryAwareStateMachine.class
+                            ? null : super.ability(type);
+                }
+            };
+        }
+    },
+    /** A new history ends the sessions, but does not wait for owners that are cut off. */
+    NO_GRACE_PERIOD(15, "no lock has two holders") {
+        @Override
+        StateMachine machine(final Coordinator real) {
+            return new ChangedHistory(real) {
+                @Override
+                public long ageMs() {
+                    return Integer.MAX_VALUE;
+                }
+            };
+        }
+    },
+    /** Tokens go on from the date of the surviving state, even if that is ahead of the clocks. */
+    TOKENS_FROM_THE_DATE_ALONE(2, "tokens rise") {
+        @Override
+        StateMachine machine(final Coordinator real) {
+            return new ChangedHistory(real) {
+                @Override
+                public long leadMs() {
+                    return 0;
+                }
+            };
+        }
     };
 
     /** Where the search begins: a seed that has found it. */
@@ -126,6 +167,15 @@ enum Hole {
     private static boolean isCalledByClaim() {
         return StackWalker.getInstance().walk(frames -> frames.limit(5)
                 .anyMatch(frame -> frame.getClassName().equals(LockRequest.class.getName())));
+    }
+
+    /** Whether it shows only when the members lose entries. */
+    boolean needsLoss() {
+        return compareTo(SESSIONS_SURVIVE_A_LOSS) >= 0;
+    }
+
+    StateMachine machine(final Coordinator real) {
+        return real;
     }
 
     CoordinatorConnection connection(final SimulatedProcess process) {

@@ -8,13 +8,15 @@ import java.util.List;
 
 /**
  * One run, decided by its seed: four owners and their watchers on three members. Faults strike all
- * of them for a while; then it is calm, and everything must go on and catch up.
+ * of them for a while; then it is calm, and everything must go on and catch up. The members
+ * either fail in the ordinary ways, or lose the end of their history again and again.
  */
 final class LockSimulation {
     private static final int OWNERS = 4;
     private static final long FAULTS_NS = 30_000 * MS;
     private static final long CALM_NS = 16_000 * MS;
     private static final long RECOVERY_NS = 6_000 * MS;  // the longest fault
+    private static final long LOSS_NS = 8_000 * MS;      // what a loss and its wait add
 
     private final SimulatedWorld world;
     private final LockRules rules;
@@ -22,13 +24,19 @@ final class LockSimulation {
     private final List<SimulatedOwner> owners = new ArrayList<>();
     private final List<SimulatedWatcher> watchers = new ArrayList<>();
     private final SimulatedProcess reporter;             // of deaths, in place of the leader
+    private final boolean losesHistory;
     private int lives;
     private boolean isCalm;
 
-    LockSimulation(final long seed, final Hole hole) {
+    LockSimulation(final long seed, final Hole hole, final boolean losesHistory) {
         this.hole = hole;
-        world = new SimulatedWorld(seed);
+        this.losesHistory = losesHistory;
+        world = new SimulatedWorld(seed, made -> losesHistory
+                ? new HistoryLosingMembers(made, hole) : new FailingMembers(made, seed));
         rules = world.rules;
+        if (hole.needsLoss()) {
+            rules.watchOnly(hole.rule);
+        }
         reporter = new SimulatedProcess(world);
         for (int i = 0; i < OWNERS; i++) {
             owners.add(null);
@@ -49,6 +57,7 @@ final class LockSimulation {
         world.after(2_000 * MS, this::strikeOwner);
         world.pass(FAULTS_NS, this::step);
         isCalm = true;
+        world.pass(losesHistory ? LOSS_NS : 0, this::step);
         final long calmNs = world.nowNs() + RECOVERY_NS;
         world.pass(RECOVERY_NS, this::step);
         final int grants = rules.grants();
@@ -64,11 +73,16 @@ final class LockSimulation {
     private void step() {
         reporter.step();
         owners.forEach(SimulatedOwner::step);
+        if (losesHistory) {                              // otherwise the log's holder is checked
+            LockRules.NAMES.forEach(name -> rules.require(
+                    owners.stream().filter(owner -> owner.holds(name)).count() < 2,
+                    "no lock has two holders", name));
+        }
     }
 
     private void strikeMembers() {
         if (!isCalm) {
-            world.after(world.strikeMembers() + world.someMs(500, 6_000), this::strikeMembers);
+            world.after(world.cluster.strike() + world.someMs(500, 6_000), this::strikeMembers);
         }
     }
 

@@ -11,35 +11,49 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Owners that pause, die and lose their network, with clocks at different speeds, on members that
- * fail too. {@code -Dseeds=N} sets how many seeds the long test runs.
+ * fail too, or lose history. {@code -Dseeds=N} sets how many seeds the long tests run.
  */
 class LockSimulationTest {
     private static final int SEEDS_PER_HOLE = 200;
 
-    private static void requireAllRules(final long first, final long last) {
+    private static void requireAllRules(final long first, final long last,
+            final boolean losesHistory) {
         LongStream.rangeClosed(first, last).forEach(seed -> assertNull(
-                new LockSimulation(seed, Hole.NONE).run(), "seed " + seed));
+                new LockSimulation(seed, Hole.NONE, losesHistory).run(), "seed " + seed));
     }
 
     @Test
     void allRulesHold() {
-        requireAllRules(1, 2);
+        requireAllRules(1, 2, false);
+    }
+
+    @Test
+    void allRulesHoldOverRecoveriesAndRestores() {
+        requireAllRules(2, 2, true);
     }
 
     @Test
     @Tag("long")
     void allRulesHoldForManySeeds() {
-        requireAllRules(3, Long.getLong("seeds", 200));
+        requireAllRules(3, Long.getLong("seeds", 200), false);
     }
 
     @Test
     @Tag("long")
-    void aSeedDecidesTheWholeRun() {
-        final LockSimulation first = new LockSimulation(1, Hole.NONE);
-        final LockSimulation second = new LockSimulation(1, Hole.NONE);
+    void allRulesHoldOverRecoveriesAndRestoresForManySeeds() {
+        requireAllRules(1, Long.getLong("seeds", 200), true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Tag("long")
+    void aSeedDecidesTheWholeRun(final boolean losesHistory) {
+        final LockSimulation first = new LockSimulation(1, Hole.NONE, losesHistory);
+        final LockSimulation second = new LockSimulation(1, Hole.NONE, losesHistory);
 
         first.run();
         second.run();
@@ -52,7 +66,7 @@ class LockSimulationTest {
     void aPlantedHoleIsFoundByItsRule(final Hole hole) {
         final List<String> found = new ArrayList<>();
         for (long seed = hole.seed; seed < hole.seed + SEEDS_PER_HOLE; seed++) {
-            found.add(String.valueOf(new LockSimulation(seed, hole).run()));
+            found.add(String.valueOf(new LockSimulation(seed, hole, hole.needsLoss()).run()));
             if (found.get(found.size() - 1).startsWith(hole.rule)) {
                 return;
             }

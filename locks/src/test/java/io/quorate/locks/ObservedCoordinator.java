@@ -10,6 +10,7 @@ import io.quorate.locks.protocol.ResponseStatus;
 import io.quorate.port.BatchListener;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.SenderListener;
+import io.quorate.port.StateMachine;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -20,8 +21,8 @@ final class ObservedCoordinator extends ForwardingStateMachine implements BatchL
     private final LockRules rules;
     private final UnsafeBuffer answer = new UnsafeBuffer(new byte[1024]);
 
-    ObservedCoordinator(final LockRules rules) {
-        super(Coordinator.create());
+    ObservedCoordinator(final LockRules rules, final StateMachine coordinator) {
+        super(coordinator);
         this.rules = rules;
     }
 

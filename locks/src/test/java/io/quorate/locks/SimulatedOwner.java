@@ -5,7 +5,10 @@ import static io.quorate.locks.LockRules.LOCK;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.locks.protocol.CoordinatorRequest;
+import io.quorate.locks.protocol.CoordinatorResponse;
 import io.quorate.locks.protocol.Opcode;
+import io.quorate.locks.protocol.ResponseStatus;
+import io.quorate.node.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,6 +25,7 @@ final class SimulatedOwner implements LeadershipCampaign.Callbacks {
     private final List<SessionKeepAlive> leases = new ArrayList<>();
     private SessionKeepAlive lease;
     private Term term;                                   // null unless its callback runs
+    private LockRequest claim;                           // its newest one for the lock
     private Runnable onReturned;
     private boolean isInterrupted;
     private int writes;
@@ -58,6 +62,12 @@ final class SimulatedOwner implements LeadershipCampaign.Callbacks {
         }
     }
 
+    /** Whether the process runs, and would find its lock or leadership valid now. */
+    boolean holds(final String lock) {
+        return process.isRunning() && (lock.equals(LOCK) ? claim != null && claim.isHeld()
+                : term != null && term.isValid());
+    }
+
     // ---- the lock -------------------------------------------------------------------------------
 
     private void lock() {
@@ -68,6 +78,7 @@ final class SimulatedOwner implements LeadershipCampaign.Callbacks {
             return;
         }
         final LockRequest next = new LockRequest(lease, LOCK);
+        claim = next;
         next.request(world.random.nextInt(5) == 0 ? Opcode.TRY_LOCK
                 : Opcode.LOCK, () -> {
                     if (next.token() != 0) {
@@ -100,8 +111,15 @@ final class SimulatedOwner implements LeadershipCampaign.Callbacks {
     }
 
     private void write(final Condition condition) {
-        process.client.submit(condition.guard(Store.putOf("k/" + world.random.nextInt(10),
-                (name + "#" + writes++ + " ".repeat(150)).getBytes(UTF_8))).encode(), reply -> {});
+        final String key = "k/" + world.random.nextInt(10);
+        final String value = name + "#" + writes++ + " ".repeat(150);
+        process.client.submit(condition.guard(Store.putOf(key, value.getBytes(UTF_8))).encode(),
+                reply -> {
+                    if (reply.outcome() == Outcome.COMMITTED && CoordinatorResponse
+                            .decode(reply.bytes()).status() == ResponseStatus.OK) {
+                        rules.onAcknowledged(key + value);
+                    }
+                });
     }
 
     // ---- leadership -----------------------------------------------------------------------------

@@ -35,7 +35,7 @@ final class SimulatedProcess implements Scheduler, Channel {
                 .responseTimeout(Duration.ofMillis(400))
                 .callTimeout(Duration.ofMillis(world.random.nextInt(500, 5_000)))
                 .deadTimeout(Duration.ofSeconds(1), Duration.ofSeconds(2));
-        for (int id = 1; id <= SimulatedWorld.MEMBERS; id++) {
+        for (int id = 1; id <= SimulatedMembers.COUNT; id++) {
             builder.member(id, "");
         }
         client = builder.connect(this, this::nanoTime);

@@ -9,7 +9,8 @@ import java.util.TreeMap;
 final class SimulatedWatcher implements Watcher {
     private final LockRules rules;
     private long version;
-    private int told;                                    // so many of the log's writes
+    /** For each history that it may be following: how many of its writes it was told. */
+    private final SortedMap<Integer, Integer> told = new TreeMap<>();
     private boolean mayGetState = true;
 
     SimulatedWatcher(final LockRules rules) {
@@ -25,25 +26,36 @@ final class SimulatedWatcher implements Watcher {
 
     @Override
     public void onState(final State state) {
-        rules.require(mayGetState, "the state comes only if changes are gone", state.version());
+        final int present = rules.histories().size() - 1;
+        rules.require(mayGetState || present > 0, "the state comes only if changes are gone",
+                state.version());
         final SortedMap<String, String> got = new TreeMap<>();
-        told = 0;
-        for (final Change entry : state.entries()) {
-            got.put(entry.key(), entry.value());
-            told = Math.max(told, rules.writes().indexOf(entry.key() + entry.value()) + 1);
+        state.entries().forEach(entry -> got.put(entry.key(), entry.value()));
+        told.clear();
+        for (int history = 0; history <= present; history++) {
+            final List<String> writes = rules.histories().get(history);
+            final int count = state.entries().stream()
+                    .mapToInt(entry -> writes.indexOf(entry.key() + entry.value()) + 1).max()
+                    .orElse(0);
+            if (got.equals(LockRules.stateAfter(writes, count))) {
+                told.put(history, count);
+            }
         }
-        rules.require(got.equals(rules.stateAfter(told)), "a state is of one moment", got.keySet());
+        rules.require(!told.isEmpty(), "a state is of one moment", got.keySet());
         version = state.version();
         mayGetState = false;
     }
 
     @Override
     public void onChange(final Change change) {
-        final List<String> writes = rules.writes();
-        rules.require(told < writes.size()
-                && writes.get(told).equals(change.key() + change.value()),
-                "a watcher's changes are the log's", change.toString().trim());
-        told++;
+        told.entrySet().removeIf(place -> {
+            final List<String> writes = rules.histories().get(place.getKey());
+            return place.getValue() == writes.size()
+                    || !writes.get(place.getValue()).equals(change.key() + change.value());
+        });
+        rules.require(!told.isEmpty(), "a watcher's changes are the log's",
+                change.toString().trim());
+        told.replaceAll((history, count) -> count + 1);
         version = change.version();
     }
 
@@ -52,7 +64,8 @@ final class SimulatedWatcher implements Watcher {
         rules.require(false, "a watch goes on", reason);
     }
 
+    /** How many writes of the present history it was told. */
     int told() {
-        return told;
+        return told.getOrDefault(rules.histories().size() - 1, 0);
     }
 }

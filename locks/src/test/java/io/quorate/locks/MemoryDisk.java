@@ -1,0 +1,107 @@
+package io.quorate.locks;
+
+import io.quorate.port.ForwardingVotes;
+import io.quorate.port.Snapshot;
+import io.quorate.port.SnapshotWriter;
+import io.quorate.port.Storage;
+import io.quorate.port.VoteStore;
+import io.quorate.raft.BackupRestoreBootstrap;
+import io.quorate.storage.memory.MemoryLog;
+import io.quorate.storage.memory.MemorySnapshotStore;
+import io.quorate.storage.memory.MemoryVoteStore;
+import io.quorate.wire.SnapshotBlock;
+import io.quorate.wire.SnapshotBuilder;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** A member's storage in memory, which can go back to a copy or be made from a backup. */
+final class MemoryDisk {
+    private static final int CLUSTER_ID = 1;
+    private static final int TERMS_PER_LOSS = 1_000;
+
+    final MemoryLog log = new MemoryLog(1 << 16, 1 << 14);
+    final MemorySnapshotStore snapshots = new MemorySnapshotStore(CLUSTER_ID);
+    private final MemoryVoteStore votes;
+    private long lossTerm;
+
+    MemoryDisk(final long identity) {
+        votes = new MemoryVoteStore(identity);
+    }
+
+    Storage open() {
+        return new Storage(log, new ForwardingVotes(votes.open()) {
+            @Override
+            public long lossTerm() {
+                return lossTerm;
+            }
+        }, snapshots);
+    }
+
+    /** A copy of the log and the snapshot, which shares the term and the vote with this disk. */
+    MemoryDisk copy() {
+        final MemoryDisk copy = new MemoryDisk(votes);
+        if (log.firstIndex() > 1) {
+            copy.log.resetTo(log.firstIndex() - 1, log.termBeforeFirst());
+        }
+        final UnsafeBuffer run = new UnsafeBuffer(0, 0);
+        while (copy.log.lastIndex() < log.lastIndex()) {
+            final long last = log.read(copy.log.lastIndex() + 1, log.lastIndex(), 1, run);
+            copy.log.appendRun(run, 0, run.capacity(), last);
+        }
+        copy.log.endBatch();
+        final Snapshot newest = snapshots.newest();
+        if (newest != null) {
+            copy.keep(newest, bytesOf(newest), (int) newest.length());
+        }
+        return copy;
+    }
+
+    private MemoryDisk(final MemoryVoteStore votes) {
+        this.votes = votes;
+    }
+
+    /** Does what {@code quorate recover} does to a member's files. */
+    void acceptLoss() {
+        lossTerm = (votes.term() / TERMS_PER_LOSS + 1) * TERMS_PER_LOSS;
+        votes.store(lossTerm, VoteStore.NOBODY, votes.promiseNs());
+    }
+
+    /** Does what {@code quorate backup restore} does to an empty directory. */
+    void restore(final Snapshot backup, final BackupRestoreBootstrap start) {
+        final DirectBuffer blocks = bytesOf(backup);
+        final SnapshotBuilder builder = new SnapshotBuilder();
+        for (int at = 0; at < blocks.capacity();
+                at += SnapshotBlock.HEADER_LENGTH + SnapshotBlock.bodyLength(blocks, at)) {
+            final int body = at + SnapshotBlock.HEADER_LENGTH;
+            switch (SnapshotBlock.section(blocks, at)) {
+                case SnapshotBlock.BEGIN -> builder.begin(CLUSTER_ID, backup.lastIndex(),
+                        backup.lastTerm(), backup.lastIndex());
+                case SnapshotBlock.CONFIGURATION -> {
+                    final DirectBuffer members = start.snapshotConfiguration(
+                            BackupRestoreBootstrap.version(blocks, body));
+                    builder.configuration(members, 0, members.capacity());
+                }
+                case SnapshotBlock.END -> builder.end();
+                default -> builder.copyBlock(SnapshotBlock.section(blocks, at), blocks, body,
+                        SnapshotBlock.bodyLength(blocks, at));
+            }
+        }
+        keep(backup, builder.buffer(), builder.length());
+        start.beginLog(open());
+    }
+
+    private static DirectBuffer bytesOf(final Snapshot snapshot) {
+        final UnsafeBuffer bytes = new UnsafeBuffer(new byte[(int) snapshot.length()]);
+        snapshot.read(0, bytes, 0, bytes.capacity());
+        return bytes;
+    }
+
+    private void keep(final Snapshot original, final DirectBuffer bytes, final int length) {
+        final SnapshotWriter writer = snapshots.begin(original.lastIndex(), original.lastTerm());
+        int written = 0;
+        while (written < length) {
+            written += writer.offer(bytes, written, length - written);
+        }
+        writer.finish();
+    }
+}
