@@ -179,6 +179,26 @@ class DamagedEntriesTest {
                 .mapToLong(node -> counter(node, NodeCounter.DAMAGE_RECEIVED)).sum());
     }
 
+    @Test
+    void aMemberThatReplaysALongLogAtOnceChecksAllOfIt() {
+        cluster = new InlineCluster(1, this::machine, id -> new MemoryLog(1 << 20, 512), 64);
+        leader = cluster.lead();
+        final Client client = new Client(leader, 4);
+        for (int i = 1; i <= 1_000; i++) {
+            client.submit(i, "x".repeat(200));
+            final int answered = i;
+            cluster.runUntil(() -> client.answers().size() == answered);
+        }
+        final long last = leader.raft().lastIndex();
+        flip(leader, last, PAYLOAD, 1);
+        leader.onClose();
+        cluster.start(1);
+
+        final Throwable stop = assertThrows(AgentTerminationException.class, cluster::lead);
+
+        assertTrue(stop.getMessage().contains("damage in entry " + last), stop.getMessage());
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {0, 3, 13, PAYLOAD})
     void aMemberStopsRatherThanApplyADamagedEntry(final int at) {

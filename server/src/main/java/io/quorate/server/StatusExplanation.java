@@ -1,6 +1,7 @@
 package io.quorate.server;
 
 import io.quorate.node.Explanation;
+import io.quorate.node.MemberStatus;
 import io.quorate.raft.Role;
 import java.util.Comparator;
 import java.util.List;
@@ -30,12 +31,14 @@ final class StatusExplanation {
     }
 
     /**
-     * Returns the leader's explanation of a shard, or else that of the member with the longest log.
+     * Returns the leader's explanation of a shard, or else that of the member with the most
+     * complete log.
      */
     private static Explanation best(final List<MemberShardStatuses> answers, final int shard) {
         return answers.stream().filter(answer -> explains(answer, shard))
-                .max(Comparator.comparingLong(answer -> answer.of(shard).role() == Role.LEADER
-                        ? Long.MAX_VALUE : answer.of(shard).positions().last()))
+                .max(Comparator.comparing(answer -> answer.of(shard), Comparator
+                        .comparing((MemberStatus copy) -> copy.role() == Role.LEADER)
+                        .thenComparing(LogEnd::of)))
                 .orElseThrow().why().get(shard);
     }
 }
