@@ -209,6 +209,7 @@ public final class SegmentedStorage {
             LocalizedFileNameMigration.rename(directory.log(), directory.snapshots());
             final PageCacheId cache = pageCache.apply(directory);
             scan.read(cache);
+            directory.syncNames();
             final int synced = repair(scan, votes);
             log = SegmentedLog.open(scan.log(), segments, new LogSettings(votes.identity(),
                     settings.durability(), settings.maxPayloadLength(),

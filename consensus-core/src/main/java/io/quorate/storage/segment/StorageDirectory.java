@@ -161,6 +161,17 @@ final class StorageDirectory implements AutoCloseable {
         }
     }
 
+    /**
+     * Syncs the names of the hard state and the segments. An earlier run may have been killed after
+     * it had changed one, and before it had synced it.
+     */
+    void syncNames() throws IOException {
+        Disk.forceDirectory(path);
+        if (Files.isDirectory(log())) {
+            Disk.forceDirectory(log());
+        }
+    }
+
     /** Releases the lock. */
     @Override
     public void close() {

@@ -15,11 +15,11 @@ import io.quorate.storage.segment.TestHost.Accident;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
 /**
@@ -38,7 +38,7 @@ final class AccidentRun {
     private final Random random;
     private final Predicate<String> isSyncIgnored;
     private final Map<TestEntry, Long> termsBefore = new HashMap<>();
-    private final List<String> story = new ArrayList<>();
+    private final List<String> story = new CopyOnWriteArrayList<>();
     private TestHost host;
     private Promises promises = new Promises();
     private StorageWarnings warnings;
@@ -140,6 +140,8 @@ final class AccidentRun {
             story.add("damage in " + promises.covered + ", which is covered");
             host.damage(promises.covered.mark(), chance.nextInt(32) - 16);
             promises.covered = null;
+            // Without a whole batch behind the snapshot, a torn one may hide where the log ends.
+            promises.mayRefuse |= promises.acknowledged.index() <= promises.snapshotIndex;
         } else if (kind == 1) {
             final Path file = files.get(chance.nextInt(files.size()));
             final byte[] bytes = Files.readAllBytes(file);

@@ -146,6 +146,23 @@ public abstract class DurabilityTableContract {
         assertOpensWith(LAST, durability);
     }
 
+    /** Seed 530 of {@link AccidentContract} has found it. */
+    @Test
+    void fsyncLosesNothingThoughItsFirstStartWasKilledBeforeItSyncedTheHardStatesName()
+            throws IOException {
+        final TestHost first = host;
+        first.volume().observe(step -> {
+            if (host == first && Files.exists(first.directory().resolve("hard-state"))) {
+                host = first.after(Accident.KILL, new Random(1), 0);
+            }
+        });
+        first.open(FSYNC).close();
+        hosts.add(host);
+        run(FSYNC);
+        suffer(Accident.POWER_FAILURE);
+        assertOpensWith(LAST, FSYNC);
+    }
+
     @ParameterizedTest
     @CsvSource({"POWER_FAILURE, true", "REMOUNT, true", "REMOUNT, false"})
     void fsyncLosesOnlyABatchThatWasNeverAcknowledged(final Accident accident,

@@ -8,6 +8,8 @@ final class Promises {
     TestEntry synced = TestEntry.NONE;
     /** An entry that a durable snapshot covers, so that its damage must cost nothing; or null. */
     TestEntry covered;
+    /** The last entry of the newest snapshot that was begun. */
+    long snapshotIndex;
     long committedIndex;
     long term;
     long lossTerm;
@@ -26,6 +28,7 @@ final class Promises {
         copy.acknowledged = acknowledged;
         copy.synced = synced;
         copy.covered = covered;
+        copy.snapshotIndex = snapshotIndex;
         copy.committedIndex = committedIndex;
         copy.term = term;
         copy.lossTerm = lossTerm;

@@ -124,7 +124,10 @@ final class RandomWorkload {
         if (log.lastIndex() > older) {
             final TestEntry last = TestEntry.in(log, between(older + 1, log.lastIndex()));
             final TestEntry covered = TestEntry.in(log, between(older + 1, last.index()));
-            note(() -> commit(last.index()));
+            note(() -> {
+                commit(last.index());
+                promises.snapshotIndex = last.index();
+            });
             last.snapshotIn(storage);
             note(() -> {
                 promises.covered = covered;
