@@ -2,8 +2,12 @@ package io.quorate.backup;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.quorate.raft.BackupRestoreBootstrap;
 import io.quorate.wire.BackupSnapshotOffer;
 import io.quorate.wire.Crc32c;
+import io.quorate.wire.Message;
+import io.quorate.wire.SnapshotBlock;
+import io.quorate.wire.UpgradeEntry;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -23,13 +27,16 @@ import org.agrona.concurrent.UnsafeBuffer;
  * </pre>
  * Numbers are little-endian. The snapshots have checksums of their own, whose digests are in the
  * index. The index is written last, so a file that was cut short has none.
+ *
+ * <p>The format is 1 up to wire version 5, and rises with each later version that a snapshot
+ * covers. The layout is the same, but a build that cannot read the snapshots refuses the file.
  */
 record BackupIndex(Instant time, List<BackupSnapshotOffer> shards) {
     /** Where the first snapshot begins. */
     static final int HEAD_LENGTH = 12;
 
     private static final long MAGIC = 0x4B_43_41_42_52_4F_55_51L;       // "QUORBACK"
-    private static final int FORMAT = 1;
+    private static final int FORMAT = formatOf(Message.NEWEST_VERSION);
     private static final int TAIL_LENGTH = 8;
     private static final int INDEX_LENGTH_MIN = 12;
     private static final int INDEX_LENGTH_MAX = 1 << 20;
@@ -64,10 +71,27 @@ record BackupIndex(Instant time, List<BackupSnapshotOffer> shards) {
             final byte[] encoded = shard.encode();
             index.putInt(encoded.length).put(encoded);
         }
+        int format = 1;
+        for (int shard = 0; shard < shards.size(); shard++) {
+            format = Math.max(format, formatOf(wireVersion(file, positionOf(shard))));
+        }
         final int length = index.position();
         index.putInt(length).putInt(Crc32c.of(new UnsafeBuffer(index), 0, length));
-        write(file, allocate(HEAD_LENGTH).putLong(MAGIC).putInt(FORMAT).flip(), 0);
+        write(file, allocate(HEAD_LENGTH).putLong(MAGIC).putInt(format).flip(), 0);
         write(file.truncate(positionOf(shards.size())), index.flip(), positionOf(shards.size()));
+    }
+
+    private static int formatOf(final int wireVersion) {
+        return 1 + Math.max(0, wireVersion - UpgradeEntry.FIRST_VERSION);
+    }
+
+    /** Reads the version from the second block of the snapshot at that position. */
+    private static int wireVersion(final FileChannel file, final long position) throws IOException {
+        final int header = SnapshotBlock.HEADER_LENGTH;
+        final int first =
+                SnapshotBlock.bodyLength(new UnsafeBuffer(read(file, position, header)), 0);
+        return BackupRestoreBootstrap.version(
+                new UnsafeBuffer(read(file, position + header + first + header, Long.BYTES)), 0);
     }
 
     static void write(final FileChannel file, final ByteBuffer bytes, final long position)
@@ -89,9 +113,9 @@ record BackupIndex(Instant time, List<BackupSnapshotOffer> shards) {
                     + " a file that \"backup save\" has written");
         }
         final int format = read(file, Long.BYTES, Integer.BYTES).getInt();
-        if (format != FORMAT) {
+        if (format < 1 || format > FORMAT) {
             throw new BackupException(path + " has format " + format + ", and this version of"
-                    + " Quorate reads format " + FORMAT + "; use the version that saved it");
+                    + " Quorate reads up to " + FORMAT + "; use the version that saved it");
         }
         final long tailAt = file.size() - TAIL_LENGTH;
         final ByteBuffer tail = read(file, tailAt, TAIL_LENGTH);

@@ -1,6 +1,7 @@
 package io.quorate.backup;
 
 import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
@@ -41,7 +42,7 @@ final class ExclusiveFile implements AutoCloseable {
             throw inUse(path, other);
         }
         try {
-            file.channel = FileChannel.open(path, Set.of(CREATE, WRITE), ownerOnly(path));
+            file.channel = FileChannel.open(path, Set.of(CREATE, READ, WRITE), ownerOnly(path));
             if (file.channel.tryLock() == null || !Files.exists(path)) {    // or renamed since
                 throw inUse(path, other);
             }

@@ -92,15 +92,23 @@ class RollingUpgradeFromLastReleaseTest {
         exchange(3, Build.TODAY);
         assertEquals(new Formats(6, 5), status(leader()).formats());
         assertContains("the cluster is not upgraded", builds.client("status"));
+        assertContains("0 whole", checkBackupWithTheRelease());
         assertEquals("0 the cluster is upgraded", upgrade());
         awaitRounds();
         endLoads();
         requireValuesOnEachMember();
         assertEquals(new Formats(6, 6), status(3).formats());
 
+        assertContains("has format 2", checkBackupWithTheRelease());
         builds.stop(3);
         assertContains("hard-state was written by a newer version of Quorate",
                 builds.runReleased("node", builds.file(3).toString()));
+    }
+
+    private String checkBackupWithTheRelease() throws IOException, InterruptedException {
+        final Path backup = directory.resolve("backup");
+        assertContains("0 saved", builds.client("backup save " + backup));
+        return builds.runReleased("backup", "check", backup.toString());
     }
 
     private String upgrade() {
