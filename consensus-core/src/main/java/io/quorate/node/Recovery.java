@@ -78,8 +78,8 @@ public final class Recovery {
             }
             final String covered = snapshot == null ? ""
                     : "a snapshot of entry " + snapshot.lastIndex() + ", and ";
-            return covered + "entries " + log.firstIndex() + " to " + log.lastIndex()
-                    + " of the log";
+            return covered + (log.lastIndex() < log.firstIndex() ? "no entries"
+                    : "entries " + log.firstIndex() + " to " + log.lastIndex()) + " of the log";
         }
     }
 
