@@ -49,7 +49,6 @@ final class BackupRestorer {
             requireFree(directory);
         }
         backup.check(progress);
-        plan.requireFloorFits(backup);
         final List<ExclusiveFile> marks = new ArrayList<>();
         try {
             for (final Path directory : directories) {

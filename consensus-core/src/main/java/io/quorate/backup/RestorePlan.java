@@ -7,7 +7,6 @@ import io.quorate.node.NodeConfig;
 import io.quorate.port.Durability;
 import io.quorate.raft.BackupRestoreBootstrap;
 import io.quorate.raft.RaftConfig;
-import io.quorate.session.HistoryState;
 import io.quorate.session.TokenFloor;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -76,17 +75,6 @@ final class RestorePlan {
     private static void require(final boolean holds, final String otherwise) {
         if (!holds) {
             throw new ConfigException(otherwise);
-        }
-    }
-
-    /** Throws if a floor was named, and a shard's snapshot is from before floors were known. */
-    void requireFloorFits(final BackupReader backup) {
-        for (int shard = 0; tokenFloor != 0 && shard < index.shards().size(); shard++) {
-            require(backup.wireVersion(shard) >= HistoryState.FIRST_VERSION, "the backup is of a"
-                    + " cluster that was not upgraded, so it cannot take a token floor; restore it"
-                    + " without one, and before any client starts run \"quorate client FILE"
-                    + " upgrade\" and \"quorate client FILE locks --token-floor " + tokenFloor
-                    + "\"");
         }
     }
 

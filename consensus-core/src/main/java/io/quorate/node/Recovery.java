@@ -5,6 +5,7 @@ import io.quorate.node.config.LostHistoryMarker;
 import io.quorate.port.LogStorage;
 import io.quorate.port.Snapshot;
 import io.quorate.port.Storage;
+import io.quorate.port.StorageException;
 import io.quorate.port.StorageFactory;
 import io.quorate.port.StorageInspection;
 import io.quorate.port.VoteStore;
@@ -32,6 +33,7 @@ public final class Recovery {
      */
     public static Configuration force(final NodeConfig config, final Set<Integer> survivors) {
         try {
+            checkWithoutLoss(config, survivors);
             try (Storage storage = open(config)) {
                 LastResort.prepare(config.raft(), storage, survivors);
             }
@@ -43,6 +45,19 @@ public final class Recovery {
             return forced;
         } catch (final IllegalArgumentException | IllegalStateException e) {
             throw new ConfigException(config.disk().directory() + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Refuses wrong survivors before a loss is accepted, if the storage opens without one. */
+    private static void checkWithoutLoss(final NodeConfig config, final Set<Integer> survivors) {
+        final Storage storage;
+        try {
+            storage = storageOf(config).open(existing(config));
+        } catch (final StorageException refused) {
+            return;                          // the next opening reports it, or accepts the loss
+        }
+        try (storage) {
+            LastResort.check(config.raft(), storage, survivors);
         }
     }
 

@@ -20,10 +20,15 @@ public interface HistoryAwareStateMachine {
         long id();
 
         /**
-         * What to add to the log's date to get a time that no lost history has reached, and that is
-         * above the operator's floor. It never falls.
+         * What to add to the log's date to get a time that no lost history has reached. It never
+         * falls.
          */
         long leadMs();
+
+        /** What to add to that time to pass the floors that restores have named. */
+        default long floorLeadMs() {
+            return 0;
+        }
 
         /** The log's time since this history began; time without a leader does not count. */
         long ageMs();

@@ -278,6 +278,6 @@ final class Election {
         snapshots.abandon();
         reads.onLeadershipChange();
         leader.begin(state.nowNs(), !tally.isTransfer() && ElectionPriority.isLastResort(state),
-                !tally.afterLoss.proveCompleteLog());
+                tally.afterLoss.beginHistory());
     }
 }

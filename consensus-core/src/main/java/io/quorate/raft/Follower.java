@@ -100,6 +100,7 @@ final class Follower {
             final long term = received.firstTerm();
             if (index > state.commitIndex() && log.termAt(index) != term) {
                 Invariants.require(index > agreedIndex, "an agreed entry differs (§5.3)", state);
+                state.onDropped(index, log.lastIndex());
                 log.truncateFrom(index);
                 state.damage.onTruncated(index);
                 break;

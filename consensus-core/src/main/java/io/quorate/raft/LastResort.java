@@ -15,13 +15,16 @@ import java.util.Set;
  */
 @Internal
 public final class LastResort {
+    /** How far the forced entry's term is above that of the entry before it. */
+    private static final long TERM_STEP = 1_000;
+
     private LastResort() {
     }
 
     /**
      * Performs the first of two recovery steps: stores a term above any that this member knows,
-     * and above one more for each survivor. Close the storage before the second step, so that the
-     * term is durable before an entry uses one of those.
+     * and above that of the forced entry. Close the storage before the second step, so that the
+     * term is durable before the entry is.
      *
      * @param disk the opened storage of that member
      * @throws IllegalArgumentException naming a survivor that is no member
@@ -30,11 +33,20 @@ public final class LastResort {
             final Set<Integer> survivors) {
         final RaftLog log = open(config, disk, survivors);
         final VoteStore votes = disk.votes();
-        votes.store(Math.max(votes.term(), log.lastTerm()) + survivors.size() + 1, VoteStore.NOBODY,
+        votes.store(Math.max(votes.term(), log.lastTerm() + TERM_STEP) + 1, VoteStore.NOBODY,
                 votes.promiseNs());
     }
 
-    /** Opens the log, and checks that the survivors are among its members. */
+    /**
+     * Checks that the survivors are members, and that this one is among them.
+     *
+     * @throws IllegalArgumentException naming a survivor that is no member
+     */
+    public static void check(final RaftConfig config, final Storage disk,
+            final Set<Integer> survivors) {
+        open(config, disk, survivors);
+    }
+
     private static RaftLog open(final RaftConfig config, final Storage disk,
             final Set<Integer> survivors) {
         final RaftLog log = RaftLog.open(disk, config);
@@ -50,10 +62,13 @@ public final class LastResort {
 
     /**
      * Appends a configuration with the survivors as the only voters to the log of a stopped member.
-     * This is the second recovery step, and uses this member's own of the terms that the first
-     * has left free: if several survivors are recovered, their entries then differ by term. The
-     * other survivors follow this member once it runs again. If all survivors have priority 0, they
-     * get the default priority, as no other member is left to lead.
+     * This is the second recovery step. The other survivors follow this member once it runs again.
+     * If all survivors have priority 0, they get the default priority, as no other member is left
+     * to lead.
+     *
+     * <p>The entry's term follows from the log alone. So if several survivors are recovered, equal
+     * logs get equal entries, and the most complete log still wins the election. The history gets
+     * its own id from that election; see {@link VotesAfterLoss#beginHistory}.
      *
      * @param disk      the opened storage of that member; closing it makes the entry durable
      * @param survivors the ids of the members that go on as voters, with this one among them
@@ -67,9 +82,8 @@ public final class LastResort {
         final Configuration now = log.membership.current();
         final Configuration forced = Configuration.forced(voters(now, survivors))
                 .withClusterIdentity(now.clusterIdentity(), now.isClusterIdentityCommitted());
-        final long term =
-                disk.votes().term() - survivors.stream().filter(id -> id >= config.self()).count();
-        if (term <= log.lastTerm() || disk.votes().votedFor() != VoteStore.NOBODY) {
+        final long term = log.lastTerm() + TERM_STEP;
+        if (disk.votes().term() <= term || disk.votes().votedFor() != VoteStore.NOBODY) {
             throw new IllegalStateException("call prepare first, and close the storage after it");
         }
         if (!log.append(term, forced)) {
@@ -78,6 +92,13 @@ public final class LastResort {
         }
         log.storage.endBatch();
         return forced;
+    }
+
+    /** Whether a log ends with the entry of {@link #force}. */
+    static boolean hasWrittenEndOf(final RaftLog log) {
+        final long last = log.lastIndex();
+        return log.membership.historyIndex() == last && last >= log.firstIndex()
+                && log.lastTerm() == log.termAt(last - 1) + TERM_STEP;
     }
 
     private static List<Configuration.Member> voters(final Configuration now,

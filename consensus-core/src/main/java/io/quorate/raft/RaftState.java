@@ -24,6 +24,9 @@ final class RaftState {
     long malformed;
     /** Replies ignored as their sender has since reopened its storage. */
     long staleReplies;
+    /** The entries that were last replaced by a leader's; both 0 if none were. */
+    long droppedFrom;
+    long droppedTo;
     private final VoteStore votes;
     private final long lossTerm;
     private final Invariants invariants = new Invariants();
@@ -197,6 +200,12 @@ final class RaftState {
         if (known == index ? leadersTerm != log.termAt(known) : leadersTerm > log.termAt(known)) {
             throw new LostHistoryException(id, leaderId, commitIndex, log.termAt(commitIndex));
         }
+    }
+
+    /** Notes entries that a leader's have replaced. */
+    void onDropped(final long fromIndex, final long toIndex) {
+        droppedFrom = fromIndex;
+        droppedTo = toIndex;
     }
 
     /** Whether an entry of this term is committed (§5.4.2). */

@@ -20,6 +20,16 @@ public class RaftStatusView {
                 : state.leaderId();
     }
 
+    /** The first of the entries that a leader's have last replaced; 0 if none were. */
+    public long droppedFrom() {
+        return state.droppedFrom;
+    }
+
+    /** The last of those entries. */
+    public long droppedTo() {
+        return state.droppedTo;
+    }
+
     /** The term of the log's last entry; 0 if there never was one. */
     public long lastTerm() {
         return state.log.lastTerm();

@@ -36,8 +36,15 @@ final class VotesAfterLoss {
         grantedWithoutLoss[slot] = mayLackEntries ? 0 : 1;
     }
 
-    /** Whether the votes prove that this member has all committed entries. */
-    boolean proveCompleteLog() {
+    /**
+     * Whether the winner must begin a new history. It also must if its log ends with the entry of
+     * {@link LastResort}, which another recovery from the same state would write alike.
+     */
+    boolean beginHistory() {
+        return !proveCompleteLog() || LastResort.hasWrittenEndOf(state.log);
+    }
+
+    private boolean proveCompleteLog() {
         return state.membership.quorum().reached(grantedWithoutLoss) == 1;
     }
 

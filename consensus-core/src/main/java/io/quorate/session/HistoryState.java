@@ -13,10 +13,10 @@ import org.agrona.MutableDirectBuffer;
  * gives it an id, and the leader's next date entry relates it to the clocks. Its item in a
  * snapshot, which exists only once a new history has begun:
  * <pre>
- *  0        8        16         24        32         40            48
- *  +--------+--------+----------+---------+----------+-------------+
- *  |20, kind|   id   | floorMs  | leadMs  | datedMs  | lockWaitMs  |
- *  +--------+--------+----------+---------+----------+-------------+
+ *  0        8        16         24        32         40            48            56
+ *  +--------+--------+----------+---------+----------+-------------+-------------+
+ *  |20, kind|   id   | floorMs  | leadMs  | datedMs  | lockWaitMs  | floorLeadMs |
+ *  +--------+--------+----------+---------+----------+-------------+-------------+
  * </pre>
  */
 @Internal
@@ -25,7 +25,7 @@ public final class HistoryState implements HistoryAwareStateMachine.History {
     public static final int FIRST_VERSION = 6;
 
     static final int KIND = 20;
-    static final int ITEM_LENGTH = 48;
+    static final int ITEM_LENGTH = 56;
     private static final long ID_MIN = 1L << 61;         // above every log index
     private static final long UNDATED = Long.MIN_VALUE;
 
@@ -34,6 +34,7 @@ public final class HistoryState implements HistoryAwareStateMachine.History {
     private long id;
     private long floorMs;
     private long leadMs;
+    private long floorLeadMs;
     private long datedMs;                                // the stamp of its first date entry
     private long lockWaitMs;
 
@@ -43,8 +44,8 @@ public final class HistoryState implements HistoryAwareStateMachine.History {
     }
 
     /**
-     * Returns the id of the history that begins with an entry. A cluster uses no term twice, and a
-     * restored cluster has another identity, so no two histories share all three arguments.
+     * Returns the id of the history that begins with an entry. A recovery draws its terms at
+     * random, and a restored cluster has another identity, so no two histories share all three.
      */
     public static long idOf(final long clusterIdentity, final long term, final long index) {
         return ID_MIN | mix(mix(mix(clusterIdentity) + term) + index) >>> 3;
@@ -77,7 +78,7 @@ public final class HistoryState implements HistoryAwareStateMachine.History {
      */
     public void onDate(final long dateMs, final long lostDateMs, final long waitMs) {
         leadMs += Math.max(0, lostDateMs - dateMs);
-        leadMs = floorMs == 0 ? leadMs : Math.max(leadMs, floorMs - dateMs);
+        floorLeadMs = floorMs == 0 ? floorLeadMs : Math.max(floorLeadMs, floorMs - dateMs - leadMs);
         floorMs = 0;
         datedMs = nowMs.getAsLong();
         lockWaitMs = waitMs;
@@ -91,6 +92,11 @@ public final class HistoryState implements HistoryAwareStateMachine.History {
     @Override
     public long leadMs() {
         return leadMs;
+    }
+
+    @Override
+    public long floorLeadMs() {
+        return floorLeadMs;
     }
 
     @Override
@@ -112,6 +118,7 @@ public final class HistoryState implements HistoryAwareStateMachine.History {
         id = 0;
         floorMs = 0;
         leadMs = 0;
+        floorLeadMs = 0;
         datedMs = 0;
         lockWaitMs = 0;
     }
@@ -127,6 +134,7 @@ public final class HistoryState implements HistoryAwareStateMachine.History {
         out.putLong(at + 24, leadMs, LITTLE_ENDIAN);
         out.putLong(at + 32, datedMs, LITTLE_ENDIAN);
         out.putLong(at + 40, lockWaitMs, LITTLE_ENDIAN);
+        out.putLong(at + 48, floorLeadMs, LITTLE_ENDIAN);
         return at + ITEM_LENGTH;
     }
 
@@ -136,5 +144,6 @@ public final class HistoryState implements HistoryAwareStateMachine.History {
         leadMs = in.getLong(at + 24, LITTLE_ENDIAN);
         datedMs = in.getLong(at + 32, LITTLE_ENDIAN);
         lockWaitMs = in.getLong(at + 40, LITTLE_ENDIAN);
+        floorLeadMs = in.getLong(at + 48, LITTLE_ENDIAN);
     }
 }

@@ -167,7 +167,7 @@ final class SimulationRun {
         running = new SimulationContext(sim.conditions, FaultSwitches.none(), sim.detection,
                 sim.health, simulation.traceListener, ofLoss.fork());
         running.ingress = sim.ingress;
-        running.plant = sim.plant;
+        running.plant = sim.plant.afterLoss();
         running.links = SimulatedLiveness.draw(running, ofLoss.fork());
         running.churn = new MembershipChurn(running, ofLoss.fork(), false);
         running.founders = Configuration.ofVoters(

@@ -110,6 +110,8 @@ class NewHistoryTest {
         cluster.heal();
         cluster.run(2 * TIMEOUT_MAX);
         assertHistoryAt(kept + 1, first, second, third);
+        assertEquals(List.of(kept + 1, kept + 3),
+                List.of(third.raft().status().droppedFrom(), third.raft().status().droppedTo()));
         assertEquals(first.log.terms(), third.log.terms());
     }
 
@@ -153,19 +155,36 @@ class NewHistoryTest {
         assertEquals(0, third.raft().reads().confirmed());
     }
 
-    @Test
-    void survivorsThatAreEachMadeTheClusterAgreeOnOneLog() {
+    private static void force(final TestMember member, final Set<Integer> survivors) {
+        final RaftConfig config = TestMember.config(member.id, 3, 1, 0);
+        member.votes.acceptLoss();
+        LastResort.prepare(config, member.disk(), survivors);
+        LastResort.force(config, member.disk(), survivors);
+        member.restart();
+    }
+
+    @ParameterizedTest(name = "member 1 is {0} entries ahead")
+    @CsvSource({"0", "3"})
+    void survivorsThatAreEachMadeTheClusterAgreeOnTheMostCompleteLog(final int ahead) {
+        cluster.isolate(2);
+        commit(first, ahead);
+        cluster.heal();
         cluster.isolate(3);
-        for (final TestMember member : List.of(first, second)) {
-            final RaftConfig config = TestMember.config(member.id, 3, 1, 0);
-            member.votes.acceptLoss();
-            LastResort.prepare(config, member.disk(), Set.of(1, 2));
-            LastResort.force(config, member.disk(), Set.of(1, 2));
-            member.restart();
-        }
-        assertNotEquals(first.log.terms(), second.log.terms(), "one index and term, one entry");
+        force(first, Set.of(1, 2));
+        force(second, Set.of(1, 2));
         awaitLeader(first, second);
-        assertHistoryAt(kept + 1, first, second);
+        assertHistoryAt(kept + ahead + 2, first, second);
         assertEquals(first.log.terms(), second.log.terms());
+    }
+
+    @Test
+    void twoRecoveriesFromTheSameLogBeginHistoriesOfDifferentTerms() {
+        List.of(1, 2, 3).forEach(cluster::isolate);
+        force(first, Set.of(1));
+        force(second, Set.of(2));
+        cluster.run(3 * TIMEOUT_MAX);
+        assertHistoryAt(kept + 2, first, second);
+        assertNotEquals(first.raft().compaction().termAt(kept + 2),
+                second.raft().compaction().termAt(kept + 2));
     }
 }

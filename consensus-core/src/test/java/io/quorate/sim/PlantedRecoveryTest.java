@@ -13,8 +13,14 @@ import org.junit.jupiter.api.TestInfo;
 /** Bugs that show only after an operator has accepted a loss. */
 class PlantedRecoveryTest {
     private static void assertFound(final TestInfo test, final String rule, final PlantedBug bug) {
+        final PlantedBug afterLoss = new PlantedBug() {
+            @Override
+            public PlantedBug afterLoss() {
+                return bug;
+            }
+        };
         new BugHunt(test).assertFound("I14 one history: .*" + rule + ".*",
-                seed -> Simulation.of(seed).minutes(1).with(Fault.ACCEPTED_LOSS).plant(bug));
+                seed -> Simulation.of(seed).minutes(1).with(Fault.ACCEPTED_LOSS).plant(afterLoss));
     }
 
     @Test
@@ -55,7 +61,7 @@ class PlantedRecoveryTest {
     private static boolean holdsLostHistory(final SimulatedNode node, final Message message) {
         final long commit = node.raft().commitIndex();
         final var leaders = node.sim().node(message.from()).disk().log().live();
-        return node.sim().checks.mayLoseWrites() && commit >= leaders.firstIndex()
+        return commit >= leaders.firstIndex()
                 && leaders.termAt(commit) != node.raft().compaction().termAt(commit);
     }
 }

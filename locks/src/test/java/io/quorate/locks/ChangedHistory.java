@@ -31,6 +31,11 @@ abstract class ChangedHistory extends ForwardingStateMachine
     }
 
     @Override
+    public long floorLeadMs() {
+        return real.floorLeadMs();
+    }
+
+    @Override
     public long ageMs() {
         return real.ageMs();
     }

@@ -25,6 +25,7 @@ class LocksAfterLossTest {
     private static final class NodeHistory implements HistoryAwareStateMachine.History {
         private long id;
         private long ageMs;
+        private long floorLeadMs;
 
         @Override
         public long id() {
@@ -34,6 +35,11 @@ class LocksAfterLossTest {
         @Override
         public long leadMs() {
             return 0;
+        }
+
+        @Override
+        public long floorLeadMs() {
+            return floorLeadMs;
         }
 
         @Override
@@ -173,6 +179,15 @@ class LocksAfterLossTest {
         pass(1_000);
 
         assertTrue(claim(Opcode.LOCK, "anna").number() > FLOOR + 1_000_000);
+    }
+
+    @Test
+    void theFloorOfARestoreIsNotAddedToAnEarlierFloor() {
+        operate(Opcode.RAISE_TOKENS, FLOOR);
+        history.floorLeadMs = FLOOR / 1_000;
+
+        final long token = claim(Opcode.LOCK, "anna").number();
+        assertTrue(token > FLOOR && token < 2 * FLOOR, "token " + token);
     }
 
     @ParameterizedTest

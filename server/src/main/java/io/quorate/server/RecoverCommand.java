@@ -42,8 +42,9 @@ import picocli.CommandLine.Parameters;
         has a more complete log. Then start the member. The others follow it.
 
         Either way the cluster begins a new history, which ends all sessions, unless a majority that
-        has lost nothing elects the next leader. A member that has committed entries which the new
-        history lacks stops, and refuses its directory from then on.
+        has lost nothing elects the next leader. A member that returns later gives up what the new
+        history lacks, with a warning. If it knows that those entries were committed, it stops
+        instead, and refuses its directory from then on.
         """,
         footer = """
 
@@ -119,6 +120,9 @@ public final class RecoverCommand extends Verb {
             throw new BadInputException("nothing was done: the member whose log this is, "
                     + config.raft().self() + ", must be among the survivors: " + members);
         }
+        others.stream().filter(id -> config.raft().configuration().member(id) == null)
+                .forEach(id -> note("member " + id + " is not in " + file + "; recover refuses it"
+                        + " unless this member's log names it"));
         final SurvivorComparison survivors =
                 SurvivorComparison.ask(file, others, chosen, this::note);
         for (final int shard : chosen) {

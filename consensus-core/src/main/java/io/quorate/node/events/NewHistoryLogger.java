@@ -1,6 +1,7 @@
 package io.quorate.node.events;
 
 import io.quorate.raft.Raft;
+import io.quorate.raft.RaftStatusView;
 import java.lang.System.Logger.Level;
 
 /** Logs that a new history has begun while this process ran, once that is committed. */
@@ -22,6 +23,12 @@ final class NewHistoryLogger {
             seenIndex = index;
             log.log(Level.WARNING, "follows a new history from entry ", index, " on: after"
                     + " \"quorate recover\" acknowledged writes may be lost, and sessions end");
+            final RaftStatusView status = raft.status();
+            if (status.droppedFrom() > 0 && status.droppedFrom() <= index) {
+                log.log(Level.WARNING, "has dropped its entries " + status.droppedFrom() + " to "
+                        + status.droppedTo() + ", which that history lacks; they may have been"
+                        + " acknowledged");
+            }
         }
     }
 }

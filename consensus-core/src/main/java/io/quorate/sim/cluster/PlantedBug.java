@@ -15,6 +15,11 @@ public interface PlantedBug {
     PlantedBug NONE = new PlantedBug() {
     };
 
+    /** The bug of the second cluster, which loses acknowledged writes; none by default. */
+    default PlantedBug afterLoss() {
+        return NONE;
+    }
+
     /** Replaces the storage of a node that starts. */
     default Storage storage(final SimulatedNode node, final Storage storage) {
         return storage;

@@ -2,6 +2,7 @@ package io.quorate.sim.disk;
 
 import io.quorate.port.Snapshot;
 import io.quorate.port.VoteStore;
+import io.quorate.sim.settings.SeededRandom;
 import io.quorate.storage.memory.MemorySnapshot;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -41,9 +42,10 @@ public final class DiskContent {
      * What {@code recover} makes of a disk that has fallen back from {@code newest} to this. Each
      * new block of terms and each mark of an upgrade was synced, so those are not lost.
      */
-    public DiskContent afterLossOf(final DiskContent newest) {
+    public DiskContent afterLossOf(final DiskContent newest, final SeededRandom random) {
         final DiskContent left = copy();
-        left.lossTerm = (newest.hardState.term() / TERMS_PER_BLOCK + 1) * TERMS_PER_BLOCK;
+        left.lossTerm = (newest.hardState.term() / TERMS_PER_BLOCK + 2 + random.below(10_000))
+                * TERMS_PER_BLOCK;
         left.hardState = new SimulatedVoteStore.HardState(left.lossTerm, VoteStore.NOBODY,
                 hardState.promiseNs(), hardState.logHolder(), newest.hardState.version());
         return left;

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 public final class RecoveryRun {
     private static final int ACCIDENTS = 4;
     private static final int TIMEOUTS = 100;             // until the cluster must work again
-    private static final long TERMS_PER_CLUSTER = 1_000_000;
+    private static final long TERMS_PER_CLUSTER = 1_000_000_000;
 
     private final SimulationContext sim;
     private final SeededRandom random;
@@ -141,11 +141,11 @@ public final class RecoveryRun {
         sim.announce(node.id(), "is recovered, and loses what follows entry",
                 writtenBack.log.lastIndex());
         node.stayAway();
-        node.disk().replace(
-                (random.chance(0.8) ? writtenBack : node.stored()).afterLossOf(node.stored()));
+        final DiskContent left = random.chance(0.8) ? writtenBack : node.stored();
+        node.disk().replace(left.afterLossOf(node.stored(), random));
     }
 
-    /** A minority survives, and one or all of the survivors are told so. */
+    /** A minority survives, and the best survivor is told so, and perhaps others. */
     private void recoverSurvivors() {
         final List<SimulatedNode> survivors =
                 shuffled().subList(0, 1 + random.below(Math.max(1, sim.nodes.size() / 2)));
@@ -155,10 +155,10 @@ public final class RecoveryRun {
         final SimulatedNode best = survivors.stream().reduce((one, other) ->
                 one.stored().log.isBehind(other.stored().log) ? other : one).orElseThrow();
         for (final SimulatedNode node : survivors) {
-            if (node == best || !node.stored().log.isBehind(best.stored().log)) {
+            if (node == best || random.chance(0.5)) {
                 sim.struck(Fault.ACCEPTED_LOSS, node);
                 sim.announce(node.id(), "is recovered; survivors", ids.size());
-                node.disk().replace(node.stored().afterLossOf(node.stored()));
+                node.disk().replace(node.stored().afterLossOf(node.stored(), random));
                 node.disk().whileStopped(disk -> LastResort.prepare(node.config(), disk, ids));
                 node.disk().whileStopped(disk -> LastResort.force(node.config(), disk, ids));
             }

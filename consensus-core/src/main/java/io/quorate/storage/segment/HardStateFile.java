@@ -74,7 +74,7 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
      * @param highestTerm the highest term in the log and the snapshots
      */
     void raiseTermAfterLoss(final long highestTerm) throws IOException {
-        lossTerm = LossTermFile.nextBlock(Math.max(term(), highestTerm));
+        lossTerm = LossTermFile.drawAbove(Math.max(term(), highestTerm));
         state.setTermAndVote(lossTerm, NOBODY, promiseNs());
         write(true);
         LossTermFile.write(file, state.identity, lossTerm);

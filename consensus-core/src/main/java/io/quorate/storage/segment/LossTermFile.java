@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -16,7 +17,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>Terms are counted in blocks of {@value #BLOCK}. The hard state is synced whenever its term
  * enters a new block, so a power failure takes back only terms of the block that is on the disk.
- * The first term of the next block is therefore one that the member has never known.
+ * The first term of any later block is therefore one that the member has never known. That block
+ * is drawn at random, so that two recoveries from the same state begin histories of other terms.
  *
  * <p>The file is one line: the term, and a checksum of the term and the storage's identity. It lies
  * beside the hard state, where older builds neither read nor erase it.
@@ -25,6 +27,7 @@ final class LossTermFile {
     static final String FILE = "loss-term";
 
     private static final long BLOCK = 1_000;
+    private static final int BLOCKS_TO_DRAW = 1_000_000;
 
     private LossTermFile() {
     }
@@ -34,9 +37,10 @@ final class LossTermFile {
         return term - term % BLOCK;
     }
 
-    /** The first term of the block after the one that holds {@code term}. */
-    static long nextBlock(final long term) {
-        return Math.addExact(blockOf(term), BLOCK);
+    /** Draws the first term of a block that is more than a whole block above {@code term}. */
+    static long drawAbove(final long term) {
+        return Math.addExact(blockOf(term),
+                BLOCK * (2 + new SecureRandom().nextInt(BLOCKS_TO_DRAW)));
     }
 
     /** Replaces the file, atomically and durably. */

@@ -37,6 +37,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * member has entries 1 to 30 in batches of 10, and a snapshot of entry 15.
  */
 public abstract class DurabilityTableContract {
+    /** Beyond the random step by which a recovery raises the term. */
+    private static final long FAR_TERM = 5_000_000_000L;
     private static final int SNAPSHOT = 15;
     private static final int LAST = 30;
     private static final int PAYLOAD = 600;
@@ -194,7 +196,7 @@ public abstract class DurabilityTableContract {
         assertRefused(PAGE_CACHE, words);
         host.openDespiteLoss(PAGE_CACHE).close();
         assertOpensWith(LAST, PAGE_CACHE);
-        assertEquals(1_000, storage.votes().lossTerm());
+        assertTrue(storage.votes().lossTerm() > 999 + 1_000);
     }
 
     @Test
@@ -214,13 +216,13 @@ public abstract class DurabilityTableContract {
     @Test
     void pageCacheNeverUsesATermAgainThatAPowerFailureHasTakenBack() throws IOException {
         run(PAGE_CACHE);
-        for (final long term : new long[] {2_001, 2_999}) {
+        for (final long term : new long[] {FAR_TERM + 1, FAR_TERM + 999}) {
             storage.votes().store(term, 2, 0);
             Await.until("a durable vote", storage.votes()::isDurable);
         }
         suffer(Accident.POWER_FAILURE);
         storage = host.openDespiteLoss(PAGE_CACHE);
-        assertEquals(3_000, storage.votes().term());
+        assertTrue(storage.votes().term() > FAR_TERM + 999);
     }
 
     /** The limit that the manual names. */

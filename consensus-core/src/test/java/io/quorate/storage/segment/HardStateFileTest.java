@@ -155,13 +155,18 @@ class HardStateFileTest {
     }
 
     @Test
-    void anAcceptedLossMovesToTheNextThousandAboveEveryKnownTerm() throws IOException {
+    void anAcceptedLossMovesToARandomThousandAboveEveryKnownTerm() throws IOException {
         store(Durability.PAGE_CACHE, 999);
-        assertEquals(List.of(1_000L, 2_000L, 8_000L),
-                List.of(acceptLoss(5), acceptLoss(5), acceptLoss(7_001)));
-        store(Durability.PAGE_CACHE, 9_500);
+        final long first = acceptLoss(5);
+        final long second = acceptLoss(5);
+        final long third = acceptLoss(second + 5_000_000_001L);
+        final List<Long> steps = List.of(first, second - first, third - second - 5_000_000_000L);
+        assertTrue(steps.stream().allMatch(step -> step >= 2_000 && step % 1_000 == 0), "" + steps);
+        assertTrue(steps.stream().distinct().count() > 1, "" + steps);
+
+        store(Durability.PAGE_CACHE, third + 1_500);
         try (HardStateFile votes = open()) {
-            assertEquals(8_000, votes.lossTerm());
+            assertEquals(third, votes.lossTerm());
         }
     }
 
@@ -178,12 +183,12 @@ class HardStateFileTest {
 
     @Test
     void aDamagedLossTermCountsAsTheHighestThatItCanHaveBeen() throws IOException {
-        acceptLoss(5);
-        store(Durability.FSYNC, 3_456);
+        final long term = acceptLoss(5);
+        store(Durability.FSYNC, term + 2_456);
         final Path lossTerm = directory.resolve(LossTermFile.FILE);
         Files.writeString(lossTerm, "0" + Files.readString(lossTerm).substring(1));
         try (HardStateFile votes = open()) {
-            assertEquals(3_000, votes.lossTerm());
+            assertEquals(term + 2_000, votes.lossTerm());
         }
     }
 

@@ -129,7 +129,7 @@ class SegmentedStorageTest {
         openDespiteLoss(Durability.PAGE_CACHE).close();
         try (Storage again = open(Durability.PAGE_CACHE, "test", NEXT_BOOT)) {
             assertEquals(3, again.log().lastIndex());
-            assertEquals(1_000, again.votes().lossTerm());
+            assertTrue(again.votes().lossTerm() >= 2_000);
         }
     }
 

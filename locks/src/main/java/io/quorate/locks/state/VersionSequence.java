@@ -28,13 +28,13 @@ final class VersionSequence {
     }
 
     long next() {
-        last = Math.max(last + 1, byDate());
+        last = Math.max(last + 1, byDate() + Math.max(floorLead, history.floorLeadMs() * PER_MS));
         return last;
     }
 
     /** The history's id chooses the last digits, so that wrong clocks rarely repeat a number. */
     private long byDate() {
-        return (dateMs + history.leadMs()) * PER_MS + history.id() % PER_MS + floorLead;
+        return (dateMs + history.leadMs()) * PER_MS + history.id() % PER_MS;
     }
 
     /** Returns the id for a new session, which no session of another history has. */
@@ -44,7 +44,7 @@ final class VersionSequence {
 
     /** Makes all later numbers higher than {@code floor}, and returns the first of them. */
     long raiseAbove(final long floor) {
-        floorLead += Math.max(0, floor + 1 - byDate());
+        floorLead = Math.max(floorLead, floor + 1 - byDate());
         return next();
     }
 
