@@ -153,6 +153,17 @@ final class EntrySender {
         return isDamaged && isTooLong ? -1 : last;
     }
 
+    /**
+     * Returns where to probe a peer, as {@link RaftLog#agreementAtMost} does. That reads a frame's
+     * header, so a damaged frame leads to an entry that the peer gets by a snapshot.
+     */
+    long agreementAtMost(final long index, final long term) {
+        final RaftLog log = state.log;
+        final long newest = log.newestAtMost(index, term);
+        return index >= log.firstIndex() && newest >= log.firstIndex()
+                && scan.findsDamage(newest, newest) ? newest - 1 : log.agreementAtMost(index, term);
+    }
+
     private AppendEntries fill(final long prevIndex) {
         return message.term(state.term()).prev(prevIndex, state.log.termAt(prevIndex))
                 .round(lease.rounds.newest()).promiseNs(state.config.promiseNs())

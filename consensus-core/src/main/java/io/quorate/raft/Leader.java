@@ -109,7 +109,7 @@ final class Leader {
         }
         if (reply.isRejected()) {
             peer.rejected(reply.rejectedPrev(),
-                    state.log.agreementAtMost(reply.hintIndex(), reply.hintTerm()));
+                    entries.agreementAtMost(reply.hintIndex(), reply.hintTerm()));
             peer.matched(reply.matchIndex(), reply.agreedIndex());
         } else {
             peer.accepted(reply.matchIndex(), reply.agreedIndex());

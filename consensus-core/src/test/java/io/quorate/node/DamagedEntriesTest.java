@@ -102,6 +102,26 @@ class DamagedEntriesTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {3, 15})
+    void aLeaderSurvivesDamageInTheEntryAtWhichAFollowersLogEnds(final int at) {
+        begin(this::machine);
+        commit(3);
+        cluster.run(100 * MS);
+        final long end = behind.raft().lastIndex();
+        commitWithoutOneFollower();
+        leader.raft().transfer(0);
+        cluster.runUntil(() -> cluster.leader() != null && cluster.leader() != leader);
+        leader = cluster.leader();
+        commit(1);
+        flip(leader, end, at, 0x40);
+
+        catchUpTo(leader.raft().lastIndex());
+
+        assertSameState();
+        assertEquals(1, counter(leader, NodeCounter.DAMAGE_IN_LOG));
+    }
+
     @Test
     void bothSidesNameTheDamagedEntry() {
         begin(this::machine);

@@ -25,7 +25,9 @@ final class LeaderLossReasons implements LeadershipChangeLogger.Reasons {
             final boolean isNewerTerm) {
         if (role == Role.LEADER) {
             return raft.transferOutcome() == TransferOutcome.UNDER_WAY ? TRANSFERRED
-                    : isNewerTerm ? SUPERSEDED : "it had no contact with a majority";
+                    : isNewerTerm ? SUPERSEDED
+                    : raft.storedDamage().isLogDamaged() ? "its log was found damaged"
+                    : "it had no contact with a majority";
         }
         final long heardNs = raft.status().leaderHeardNs();
         final long endedNs = links.endedNs();

@@ -145,6 +145,8 @@ public final class SegmentedLog implements GatheringLog {
             throw onMappingFault(e);
         } catch (final UncheckedIOException e) {
             throw failure.set(e.getCause());
+        } catch (final IllegalStateException e) {        // a library finds its file damaged
+            throw failure.set(e);
         }
     }
 
@@ -171,6 +173,8 @@ public final class SegmentedLog implements GatheringLog {
             writer.begin(frameLength);
         } catch (final UncheckedIOException e) {
             throw failure.set(e.getCause());
+        } catch (final IllegalStateException e) {
+            throw failure.set(e);
         }
     }
 

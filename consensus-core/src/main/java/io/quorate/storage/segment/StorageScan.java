@@ -85,13 +85,11 @@ final class StorageScan implements AutoCloseable {
     }
 
     /**
-     * Where the fate of the page cache is unknown, a half-written batch is taken for what is safe.
-     * With {@code fsync} it was never acknowledged, so it may be a torn tail. With {@code
-     * page-cache} it was, so it is damage.
+     * Where the fate of the page cache is unknown, a bad batch counts as damage. It may have been
+     * acknowledged, so only an operator may drop it.
      */
     private PreviousRunInfo lastRun(final Fate fate) {
-        final boolean mayHaveLostWrites =
-                fate == Fate.UNKNOWN ? !state.usedPageCache : fate != Fate.KEPT;
+        final boolean mayHaveLostWrites = fate == Fate.REMOUNTED || fate == Fate.REBOOTED;
         return new PreviousRunInfo(state.logVersion() == 2, mayHaveLostWrites,
                 state.keptIndex > snapshots.lastIndex() ? state.keptIndex : 0,
                 state.stop == Stop.CLEAN ? state.endIndex : Long.MAX_VALUE,

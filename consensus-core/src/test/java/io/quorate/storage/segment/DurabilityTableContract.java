@@ -180,6 +180,10 @@ public abstract class DurabilityTableContract {
         hosts.add(host);
         host.loseSector(entry(LAST + 5).mark());
         host = hasMountId ? host : host.withoutMountId();
+        if (!hasMountId && reusesFiles()) {
+            assertRefused(FSYNC, "is damaged");          // it could as well be that
+            host.openDespiteLoss(FSYNC).close();
+        }
         assertOpensWith(LAST, FSYNC);
         assertWarned("00000001.* entries 31 to 40 ");
     }
@@ -290,6 +294,15 @@ public abstract class DurabilityTableContract {
         } else {
             assertRefused(durability, durability == FSYNC ? "is damaged" : "not closed");
         }
+    }
+
+    @Test
+    void damageToTheLastBatchIsRefusedAfterAKillEvenWhereTheMountIsUnknown() throws IOException {
+        run(FSYNC);
+        suffer(Accident.KILL);
+        host.damage(entry(21).mark(), 0);
+        host = host.withoutMountId();
+        assertRefused(FSYNC, "is damaged");
     }
 
     /** In files that were full of zeros, damage does not look like a torn tail. */
