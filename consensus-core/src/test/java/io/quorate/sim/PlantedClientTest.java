@@ -16,11 +16,14 @@ import org.junit.jupiter.api.TestInfo;
 
 /** Bugs between clients and the log: in the client, in batches of commands, in sessions' time. */
 class PlantedClientTest {
-    /** Its session has ended, and the answer to its newest attempt was lost. */
+    /**
+     * Its session has ended, and the answer to its newest attempt was lost. The client then tells a
+     * refusal, or sends the command again. Few seeds have that, and one member runs them fastest.
+     */
     @Test
     void aCommandWithoutAnAnswerThatCountsAsNotExecutedIsFound(final TestInfo test) {
-        new BugHunt(test).assertFound("I12 .* the client was told .*", seed -> Simulation.of(seed)
-                .minutes(1).with(Fault.CLIENT).plant(new MessageForger() {
+        new BugHunt(test).assertFound("I12 .* (was told|and again) .*", seed -> Simulation.of(seed)
+                .nodes(1).minutes(1).with(Fault.CLIENT).plant(new MessageForger() {
                     @Override
                     void onCycle(final SimulatedNode node) {
                         final Object talk =
