@@ -1,6 +1,7 @@
 package io.quorate.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.Adapters;
@@ -88,6 +89,14 @@ class RecoverCommandTest {
 
         assertEquals(0, run.code(), run.toString());
         assertTrue(run.out().contains("would make members [1] the only voters"), run.toString());
+    }
+
+    @Test
+    void aSurvivorThatIsNoMemberIsRefusedBeforeAnyLossIsAccepted() {
+        final Run run = Run.of("recover", file, "--members", "1,9", MEANT);
+
+        assertEquals(ExitCode.BAD_INPUT, run.code(), run.toString());
+        assertFalse(Files.exists(directory.resolve("loss-term")));
     }
 
     @Test
