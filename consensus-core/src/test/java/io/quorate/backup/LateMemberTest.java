@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +29,17 @@ import org.junit.jupiter.api.io.TempDir;
 class LateMemberTest {
     @TempDir
     Path home;
+    private BackupClusters clusters;
+
+    @BeforeEach
+    void begin() {
+        clusters = new BackupClusters(home);
+    }
+
+    @AfterEach
+    void close() {
+        clusters.close();
+    }
 
     private static void copy(final Path from, final Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {
@@ -42,41 +55,38 @@ class LateMemberTest {
 
     @Test
     void itStopsAndRefusesItsDirectoryUntilItIsMadeTheSurvivor() throws IOException {
-        try (BackupClusters clusters = new BackupClusters(home)) {
-            final List<NodeConfig> all = clusters.configs("member", clusters.id, 1, 1, 2, 3);
-            final List<NodeConfig> majority = all.subList(0, 2);
-            final NodeConfig late = all.get(2);
-            clusters.launch(all).submit(KeyValue.put("owner", "nobody")).join();
-            Await.until("the cluster's identity in each log", () -> clusters.nodes.stream()
-                    .allMatch(each -> each.counters().get(NodeCounter.CONFIGURATION_INDEX) > 0));
-            clusters.close();
-            for (final NodeConfig member : majority) {
-                copy(member.disk().directory(), earlier(member));
-            }
-            commitIntoSnapshotOfTheThird(clusters, clusters.launch(all));
-            clusters.close();
-            for (final NodeConfig member : majority) {
-                IoUtil.delete(member.disk().directory().toFile(), false);
-                Files.move(earlier(member), member.disk().directory());
-                Recovery.acceptLoss(member);
-            }
-            clusters.launch(majority).submit(KeyValue.put("owner", "bob")).join();
-
-            final RaftNode node = clusters.launch(late, new KeyValueStore());
-            final String failure = Await.found("its end", node::failure).getMessage();
-            clusters.close();
-
-            assertTrue(failure.contains("has begun a new history without them"), failure);
-            final String refusal = assertThrows(ConfigException.class,
-                    () -> clusters.launch(late, new KeyValueStore())).getMessage();
-            assertTrue(refusal.contains("that its cluster has given up"), refusal);
-            Recovery.force(late, Set.of(3));
-            assertEquals("alice", BackupClusters.get(clusters.launch(List.of(late)), "owner"));
+        final List<NodeConfig> all = clusters.configs("member", clusters.id, 1, 1, 2, 3);
+        final List<NodeConfig> majority = all.subList(0, 2);
+        final NodeConfig late = all.get(2);
+        clusters.launch(all).submit(KeyValue.put("owner", "nobody")).join();
+        Await.until("the cluster's identity in each log", () -> clusters.nodes.stream()
+                .allMatch(each -> each.counters().get(NodeCounter.CONFIGURATION_INDEX) > 0));
+        clusters.close();
+        for (final NodeConfig member : majority) {
+            copy(member.disk().directory(), earlier(member));
         }
+        commitIntoSnapshotOfTheThird(clusters.launch(all));
+        clusters.close();
+        for (final NodeConfig member : majority) {
+            IoUtil.delete(member.disk().directory().toFile(), false);
+            Files.move(earlier(member), member.disk().directory());
+            Recovery.acceptLoss(member);
+        }
+        clusters.launch(majority).submit(KeyValue.put("owner", "bob")).join();
+
+        final RaftNode node = clusters.launch(late, new KeyValueStore());
+        final String failure = Await.found("its end", node::failure).getMessage();
+        clusters.close();
+
+        assertTrue(failure.contains("has begun a new history without them"), failure);
+        final String refusal = assertThrows(ConfigException.class,
+                () -> clusters.launch(late, new KeyValueStore())).getMessage();
+        assertTrue(refusal.contains("that its cluster has given up"), refusal);
+        Recovery.force(late, Set.of(3));
+        assertEquals("alice", BackupClusters.get(clusters.launch(List.of(late)), "owner"));
     }
 
-    private static void commitIntoSnapshotOfTheThird(final BackupClusters clusters,
-            final QuorateClient client) {
+    private void commitIntoSnapshotOfTheThird(final QuorateClient client) {
         BackupClusters.fill(client, 20);
         final long index = client.submit(KeyValue.put("owner", "alice")).join().index();
         final RaftNode third = clusters.nodes.get(2);
