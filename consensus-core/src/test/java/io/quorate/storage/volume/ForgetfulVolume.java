@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -170,7 +169,7 @@ public final class ForgetfulVolume implements AutoCloseable {
     public synchronized ForgetfulVolume withPageCache() throws IOException {
         readNames(real, top);
         final ForgetfulVolume next = new ForgetfulVolume(real.getParent());
-        final Map<Inode, Inode> copies = new IdentityHashMap<>();
+        final Map<Inode, Inode> copies = new HashMap<>();
         next.copyNamed(top, next.real, copies);
         next.copyHistory(top, copies);
         return next;
