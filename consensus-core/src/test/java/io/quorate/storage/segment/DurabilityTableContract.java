@@ -154,7 +154,7 @@ public abstract class DurabilityTableContract {
             throws IOException {
         final TestHost first = host;
         first.volume().observe(step -> {
-            if (host == first && Files.exists(first.directory().resolve("hard-state"))) {
+            if (host.equals(first) && Files.exists(first.directory().resolve("hard-state"))) {
                 host = first.after(Accident.KILL, new Random(1), 0);
             }
         });
@@ -172,7 +172,8 @@ public abstract class DurabilityTableContract {
         run(FSYNC);
         final TestHost running = host;
         running.volume().observe(step -> {
-            if (step.startsWith("sync") && step.contains("/log/") && host == running) {
+            if (step.startsWith("sync") && step.contains("/log/")
+                    && host.equals(running)) {
                 host = running.after(accident, new Random(1), 1);
             }
         });
