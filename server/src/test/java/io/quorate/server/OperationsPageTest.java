@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OperationsPageTest {
     private static final String FOUND = "Start without a member";
     private static final String FIRST_START = "The first start";
+    private static final String MAJORITY_LOST = "A majority is lost";
     /** The commands during which a member is killed. */
     private static final Pattern CHANGE = Pattern.compile(".*quorate (recover|client \\S+ "
             + "(put|transfer|snapshot|upgrade|skip|report|backup save|members \\w+)) ?.*");
@@ -42,6 +43,7 @@ class OperationsPageTest {
     private final Random random = new Random(1);
     private PageHosts hosts;
     private CheckedLoad load;
+    private long stepsBefore;                            // of the load before the new history
     private boolean isKilling;
     private long poisonIndex;
 
@@ -96,8 +98,8 @@ class OperationsPageTest {
                 prepare(current);
                 perform(current, task.getValue());
                 hosts.awaitReady();
-                if (current.equals(FIRST_START)) {
-                    load = new CheckedLoad(hosts.file("alpha"), 0);
+                if (current.equals(FIRST_START) || current.equals(MAJORITY_LOST)) {
+                    load = new CheckedLoad(hosts.file("alpha"), stepsBefore);
                 }
                 if (load != null) {
                     load.awaitSteps(STEPS);
@@ -126,8 +128,10 @@ class OperationsPageTest {
                 hosts.running().forEach(hosts::kill);
             }
             case "A member refuses its directory" -> damage("beta");
-            case "A majority is lost" -> {
+            case MAJORITY_LOST -> {
                 lead("1");                               // so the survivor has all that was written
+                stepsBefore = load.end();                // a new history leaves open calls in doubt
+                load.close();
                 hosts.running().stream().skip(1).forEach(hosts::kill);
             }
             default -> {

@@ -32,6 +32,7 @@ import java.util.function.Predicate;
  */
 final class AccidentRun {
     private static final int LIVES = 8;
+    private static final List<Accident> ACCIDENTS = List.of(Accident.values());
     private static final double[] ARRIVED = {0, 0.5, 0.9, 0.98};
 
     private final long seed;
@@ -123,7 +124,7 @@ final class AccidentRun {
     }
 
     private void haveAccident(final String step, final Random chance) throws IOException {
-        final Accident accident = Accident.values()[chance.nextInt(Accident.values().length)];
+        final Accident accident = ACCIDENTS.get(chance.nextInt(ACCIDENTS.size()));
         final double arrived = ARRIVED[chance.nextInt(ARRIVED.length)];
         story.add(accident + " (" + arrived + ") before " + step + "; acknowledged "
                 + promises.acknowledged + ", synced " + promises.synced);

@@ -90,10 +90,12 @@ class SlowApplyTest {
                     Lock lock = session.lock("job")) {
                 final int leader = client.submit(new byte[2]).join().leaderId();
                 final long startNs = System.nanoTime();
-                client.submit((args[0].equals("all") ? "0" : "" + leader).getBytes(US_ASCII));
+                final CompletableFuture<?> slow = client
+                        .submit((args[0].equals("all") ? "0" : "" + leader).getBytes(US_ASCII));
                 final List<String> counts = IntStream.range(0, CALLS)
                         .mapToObj(call -> client.submit(new byte[2])).toList().stream()
                         .map(CompletableFuture::join).map(reply -> reply.text()).toList();
+                slow.join();
                 final long answeredNs = System.nanoTime();
                 while (System.nanoTime() - startNs < 3 * STALL_NS) {
                     client.submit(new byte[2]).join();
