@@ -9,7 +9,8 @@ package io.quorate.port;
 public interface HistoryListener {
     /**
      * Called when the cluster continues from an earlier state, after a recovery or restore. All
-     * members call it between the same two commands, so it may change state and timers.
+     * members call it between the same two commands, so it may change state and timers. One
+     * recovery may cause several calls, with no command between them.
      */
     void onNewHistory();
 }

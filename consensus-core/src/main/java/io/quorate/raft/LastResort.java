@@ -5,6 +5,7 @@ import static io.quorate.raft.Configuration.require;
 import io.quorate.Internal;
 import io.quorate.port.Storage;
 import io.quorate.port.VoteStore;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
@@ -15,8 +16,8 @@ import java.util.Set;
  */
 @Internal
 public final class LastResort {
-    /** How far the forced entry's term is above that of the entry before it. */
-    private static final long TERM_STEP = 1_000;
+    private static final long TERM_STEP_MIN = 1_000;
+    private static final long TERM_STEPS = 1_000_003;    // a prime
 
     private LastResort() {
     }
@@ -33,8 +34,8 @@ public final class LastResort {
             final Set<Integer> survivors) {
         final RaftLog log = open(config, disk, survivors);
         final VoteStore votes = disk.votes();
-        votes.store(Math.max(votes.term(), log.lastTerm() + TERM_STEP) + 1, VoteStore.NOBODY,
-                votes.promiseNs());
+        votes.store(Math.max(votes.term(), log.lastTerm() + termStep(survivors)) + 1,
+                VoteStore.NOBODY, votes.promiseNs());
     }
 
     /**
@@ -50,7 +51,8 @@ public final class LastResort {
     private static RaftLog open(final RaftConfig config, final Storage disk,
             final Set<Integer> survivors) {
         final RaftLog log = RaftLog.open(disk, config);
-        final Configuration now = log.membership.current();
+        final Configuration now =
+                log.membership.asOf(log.lastIndex() - (hasWrittenEndOf(log) ? 1 : 0));
         for (final int id : survivors) {
             require(now.member(id) != null, "member " + id
                     + " is not among the members of this log: " + now);
@@ -66,9 +68,10 @@ public final class LastResort {
      * If all survivors have priority 0, they get the default priority, as no other member is left
      * to lead.
      *
-     * <p>The entry's term follows from the log alone. So if several survivors are recovered, equal
-     * logs get equal entries, and the most complete log still wins the election. The history gets
-     * its own id from that election; see {@link VotesAfterLoss#beginHistory}.
+     * <p>The entry's term follows from the log and the survivors alone, and the entry replaces one
+     * of an earlier call. So however many survivors are recovered, and however often, equal logs
+     * get equal entries and the most complete log wins the election. The history gets its own id
+     * from that election; see {@link VotesAfterLoss#beginHistory}.
      *
      * @param disk      the opened storage of that member; closing it makes the entry durable
      * @param survivors the ids of the members that go on as voters, with this one among them
@@ -79,10 +82,13 @@ public final class LastResort {
     public static Configuration force(final RaftConfig config, final Storage disk,
             final Set<Integer> survivors) {
         final RaftLog log = open(config, disk, survivors);
+        if (hasWrittenEndOf(log)) {
+            log.truncateFrom(log.lastIndex());
+        }
         final Configuration now = log.membership.current();
         final Configuration forced = Configuration.forced(voters(now, survivors))
                 .withClusterIdentity(now.clusterIdentity(), now.isClusterIdentityCommitted());
-        final long term = log.lastTerm() + TERM_STEP;
+        final long term = log.lastTerm() + termStep(survivors);
         if (disk.votes().term() <= term || disk.votes().votedFor() != VoteStore.NOBODY) {
             throw new IllegalStateException("call prepare first, and close the storage after it");
         }
@@ -98,7 +104,14 @@ public final class LastResort {
     static boolean hasWrittenEndOf(final RaftLog log) {
         final long last = log.lastIndex();
         return log.membership.historyIndex() == last && last >= log.firstIndex()
-                && log.lastTerm() == log.termAt(last - 1) + TERM_STEP;
+                && log.lastTerm() == log.termAt(last - 1) + termStep(log.membership.current()
+                        .members().stream().map(Configuration.Member::id).toList());
+    }
+
+    /** How far the forced entry's term is above that of the entry before it. */
+    private static long termStep(final Collection<Integer> survivors) {
+        return TERM_STEP_MIN + survivors.stream().mapToLong(id -> id).sorted()
+                .reduce(0, (hash, id) -> (hash * 257 + id) % TERM_STEPS);
     }
 
     private static List<Configuration.Member> voters(final Configuration now,

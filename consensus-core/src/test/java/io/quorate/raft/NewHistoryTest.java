@@ -171,10 +171,19 @@ class NewHistoryTest {
         cluster.heal();
         cluster.isolate(3);
         force(first, Set.of(1, 2));
+        force(second, Set.of(2));
+        force(second, Set.of(1, 2));
         force(second, Set.of(1, 2));
         awaitLeader(first, second);
         assertHistoryAt(kept + ahead + 2, first, second);
         assertEquals(first.log.terms(), second.log.terms());
+    }
+
+    @Test
+    void equalLogsThatAreGivenOtherSurvivorsGetEntriesOfOtherTerms() {
+        force(first, Set.of(1, 2, 3));
+        force(second, Set.of(1, 2));
+        assertNotEquals(first.log.terms(), second.log.terms());
     }
 
     @Test
