@@ -49,6 +49,7 @@ final class BackupRestorer {
             requireFree(directory);
         }
         backup.check(progress);
+        plan.requireFloorFits(backup);
         final List<ExclusiveFile> marks = new ArrayList<>();
         try {
             for (final Path directory : directories) {

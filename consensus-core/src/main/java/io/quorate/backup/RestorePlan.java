@@ -7,8 +7,8 @@ import io.quorate.node.NodeConfig;
 import io.quorate.port.Durability;
 import io.quorate.raft.BackupRestoreBootstrap;
 import io.quorate.raft.RaftConfig;
+import io.quorate.session.HistoryState;
 import io.quorate.session.TokenFloor;
-import io.quorate.wire.Message;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -25,7 +25,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * <p>All members need the same identity, and no other cluster may have it. If one run restores all
  * members, it is random. If each host restores its own, it follows from a name that the operator
  * gives to each run, and from the back-up and the members. So members that were restored from
- * different back-ups, or with different lists, token floors or formats, never form one cluster.
+ * different back-ups, or with different lists or token floors, never form one cluster.
  */
 final class RestorePlan {
     private final BackupIndex index;
@@ -79,11 +79,21 @@ final class RestorePlan {
         }
     }
 
+    /** Throws if a floor was named, and a shard's snapshot is from before floors were known. */
+    void requireFloorFits(final BackupReader backup) {
+        for (int shard = 0; tokenFloor != 0 && shard < index.shards().size(); shard++) {
+            require(backup.wireVersion(shard) >= HistoryState.FIRST_VERSION, "the backup is of a"
+                    + " cluster that was not upgraded, so it cannot take a token floor; restore it"
+                    + " without one, and before any client starts run \"quorate client FILE"
+                    + " upgrade\" and \"quorate client FILE locks --token-floor " + tokenFloor
+                    + "\"");
+        }
+    }
+
     /** Returns the initial state that all restored members of a shard share. */
     BackupRestoreBootstrap startOf(final NodeConfig group, final int shard) {
         final RaftConfig raft = group.raft();
-        final String all = Message.NEWEST_VERSION + "/"          // it shapes the first entries
-                + name + "/" + index.time() + "/" + index.shards().get(shard).digest()
+        final String all = name + "/" + index.time() + "/" + index.shards().get(shard).digest()
                 + "/" + group.clusterId() + "/" + HexFormat.of().formatHex(
                         raft.configuration().encode().byteArray())
                 + (tokenFloor == 0 ? "" : "/" + tokenFloor);

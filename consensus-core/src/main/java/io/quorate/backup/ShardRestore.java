@@ -73,7 +73,7 @@ final class ShardRestore {
             throw new BackupException("the back-up is of a cluster that a newer version of Quorate"
                     + " has upgraded; restore it with that version");
         }
-        while (!storage.votes().markUpgraded(Message.NEWEST_VERSION)) {
+        while (version > Message.VERSION && !storage.votes().markUpgraded(version)) {
             pause();
         }
         final DirectBuffer members = start.snapshotConfiguration(version);

@@ -5,16 +5,13 @@ import io.quorate.port.Snapshot;
 import io.quorate.port.Storage;
 import io.quorate.port.VoteStore;
 import io.quorate.wire.EntryType;
-import io.quorate.wire.Message;
-import io.quorate.wire.UpgradeEntry;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
  * What each member of a cluster that is restored from a back-up starts with: the back-up's
  * snapshot with the new members in it, and one entry behind it, a forced configuration in the next
- * term. That entry tells state machines that a new history begins. Like any new cluster, a restored
- * one has this build's formats: an older snapshot gets an upgrade in front of that entry.
+ * term. That entry tells state machines that a new history begins.
  *
  * <p>Both name the new cluster's identity as committed. So no member ever follows a leader of the
  * original cluster, and none knows an address of it.
@@ -56,8 +53,7 @@ public final class BackupRestoreBootstrap {
 
     /**
      * Starts the empty log after the restored snapshot, and appends the new cluster's
-     * configuration. The entry is durable once the storage is closed. The storage must be marked
-     * with {@link Message#NEWEST_VERSION}.
+     * configuration. The entry is durable once the storage is closed.
      */
     public void beginLog(final Storage disk) {
         final Snapshot snapshot = disk.snapshots().newest();
@@ -66,11 +62,6 @@ public final class BackupRestoreBootstrap {
                 .withClusterIdentity(identity, true).withFloorMs(floorMs).encode();
         disk.votes().store(term, VoteStore.NOBODY, 0);
         disk.log().resetTo(snapshot.lastIndex(), snapshot.lastTerm());
-        final int version = SnapshotBlockReader.version(snapshot);
-        if (version < Message.NEWEST_VERSION) {
-            disk.log().append(term, EntryType.NO_OP,
-                    UpgradeEntry.payload(version, Message.NEWEST_VERSION), 0, UpgradeEntry.LENGTH);
-        }
         disk.log().append(term, EntryType.CONFIGURATION, entry, 0, entry.capacity());
         disk.log().endBatch();
     }

@@ -5,7 +5,6 @@ import static io.quorate.raft.Configuration.require;
 import io.quorate.Internal;
 import io.quorate.port.Storage;
 import io.quorate.port.VoteStore;
-import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
@@ -16,16 +15,17 @@ import java.util.Set;
  */
 @Internal
 public final class LastResort {
-    private static final long TERM_STEP_MIN = 1_000;
-    private static final long TERM_STEPS = 1_000_003;    // a prime
+    /** How far the forced entry's term is above that of the entry before it. */
+    private static final long TERM_STEP = 1_000;
 
     private LastResort() {
     }
 
     /**
      * Performs the first of two recovery steps: stores a term above any that this member knows,
-     * and above that of the forced entry. Close the storage before the second step, so that the
-     * term is durable before the entry is.
+     * and above that of the forced entry. It removes the entry of an earlier recovery that no
+     * leader has followed, or each repetition would make this log look more complete. Close the
+     * storage before the second step, so that the term is durable before the entry is.
      *
      * @param disk the opened storage of that member
      * @throws IllegalArgumentException naming a survivor that is no member
@@ -33,9 +33,13 @@ public final class LastResort {
     public static void prepare(final RaftConfig config, final Storage disk,
             final Set<Integer> survivors) {
         final RaftLog log = open(config, disk, survivors);
+        if (hasWrittenEndOf(log)) {
+            log.truncateFrom(log.lastIndex());
+            log.storage.endBatch();
+        }
         final VoteStore votes = disk.votes();
-        votes.store(Math.max(votes.term(), log.lastTerm() + termStep(survivors)) + 1,
-                VoteStore.NOBODY, votes.promiseNs());
+        votes.store(Math.max(votes.term(), log.lastTerm() + TERM_STEP) + 1, VoteStore.NOBODY,
+                votes.promiseNs());
     }
 
     /**
@@ -68,10 +72,9 @@ public final class LastResort {
      * If all survivors have priority 0, they get the default priority, as no other member is left
      * to lead.
      *
-     * <p>The entry's term follows from the log and the survivors alone, and the entry replaces one
-     * of an earlier call. So however many survivors are recovered, and however often, equal logs
-     * get equal entries and the most complete log wins the election. The history gets its own id
-     * from that election; see {@link VotesAfterLoss#beginHistory}.
+     * <p>The entry's term follows from the log alone. So if several survivors are recovered, equal
+     * logs get equal entries, and the most complete log still wins the election. The history gets
+     * its own id from that election; see {@link VotesAfterLoss#beginHistory}.
      *
      * @param disk      the opened storage of that member; closing it makes the entry durable
      * @param survivors the ids of the members that go on as voters, with this one among them
@@ -82,13 +85,10 @@ public final class LastResort {
     public static Configuration force(final RaftConfig config, final Storage disk,
             final Set<Integer> survivors) {
         final RaftLog log = open(config, disk, survivors);
-        if (hasWrittenEndOf(log)) {
-            log.truncateFrom(log.lastIndex());
-        }
         final Configuration now = log.membership.current();
         final Configuration forced = Configuration.forced(voters(now, survivors))
                 .withClusterIdentity(now.clusterIdentity(), now.isClusterIdentityCommitted());
-        final long term = log.lastTerm() + termStep(survivors);
+        final long term = log.lastTerm() + TERM_STEP;
         if (disk.votes().term() <= term || disk.votes().votedFor() != VoteStore.NOBODY) {
             throw new IllegalStateException("call prepare first, and close the storage after it");
         }
@@ -104,14 +104,7 @@ public final class LastResort {
     static boolean hasWrittenEndOf(final RaftLog log) {
         final long last = log.lastIndex();
         return log.membership.historyIndex() == last && last >= log.firstIndex()
-                && log.lastTerm() == log.termAt(last - 1) + termStep(log.membership.current()
-                        .members().stream().map(Configuration.Member::id).toList());
-    }
-
-    /** How far the forced entry's term is above that of the entry before it. */
-    private static long termStep(final Collection<Integer> survivors) {
-        return TERM_STEP_MIN + survivors.stream().mapToLong(id -> id).sorted()
-                .reduce(0, (hash, id) -> (hash * 257 + id) % TERM_STEPS);
+                && log.lastTerm() == log.termAt(last - 1) + TERM_STEP;
     }
 
     private static List<Configuration.Member> voters(final Configuration now,

@@ -74,7 +74,7 @@ final class Leader {
 
     /**
      * Appends what the term begins with, as far as the log has room. Only a new cluster's upgrade
-     * comes before a new history, so that whoever has an entry of this term has that one too.
+     * comes before a new history, so that a log with an entry of this term has that one too.
      */
     private void appendFirstEntries() {
         final int founding = state.upgrade.foundingVersion();

@@ -8,11 +8,11 @@ import java.util.Arrays;
  * <p>A leader has all committed entries only if a quorum of voters that have lost nothing elected
  * it (§5.4). Any other leader must begin a new history, which ends all sessions. So without such a
  * quorum a candidate needs the votes of all voters: then no better log exists. If some stay away,
- * it waits for {@value #PATIENCE_TIMEOUTS} election timeouts, in which they can start or elect one
+ * it waits for {@value #WAIT_TIMEOUTS} election timeouts, in which they can start or elect one
  * of themselves, and then takes any quorum.
  */
 final class VotesAfterLoss {
-    private static final int PATIENCE_TIMEOUTS = 5;
+    private static final int WAIT_TIMEOUTS = 5;
 
     private final RaftState state;
     private final long[] granted = new long[MemberSlots.CAPACITY];       // by slot, 1 or 0
@@ -67,7 +67,7 @@ final class VotesAfterLoss {
 
     /** For how long this member still waits for the other voters; 0 if it does not. */
     long waitLeftNs(final long leaderlessNs) {
-        final long patienceNs = PATIENCE_TIMEOUTS * state.config.electionTimeoutNsMax();
+        final long patienceNs = WAIT_TIMEOUTS * state.config.electionTimeoutNsMax();
         return hasBegunToWait(leaderlessNs)
                 ? Math.max(0, patienceNs - (state.nowNs() - waitingSinceNs)) : 0;
     }

@@ -104,7 +104,9 @@ public abstract class RecoveryContract {
     void whatIsDoneTwiceIsAsGoodAsOnce() {
         final long agreed = agreeAndStop();
         Recovery.force(config(1), Set.of(1));
+        final long once = Recovery.inspect(config(1)).lastTerm();
         assertEquals("forced 1:voter", Recovery.force(config(1), Set.of(1)).toString());
+        assertEquals(once, Recovery.inspect(config(1)).lastTerm());
         launch(1);
         assertTrue(call() > agreed);
     }

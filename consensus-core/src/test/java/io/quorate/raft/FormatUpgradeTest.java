@@ -216,20 +216,6 @@ class FormatUpgradeTest {
         assertUpgradedAt(index, second);
     }
 
-    @Test
-    void aClusterThatIsRestoredFromAnOlderSnapshotIsUpgradedBeforeItsHistoryBegins() {
-        foundOldAndRestart(leader, second, third);
-        final long index = second.raft().commitIndex();
-        snapshot(second, index);
-
-        new BackupRestoreBootstrap(TestMember.config(2, 3, 1, 0), 9).beginLog(second.disk());
-        second.restart();
-
-        assertEquals(old, second.raft().upgrade().versionAt(index));
-        assertEquals(NEW, second.raft().upgrade().versionAt(index + 1));
-        assertEquals(index + 2, second.raft().membership().historyIndex());
-    }
-
     private static void snapshot(final TestMember member, final long index) {
         snapshot(member, index, index);
     }

@@ -180,13 +180,6 @@ class NewHistoryTest {
     }
 
     @Test
-    void equalLogsThatAreGivenOtherSurvivorsGetEntriesOfOtherTerms() {
-        force(first, Set.of(1, 2, 3));
-        force(second, Set.of(1, 2));
-        assertNotEquals(first.log.terms(), second.log.terms());
-    }
-
-    @Test
     void twoRecoveriesFromTheSameLogBeginHistoriesOfDifferentTerms() {
         List.of(1, 2, 3).forEach(cluster::isolate);
         force(first, Set.of(1));

@@ -56,7 +56,8 @@ record SurvivorChoice(int shard, boolean isSharded, List<MemberStatus> survivors
 
     private String adviceFor(final int id) {
         return "member " + id + " has the most complete log of those that answer. Only if a"
-                + " majority of the voters is gone for good, stop member " + id + " and run this"
+                + " majority of the voters is lost permanently, stop member " + id
+                + " and run this"
                 + " with its FILE:\n  " + command();
     }
 

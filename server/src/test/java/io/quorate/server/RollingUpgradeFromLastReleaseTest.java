@@ -80,7 +80,7 @@ class RollingUpgradeFromLastReleaseTest {
     }
 
     @Test
-    void membersOfTodayWorkBesideThoseOfTheReleaseUntilTheClusterIsUpgradedAgain() throws Exception {
+    void membersOfTodayWorkBesideTheReleaseUntilTheClusterIsUpgradedAgain() throws Exception {
         releasedSettings = ETHERNET;
         startTheRelease();
         restart(1, Build.TODAY);

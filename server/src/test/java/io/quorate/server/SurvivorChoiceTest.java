@@ -1,7 +1,6 @@
 package io.quorate.server;
 
 import static io.quorate.node.MemberStatus.UNKNOWN_TERM;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -65,7 +65,7 @@ public final class RecoveryRun {
                 restores * TERMS_PER_CLUSTER + log.termAt(index));
     }
 
-    /** Runs accidents until a member is gone for good, or there were enough. */
+    /** Runs accidents until a member stays away, or there were enough. */
     public void run() {
         keepAsking();
         sim.nodes.forEach(SimulatedNode::start);

@@ -8,7 +8,6 @@ import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.disk.DiskContent;
 import io.quorate.sim.network.SimulatedNetwork;
 import io.quorate.storage.memory.MemorySnapshot;
-import io.quorate.wire.Message;
 import io.quorate.wire.SnapshotBlock;
 import io.quorate.wire.SnapshotBuilder;
 import org.agrona.DirectBuffer;
@@ -22,7 +21,7 @@ final class RestoredDisks {
     static void restore(final SimulatedNode node, final Snapshot backup, final long identity) {
         final BackupRestoreBootstrap start = new BackupRestoreBootstrap(node.config(), identity);
         final SnapshotBuilder builder = new SnapshotBuilder();
-        copy(backup, start, builder);
+        final int version = copy(backup, start, builder);
         final DiskContent disk = new DiskContent(identity + 2L * node.id());
         final MemorySnapshot snapshot = new MemorySnapshot(SimulatedNetwork.CLUSTER_ID,
                 backup.lastIndex(), backup.lastTerm(), disk::snapshot);
@@ -30,13 +29,13 @@ final class RestoredDisks {
         snapshot.finish();
         node.disk().replace(disk);
         node.disk().whileStopped((final Storage storage) -> {
-            storage.votes().markUpgraded(Message.NEWEST_VERSION);
+            storage.votes().markUpgraded(version);
             start.beginLog(storage);
         });
     }
 
-    /** Copies a snapshot with the new cluster's members. */
-    private static void copy(final Snapshot backup, final BackupRestoreBootstrap start,
+    /** Copies a snapshot with the new cluster's members, and returns its wire version. */
+    private static int copy(final Snapshot backup, final BackupRestoreBootstrap start,
             final SnapshotBuilder builder) {
         final SnapshotBlockReader blocks = new SnapshotBlockReader(backup);
         builder.begin(SimulatedNetwork.CLUSTER_ID, backup.lastIndex(), backup.lastTerm(),
@@ -50,5 +49,6 @@ final class RestoredDisks {
             builder.copyBlock(blocks.section(), blocks.buffer(), blocks.offset(), blocks.length());
         }
         builder.end();
+        return version;
     }
 }

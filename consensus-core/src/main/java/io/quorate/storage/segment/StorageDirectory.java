@@ -147,8 +147,9 @@ final class StorageDirectory implements AutoCloseable {
     }
 
     /**
-     * Syncs the directories above, as far as the file system goes. Any of them may be new, whoever
-     * has created it. One that this user may not read is left to the file system's journal.
+     * Syncs the directories above, as far as the file system goes. Any of them may be new, no
+     * matter who has created it. One that this user may not read is left to the file system's
+     * journal.
      */
     private void forceAncestors() throws IOException {
         final Path real = path.toRealPath();
