@@ -82,6 +82,7 @@ class MixedSettingsTest {
             session.timeout      10min            20min
             session.window       4                2048
             session.replies      1MiB             1GiB
+            locks.max-timeout    1min             2min
             snapshot.entries     100              0
             snapshot.bytes       1MiB             0B
             snapshot.interval    1min             0
