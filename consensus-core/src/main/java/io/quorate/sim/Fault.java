@@ -133,7 +133,7 @@ public enum Fault {
     /** Some members had keys, and a command of a session with an owner was executed. */
     SESSION_OWNERS(0.1),
     /**
-     * Acknowledged writes were lost, and an operator recovered members or restored a back-up. It
+     * Acknowledged writes were lost, and an operator recovered members or restored a backup. It
      * happens after the run, in a second cluster with the simulator's own state machine.
      */
     ACCEPTED_LOSS(0.3);

@@ -50,7 +50,7 @@ public final class InvariantChecker {
         return mayLoseWrites;
     }
 
-    /** Forgets all terms and entries, as the members begin another cluster from a back-up. */
+    /** Forgets all terms and entries, as the members begin another cluster from a backup. */
     public void onOtherCluster() {
         elections = new ElectionSafetyChecker();
         logs = new LogMatchingChecker();

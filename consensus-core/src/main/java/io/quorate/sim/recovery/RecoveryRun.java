@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 /**
  * Lets a cluster under load lose writes, several times, and follows the operator's procedures:
  * {@code recover} on one, some or all members, {@code recover --members}, and the restore of a
- * back-up. After each, all members that run must have one state (I14).
+ * backup. After each, all members that run must have one state (I14).
  */
 public final class RecoveryRun {
     private static final int ACCIDENTS = 4;

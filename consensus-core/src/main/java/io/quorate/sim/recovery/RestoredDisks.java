@@ -12,7 +12,7 @@ import io.quorate.wire.SnapshotBlock;
 import io.quorate.wire.SnapshotBuilder;
 import org.agrona.DirectBuffer;
 
-/** Gives members new disks from a back-up, as {@code quorate backup restore} does. */
+/** Gives members new disks from a backup, as {@code quorate backup restore} does. */
 final class RestoredDisks {
     private RestoredDisks() {
     }
