@@ -296,7 +296,8 @@ public final class Configuration {
     }
 
     /** Whether the cluster's identity was committed before this entry was appended. */
-    boolean isClusterIdentityCommitted() {
+    @Internal
+    public boolean isClusterIdentityCommitted() {
         return isClusterIdentityCommitted;
     }
 

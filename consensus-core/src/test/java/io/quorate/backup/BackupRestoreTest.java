@@ -98,7 +98,8 @@ class BackupRestoreTest {
         final QuorateClient client = clusters.launch(copy);
         assertHoldsTheBackup(client);
         assertTrue(client.submit(KeyValue.put("new", "value")).join().index() > last + 1);
-        assertEquals(1, clusters.leader().counters().get(NodeCounter.UPGRADED));
+        Await.until("the upgrade",
+                () -> clusters.leader().counters().get(NodeCounter.UPGRADED) == 1);
         assertEquals("4:voter 5:voter 6:voter",
                 client.members().join().configuration().toString().replace("forced ", ""));
         clusters.close();

@@ -107,6 +107,8 @@ class DamagedSnapshotTest {
     void aBackupGetsANewSnapshotOfTheSameEntry(final boolean isCutShort) throws IOException {
         final List<NodeConfig> configs = clusters.configs("member", clusters.id, 1, 1);
         final QuorateClient client = clusters.launch(configs);
+        Await.until("the last entry of the founding, which would outdate the snapshot",
+                () -> client.members().join().configuration().isClusterIdentityCommitted());
         final long last = BackupClusters.fill(client, KEYS);
         final RaftNode node = clusters.leader();
         final Path file = damageSnapshot(node, configs.get(0), last, isCutShort);
