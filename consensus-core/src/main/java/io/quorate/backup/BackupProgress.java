@@ -11,4 +11,9 @@ public interface BackupProgress {
      * @param totalBytes how much there is; 0 if that is not known
      */
     void onProgress(String step, long doneBytes, long totalBytes);
+
+    /** Receives what the operator must know before going on. By default it is logged. */
+    default void onWarning(final String warning) {
+        System.getLogger("io.quorate.backup").log(System.Logger.Level.WARNING, warning);
+    }
 }

@@ -68,6 +68,11 @@ final class BackupRestorer {
         } finally {
             CloseHelper.quietCloseAll(marks);
         }
+        if (!plan.knowsHistories(backup)) {
+            progress.onWarning("the backup is of a cluster that was not upgraded, so the restored"
+                    + " one keeps its sessions and does not wait before it grants locks; stop all"
+                    + " clients and lock owners of the original before you start it");
+        }
     }
 
     private static void requireFree(final Path directory) throws IOException {

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
 
 /**
  * Checks that members' settings fit a back-up and each other, and gives the new cluster its
@@ -79,15 +80,18 @@ final class RestorePlan {
         }
     }
 
+    /** Whether each shard's snapshot is of a cluster in which a restore begins a new history. */
+    boolean knowsHistories(final BackupReader backup) {
+        return IntStream.range(0, index.shards().size())
+                .allMatch(shard -> backup.wireVersion(shard) >= HistoryState.FIRST_VERSION);
+    }
+
     /** Throws if a floor was named, and a shard's snapshot is from before floors were known. */
     void requireFloorFits(final BackupReader backup) {
-        for (int shard = 0; tokenFloor != 0 && shard < index.shards().size(); shard++) {
-            require(backup.wireVersion(shard) >= HistoryState.FIRST_VERSION, "the backup is of a"
-                    + " cluster that was not upgraded, so it cannot take a token floor; restore it"
-                    + " without one, and before any client starts run \"quorate client FILE"
-                    + " upgrade\" and \"quorate client FILE locks --token-floor " + tokenFloor
-                    + "\"");
-        }
+        require(tokenFloor == 0 || knowsHistories(backup), "the backup is of a cluster that was not"
+                + " upgraded, so it cannot take a token floor; restore it without one, and before"
+                + " any client starts run \"quorate client FILE upgrade\" and \"quorate client FILE"
+                + " locks --token-floor " + tokenFloor + "\"");
     }
 
     /** Returns the initial state that all restored members of a shard share. */

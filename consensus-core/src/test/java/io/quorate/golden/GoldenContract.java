@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.backup.Backup;
+import io.quorate.backup.BackupProgress;
 import io.quorate.client.QuorateClient;
+import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.Recovery;
@@ -16,6 +18,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.zip.ZipEntry;
@@ -57,8 +60,25 @@ public abstract class GoldenContract {
         }
         Files.move(directory.resolve("member-1"), directory.resolve("old"));
 
-        backup.restore(List.of(original));
+        final List<String> warnings = new ArrayList<>();
+        final Backup watched = backup.reportingTo(new BackupProgress() {
+            @Override
+            public void onProgress(final String step, final long done, final long total) {
+                // only the warnings matter here
+            }
 
+            @Override
+            public void onWarning(final String warning) {
+                warnings.add(warning);
+            }
+        });
+        assertThrows(ConfigException.class,
+                () -> watched.withTokenFloor(1).restore(List.of(original)));
+
+        watched.restore(List.of(original));
+
+        assertEquals(1, warnings.size());
+        assertTrue(warnings.get(0).contains("does not wait before it grants locks"));
         assertEquals(4, hardStateVersion());
         try (GoldenMember member = GoldenMember.launch(original)) {
             assertEquals(GoldenMember.value(GoldenMember.KEYS), member.get(GoldenMember.KEYS));

@@ -30,6 +30,11 @@ final class BackupInfoPrinter implements BackupProgress {
         }
     }
 
+    @Override
+    public void onWarning(final String warning) {
+        out.note("quorate: warning: " + warning);
+    }
+
     /** Prints {@code verdict} with the back-up's time, followed by a table of its shards. */
     static void print(final String verdict, final BackupInfo info, final CommandOutput out) {
         out.print(verdict + ": the back-up of " + info.time().truncatedTo(ChronoUnit.SECONDS));
