@@ -26,8 +26,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *  +-------+-------+---------------+---------------+---------------+ 120
  *  |snapshot length|   received    |   restored    | version, 32 bytes of ASCII, 0 behind it
  *  +---------------+---------------+---------------+---------------+ 176
- *  |   last term   |
- *  +---------------+ 184
+ *  |   last term   |the term before|
+ *  +---------------+---------------+ 192
  * </pre>
  *
  * @param id        the member
@@ -45,10 +45,12 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param version   its version of Quorate; empty if it does not tell
  * @param formats   the formats that its build reads, and those that its cluster writes
  * @param lastTerm  the term of its log's last entry; {@link #UNKNOWN_TERM} if it does not report it
+ * @param termBeforeLast the term of the entry before that one; {@code lastTerm} if there is none
  */
 public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderId, Health health,
         ClusterHealth cluster, long term, Positions positions, UpgradeState upgrade,
-        StateSize state, Loading loading, String version, Formats formats, long lastTerm) {
+        StateSize state, Loading loading, String version, Formats formats, long lastTerm,
+        long termBeforeLast) {
     /** The {@link #lastTerm} of a member that does not report it, such as an older build. */
     public static final long UNKNOWN_TERM = -1;
     /** Creates the status of a member whose build knows one upgrade at most. */
@@ -57,7 +59,7 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
             final Positions positions, final UpgradeState upgrade, final StateSize state,
             final Loading loading, final String version) {
         this(id, role, memberRole, leaderId, health, cluster, term, positions, upgrade, state,
-                loading, version, Formats.of(upgrade), UNKNOWN_TERM);
+                loading, version, Formats.of(upgrade), UNKNOWN_TERM, UNKNOWN_TERM);
     }
 
     /** Creates the status of a member that runs an old build. */
@@ -132,7 +134,7 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
     }
 
     @Internal
-    public static final int LENGTH = 184;
+    public static final int LENGTH = 192;
     /** The part that each reply has room for; a submitter with short replies gets no more. */
     @Internal
     public static final int LENGTH_MIN = 120;
@@ -150,6 +152,7 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
     private static final int VERSION = 144;
     private static final int VERSION_BYTES = 32;
     private static final int LAST_TERM = 176;
+    private static final int TERM_BEFORE_LAST = 184;
     private static final Role[] ROLES = Role.values();
     private static final MemberRole[] MEMBER_ROLES = MemberRole.values();
     private static final Health[] HEALTHS = Health.values();
@@ -179,6 +182,7 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
         putLongs(target, STATE, FROM_STATE, counters);
         target.putStringWithoutLengthAscii(VERSION, version, 0, VERSION_BYTES);
         target.putLong(LAST_TERM, counters.get(NodeCounter.LAST_TERM), LITTLE_ENDIAN);
+        target.putLong(TERM_BEFORE_LAST, counters.get(NodeCounter.TERM_BEFORE_LAST), LITTLE_ENDIAN);
     }
 
     private static void putLongs(final MutableDirectBuffer target, final int at,
@@ -204,6 +208,7 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
             case FIRST_INDEX -> positions.first;
             case LAST_INDEX -> positions.last;
             case LAST_TERM -> Math.max(0, lastTerm);
+            case TERM_BEFORE_LAST -> Math.max(0, termBeforeLast);
             case DURABLE_INDEX -> positions.durable;
             case COMMIT_INDEX -> positions.commit;
             case APPLIED_INDEX -> positions.applied;
@@ -242,8 +247,11 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
                 upgradeIn(body), new StateSize(state[0], state[1], state[2]),
                 new Loading(loading[0], loading[1], loading[2]), bytes.length < LAST_TERM ? ""
                         : body.getStringWithoutLengthAscii(VERSION, VERSION_BYTES).trim(),
-                formatsIn(body),
-                bytes.length < LENGTH ? UNKNOWN_TERM : body.getLong(LAST_TERM, LITTLE_ENDIAN));
+                formatsIn(body), termAt(body, LAST_TERM), termAt(body, TERM_BEFORE_LAST));
+    }
+
+    private static long termAt(final DirectBuffer body, final int at) {
+        return body.capacity() < LENGTH ? UNKNOWN_TERM : body.getLong(at, LITTLE_ENDIAN);
     }
 
     private static Formats formatsIn(final DirectBuffer body) {

@@ -169,7 +169,9 @@ public enum NodeCounter {
     /** Messages, entries and snapshots that arrived damaged. */
     DAMAGE_RECEIVED("damage: received"),
     /** The term of the last entry in its log. */
-    LAST_TERM("lastTerm");
+    LAST_TERM("lastTerm"),
+    /** The term of the entry before that one; the same if its log is empty. */
+    TERM_BEFORE_LAST("termBeforeLast");
 
     private final String label;
 

@@ -13,6 +13,7 @@ import java.util.List;
  * @param firstIndex    the first entry that is kept in the log; {@code lastIndex + 1} if none is
  * @param lastIndex     the last entry that is kept, in the log or in the snapshot
  * @param lastTerm      the term of that entry
+ * @param termBeforeLast the term of the entry before it; {@code lastTerm} if the log keeps none
  * @param reachedIndex  the last entry that the member is known to have held. If it is higher than
  *                      {@code lastIndex}, the entries between are lost. More may be lost without a
  *                      trace, as after a power failure with {@code page-cache}
@@ -20,7 +21,8 @@ import java.util.List;
  * @param losses        the bytes that are dropped, by file
  */
 public record StorageInspection(long snapshotIndex, long snapshotTerm, long firstIndex,
-        long lastIndex, long lastTerm, long reachedIndex, String refusal, List<Loss> losses) {
+        long lastIndex, long lastTerm, long termBeforeLast, long reachedIndex, String refusal,
+        List<Loss> losses) {
 
     /** Copies the list. */
     public StorageInspection {

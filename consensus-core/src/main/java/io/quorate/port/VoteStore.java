@@ -71,7 +71,7 @@ public interface VoteStore extends AutoCloseable {
 
     /**
      * The term that {@link StorageFactory#openDespiteLoss} stored last; 0 if it was never called.
-     * It is more than 1,000 above any term in the log, higher than any that this member has lost,
+     * It is more than 2,000 above any term in the log, higher than any that this member has lost,
      * and drawn at random, so that no two recoveries use the same terms.
      * Until its log has an entry of this term or a later one, the member may lack entries that it
      * has acknowledged.

@@ -213,6 +213,11 @@ final class RaftLog {
         return termAt(lastIndex());
     }
 
+    /** The term of the entry before the last; the last term if the log is empty. */
+    long termBeforeLast() {
+        return termAt(Math.max(firstIndex(), lastIndex()) - 1);
+    }
+
     boolean holds(final long index, final long term) {
         return index >= storage.firstIndex() - 1 && index <= lastIndex() && termAt(index) == term;
     }
@@ -246,8 +251,8 @@ final class RaftLog {
 
     /** Whether a log with that last entry is at least as up to date as this one (§5.4.1). */
     boolean isUpToDate(final long otherLastIndex, final long otherLastTerm) {
-        return otherLastTerm > lastTerm()
-                || otherLastTerm == lastTerm() && otherLastIndex >= lastIndex();
+        final long term = LastResort.lastTermForVotes(this);
+        return otherLastTerm > term || otherLastTerm == term && otherLastIndex >= lastIndex();
     }
 
     boolean hasRoom(final int payloadLength) {

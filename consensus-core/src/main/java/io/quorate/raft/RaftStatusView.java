@@ -35,6 +35,11 @@ public class RaftStatusView {
         return state.log.lastTerm();
     }
 
+    /** The term of the entry before the last; the last term if the log is empty. */
+    public long termBeforeLast() {
+        return state.log.termBeforeLast();
+    }
+
     /**
      * Returns for how long this member still waits for all voters, although a quorum would elect
      * it, because some of that quorum may have lost entries; 0 if it does not.

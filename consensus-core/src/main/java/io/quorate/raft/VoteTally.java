@@ -133,7 +133,7 @@ final class VoteTally {
         for (int slot = 0; slot < slots.limit(); slot++) {
             if (isUnanswered(slot) && state.nowNs() - askAtNs[slot] >= 0) {
                 request.term(isPreVote ? state.term() + 1 : state.term()).preVote(isPreVote)
-                        .last(state.lastIndex(), state.log.lastTerm())
+                        .last(state.lastIndex(), LastResort.lastTermForVotes(state.log))
                         .electionNumber(electionNumber)
                         .transfer(!isPreVote && isTransfer())
                         .askedAll(!isPreVote && state.lastIndex() == 0)

@@ -179,6 +179,23 @@ class NewHistoryTest {
         assertEquals(first.log.terms(), second.log.terms());
     }
 
+    @ParameterizedTest(name = "member 1 is {0} entries ahead, and names member 3 too: {1}")
+    @CsvSource({"0, false", "0, true", "3, false", "3, true"})
+    void survivorsThatNameDifferentSurvivorsAgreeOnEachEntry(final int ahead,
+            final boolean firstNamesAll) {
+        cluster.isolate(2);
+        commit(first, ahead);
+        cluster.heal();
+        cluster.isolate(3);
+        force(first, firstNamesAll ? Set.of(1, 2, 3) : Set.of(1, 2));
+        force(second, firstNamesAll ? Set.of(1, 2) : Set.of(1, 2, 3));
+        awaitLeader(first, second);
+        final long forced = kept + ahead + 1;
+        assertHistoryAt(forced + 1, first, second);
+        assertEquals(first.raft().membership().asOf(forced),
+                second.raft().membership().asOf(forced));
+    }
+
     @Test
     void twoRecoveriesFromTheSameLogBeginHistoriesOfDifferentTerms() {
         List.of(1, 2, 3).forEach(cluster::isolate);

@@ -46,7 +46,7 @@ final class TestVotes implements VoteStore {
 
     /** Does what {@code recover} does to the hard state. */
     void acceptLoss() {
-        lossTerm = (term / 1_000 + 2 + 1_000 * (identity % 7)) * 1_000;
+        lossTerm = (term / 1_000 + 3 + 1_000 * (identity % 7)) * 1_000;
         store(lossTerm, NOBODY, promiseNs);
     }
 

@@ -1,6 +1,8 @@
 package io.quorate.server;
 
 import io.quorate.node.MemberStatus;
+import io.quorate.port.StorageInspection;
+import io.quorate.raft.LastResort;
 import java.util.Comparator;
 
 /**
@@ -12,7 +14,17 @@ record LogEnd(long term, long index) implements Comparable<LogEnd> {
             Comparator.comparingLong(LogEnd::term).thenComparingLong(LogEnd::index);
 
     static LogEnd of(final MemberStatus status) {
-        return new LogEnd(status.lastTerm(), status.positions().last());
+        return of(status.termBeforeLast(), status.lastTerm(), status.positions().last());
+    }
+
+    static LogEnd of(final StorageInspection found) {
+        return of(found.termBeforeLast(), found.lastTerm(), found.lastIndex());
+    }
+
+    /** Leaves out the entry of an earlier {@code recover}, which makes no log more complete. */
+    private static LogEnd of(final long termBefore, final long term, final long index) {
+        return LastResort.isStepOfForce(termBefore, term) ? new LogEnd(termBefore, index - 1)
+                : new LogEnd(term, index);
     }
 
     /** Whether the member has reported the term; older builds do not. */

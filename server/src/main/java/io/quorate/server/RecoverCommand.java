@@ -4,7 +4,6 @@ import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.Recovery;
 import io.quorate.port.StorageException;
-import io.quorate.port.StorageInspection;
 import io.quorate.shard.ShardConfig;
 import java.nio.file.Path;
 import java.util.List;
@@ -126,10 +125,8 @@ public final class RecoverCommand extends Verb {
         final SurvivorComparison survivors =
                 SurvivorComparison.ask(file, others, chosen, this::note);
         for (final int shard : chosen) {
-            survivors.requireNoneMoreComplete(shard, prefix(config, shard), () -> {
-                final StorageInspection own = Recovery.inspect(ShardConfig.of(config, shard));
-                return new LogEnd(own.lastTerm(), own.lastIndex());
-            });
+            survivors.requireNoneMoreComplete(shard, prefix(config, shard),
+                    () -> LogEnd.of(Recovery.inspect(ShardConfig.of(config, shard))));
             survivors.silent(shard).forEach(id -> note(prefix(config, shard) + "member " + id
                     + " does not answer, so its log was not compared with this one"));
         }

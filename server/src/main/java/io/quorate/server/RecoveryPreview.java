@@ -20,7 +20,9 @@ final class RecoveryPreview {
         lines.add(found.firstIndex() > found.lastIndex() ? "would keep no entries of the log"
                 : "would keep entries " + found.firstIndex() + " to " + found.lastIndex()
                         + " of the log");
-        lines.add("the log would end with " + new LogEnd(found.lastTerm(), found.lastIndex()));
+        final LogEnd end = LogEnd.of(found);
+        lines.add("the log would end with " + end + (end.index() == found.lastIndex() ? ""
+                : ", not counting the entry of an earlier recover"));
         addLosses(found, lines);
         if (!survivors.isEmpty()) {
             lines.add("would make members " + survivors + " the only voters, and lose all entries"

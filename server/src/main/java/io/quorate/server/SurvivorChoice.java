@@ -27,7 +27,7 @@ record SurvivorChoice(int shard, boolean isSharded, List<MemberStatus> survivors
     /** The chosen member, the lowest id among equals; empty if the logs cannot be compared. */
     Optional<Integer> best() {
         return survivors.size() > 1 && !oldBuilds().isEmpty() ? Optional.empty()
-                : survivors.stream().max(Comparator.comparing(LogEnd::of)
+                : survivors.stream().max(Comparator.<MemberStatus, LogEnd>comparing(LogEnd::of)
                         .thenComparing(MemberStatus::id, Comparator.reverseOrder()))
                         .map(MemberStatus::id);
     }

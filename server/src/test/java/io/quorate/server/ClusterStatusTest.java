@@ -29,7 +29,7 @@ class ClusterStatusTest {
                 Health.HEALTHY, leader == 0 ? ClusterHealth.RED : ClusterHealth.YELLOW, 1,
                 new MemberStatus.Positions(1, 1, 1, 1, 1, 0, 1), UpgradeState.UPGRADED,
                 MemberStatus.StateSize.UNKNOWN, loading, "1.2.3", new MemberStatus.Formats(6, 6),
-                1)), null, Map.of());
+                1, 1)), null, Map.of());
     }
 
     private static MemberShardStatuses down(final int id) {

@@ -92,6 +92,15 @@ class RecoverCommandTest {
     }
 
     @Test
+    void anEarlierRecoverMakesTheLogNoMoreComplete() throws IOException {
+        assertEquals(0, Run.of("recover", file, "--members", "1", MEANT).code());
+
+        final Run run = withoutChange("recover", file, "--members", "1", "--dry-run");
+
+        assertTrue(run.out().contains("end with entry 20 of term 3, not counting"), run.toString());
+    }
+
+    @Test
     void aSurvivorThatIsNoMemberIsRefusedBeforeAnyLossIsAccepted() {
         final Run run = Run.of("recover", file, "--members", "1,9", MEANT);
 

@@ -26,10 +26,15 @@ class SurvivorChoiceTest {
 
     private static MemberStatus copy(final int id, final int leader, final long lastTerm,
             final long last) {
+        return copy(id, leader, lastTerm, lastTerm, last);
+    }
+
+    private static MemberStatus copy(final int id, final int leader, final long termBeforeLast,
+            final long lastTerm, final long last) {
         return new MemberStatus(id, Role.FOLLOWER, MemberRole.VOTER, leader, Health.HEALTHY,
                 ClusterHealth.RED, TERM, new MemberStatus.Positions(1, last, last, 1, 1, 0, 1),
                 UpgradeState.UPGRADED, MemberStatus.StateSize.UNKNOWN, MemberStatus.Loading.NONE,
-                "1.2.3", new MemberStatus.Formats(6, 6), lastTerm);
+                "1.2.3", new MemberStatus.Formats(6, 6), lastTerm, termBeforeLast);
     }
 
     private static MemberShardStatuses member(final MemberStatus... shards) {
@@ -67,6 +72,15 @@ class SurvivorChoiceTest {
         assertHas("\"mostComplete\":4,\"recover\":\"quorate recover FILE --members 1,4 --i-may",
                 status);
         assertHas("\"lastTerm\":2", status);
+    }
+
+    @Test
+    void theEntryOfAnEarlierRecoverMakesNoLogMoreComplete() {
+        final MemberStatus recovered = copy(1, 0, 2, 1_005, 9);
+
+        assertHas("member 1, entry 8 of term 2; member 4, entry 9 of term 2\nmember 4 has the most",
+                status(member(recovered), member(copy(4, 0, 2, 9))));
+        compare(new LogEnd(2, 8), recovered);
     }
 
     @Test

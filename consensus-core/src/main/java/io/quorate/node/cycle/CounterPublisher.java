@@ -53,6 +53,7 @@ public final class CounterPublisher {
         counters.set(NodeCounter.LEADER, raft.leaderId());
         counters.set(NodeCounter.LAST_INDEX, raft.lastIndex());
         counters.set(NodeCounter.LAST_TERM, raft.status().lastTerm());
+        counters.set(NodeCounter.TERM_BEFORE_LAST, raft.status().termBeforeLast());
         counters.set(NodeCounter.DURABLE_INDEX, raft.durableIndex());
         counters.set(NodeCounter.COMMIT_INDEX, raft.commitIndex());
         counters.set(NodeCounter.APPLIED_INDEX, applier.appliedIndex());

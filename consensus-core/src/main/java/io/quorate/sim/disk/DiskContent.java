@@ -44,7 +44,7 @@ public final class DiskContent {
      */
     public DiskContent afterLossOf(final DiskContent newest, final SeededRandom random) {
         final DiskContent left = copy();
-        left.lossTerm = (newest.hardState.term() / TERMS_PER_BLOCK + 2 + random.below(10_000))
+        left.lossTerm = (newest.hardState.term() / TERMS_PER_BLOCK + 3 + random.below(10_000))
                 * TERMS_PER_BLOCK;
         left.hardState = new SimulatedVoteStore.HardState(left.lossTerm, VoteStore.NOBODY,
                 hardState.promiseNs(), hardState.logHolder(), newest.hardState.version());

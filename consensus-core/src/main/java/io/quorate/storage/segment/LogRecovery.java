@@ -95,6 +95,11 @@ final class LogRecovery implements AutoCloseable {
         return lastTerm;
     }
 
+    /** The term of the entry before the last; the last term if the log is empty. */
+    long termBeforeLast() {
+        return lastIndex < firstIndex() ? lastTerm : termAt(lastIndex - 1);
+    }
+
     /** Returns the highest segment number on disk; 0 if there is no segment. */
     int newestFound() {
         return sealed.isEmpty() ? 0 : sealed.get(sealed.size() - 1).number();

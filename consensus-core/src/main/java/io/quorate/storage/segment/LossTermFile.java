@@ -37,10 +37,10 @@ final class LossTermFile {
         return term - term % BLOCK;
     }
 
-    /** Draws the first term of a block that is more than a whole block above {@code term}. */
+    /** Draws the first term of a block that is more than two whole blocks above {@code term}. */
     static long drawAbove(final long term) {
         return Math.addExact(blockOf(term),
-                BLOCK * (2 + new SecureRandom().nextInt(BLOCKS_TO_DRAW)));
+                BLOCK * (3 + new SecureRandom().nextInt(BLOCKS_TO_DRAW)));
     }
 
     /** Replaces the file, atomically and durably. */

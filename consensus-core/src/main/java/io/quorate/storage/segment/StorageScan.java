@@ -138,7 +138,8 @@ final class StorageScan implements AutoCloseable {
         final long reachedIndex = losses.stream().mapToLong(Loss::lastIndex)
                 .reduce(Math.max(lastIndex, expectedEnd()), Math::max);
         return new StorageInspection(index, term, isLogKept ? log.firstIndex() : index + 1,
-                lastIndex, isLogKept ? log.lastTerm() : term, reachedIndex, refusal, losses);
+                lastIndex, isLogKept ? log.lastTerm() : term,
+                isLogKept ? log.termBeforeLast() : term, reachedIndex, refusal, losses);
     }
 
     /** Closes all files. Call it if no storage is opened from them. */

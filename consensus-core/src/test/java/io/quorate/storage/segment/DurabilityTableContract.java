@@ -201,7 +201,7 @@ public abstract class DurabilityTableContract {
         assertRefused(PAGE_CACHE, words);
         host.openDespiteLoss(PAGE_CACHE).close();
         assertOpensWith(LAST, PAGE_CACHE);
-        assertTrue(storage.votes().lossTerm() > 999 + 1_000);
+        assertTrue(storage.votes().lossTerm() > 999 + 2_000);
     }
 
     @Test
@@ -373,7 +373,7 @@ public abstract class DurabilityTableContract {
         run(FSYNC);
         assertThrows(StorageException.class, host::inspect, "the member runs");
         storage.close();
-        assertEquals(new StorageInspection(SNAPSHOT, 1, 1, LAST, 1, LAST, null, List.of()),
+        assertEquals(new StorageInspection(SNAPSHOT, 1, 1, LAST, 1, 1, LAST, null, List.of()),
                 host.inspect());
         host.damage(entry(25).mark(), 0);
         final String refusal = assertRefused(FSYNC, "is damaged");
@@ -382,8 +382,8 @@ public abstract class DurabilityTableContract {
         final StorageInspection found = host.inspect();
 
         assertEquals(before, contents());
-        assertEquals(new StorageInspection(SNAPSHOT, 1, 1, 20, 1, LAST, refusal, found.losses()),
-                found);
+        assertEquals(new StorageInspection(SNAPSHOT, 1, 1, 20, 1, 1, LAST, refusal,
+                found.losses()), found);
         host.openDespiteLoss(FSYNC).close();
         assertEquals(warnings.lines(),
                 found.losses().stream().map(StorageInspection.Loss::description).toList());
