@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -29,6 +30,7 @@ final class GoldenMember implements AutoCloseable {
     static final int SESSION_COMMANDS = 20;
 
     private static final int WINDOW = 64;
+    private static final long IDLE_NS = 100_000;
     private static final long PATIENCE_NS = 60_000_000_000L;
 
     private final List<RaftNode> nodes = new ArrayList<>();
@@ -119,7 +121,9 @@ final class GoldenMember implements AutoCloseable {
     void runUntil(final BooleanSupplier isDone) {
         final long endNs = System.nanoTime() + PATIENCE_NS;
         do {
-            nodes.forEach(RaftNode::doWork);
+            if (nodes.stream().mapToInt(RaftNode::doWork).sum() == 0) {
+                LockSupport.parkNanos(IDLE_NS);          // a spin would starve the other tests
+            }
             submitter.poll(answer -> {
                 outcome = answer.outcome();
                 index = answer.index();

@@ -41,6 +41,7 @@ public abstract class RecoveryContract {
         return NodeConfig.builder().cluster(7_777).self(id).member(1, "").member(2, "")
                 .member(3, "").directory(temp.resolve("member-" + id))
                 .storage(storage, Durability.FSYNC).transport("loopback").bootstrap(true)
+                .set("segment", "256KiB").set("max-command", "32KiB")
                 .heartbeat(Duration.ofMillis(20))
                 .electionTimeout(Duration.ofMillis(200), Duration.ofMillis(400)).build();
     }

@@ -23,6 +23,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * forward again; and are upgraded. The variable {@code QUORATE_RELEASED} names the folder that
  * {@code .ci/released} has printed. {@link RollingUpgradeFromLastReleaseTest} has the last release.
  */
+@Tag("long")
 @Timeout(600)
 class RollingUpgradeTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
