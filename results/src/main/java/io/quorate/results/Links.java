@@ -7,6 +7,11 @@ public enum Links {
     /** Each process has a network namespace of its own, with an Ethernet link of MTU 1500. */
     HOSTS("hosts", 1408, "a test host for each member and the client (network namespaces, MTU"
             + " 1500), datagrams of 1,408 bytes"),
+    /** Test hosts that drop one datagram in a hundred. */
+    HOSTS_LOSSY("hosts-lossy", 1408, "test hosts that each drop 1 % of the datagrams that arrive"),
+    /** Test hosts on which later datagrams overtake some of the earlier ones. */
+    HOSTS_REORDERING("hosts-reordering", 1408, "test hosts that each get one datagram in 64"
+            + " through a slow queue, so that others overtake it"),
     /** All share the loopback interface, but send only datagrams that an Ethernet carries. */
     LOOPBACK("loopback", 1408, "loopback, datagrams of 1,408 bytes"),
     /** The longest datagrams that UDP has. No real network carries them in one piece. */
@@ -33,7 +38,8 @@ public enum Links {
     public static Links ofLabel(final String label) {
         return Stream.of(values()).filter(links -> links.label.equals(label)).findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "links must be hosts, loopback or loopback-64k, not '" + label + "'"));
+                        "links must be hosts, loopback or loopback-64k (for peers also hosts-lossy"
+                                + " or hosts-reordering), not '" + label + "'"));
     }
 
     /**
@@ -43,9 +49,10 @@ public enum Links {
      */
     public static Links ofOneJvm(final String label) {
         final Links links = ofLabel(label);
-        if (links == HOSTS) {
-            throw new IllegalArgumentException("links=hosts needs a process for each member, and"
-                    + " these members share a JVM: set links=loopback, or run DeployedCommits");
+        if (links.hasHosts()) {
+            throw new IllegalArgumentException("links=" + label + " needs a process for each"
+                    + " member, and these members share a JVM: set links=loopback, or run"
+                    + " DeployedCommits");
         }
         return links;
     }
@@ -53,6 +60,11 @@ public enum Links {
     /** The name on the command line, in tables and in recorded runs. */
     public String label() {
         return label;
+    }
+
+    /** Whether each process runs on a test host of its own. */
+    public boolean hasHosts() {
+        return this != LOOPBACK && this != LOOPBACK_64K;
     }
 
     /** The length of the longest datagram that Aeron sends, in bytes. */
@@ -72,6 +84,6 @@ public enum Links {
 
     /** The nearest links that members can have if they share one JVM. */
     public Links inOneJvm() {
-        return this == HOSTS ? LOOPBACK : this;
+        return hasHosts() ? LOOPBACK : this;
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.peers;
 import io.quorate.benchmarks.cli.JmhLauncher;
 import io.quorate.benchmarks.process.OrphanGuard;
 import io.quorate.benchmarks.process.TestHosts;
+import io.quorate.peers.quorate.QuorateVariant;
 import io.quorate.results.Links;
 import java.io.BufferedReader;
 import java.io.File;
@@ -36,17 +37,20 @@ final class ForkLauncher {
     /** Measures one system, and reports each finished step to {@code onStep}. */
     ForkResult run(final PeerKind kind, final ForkPlan plan, final Runnable onStep) {
         final List<String> words = new ArrayList<>();
+        final QuorateVariant variant = kind.variant();
+        words.addAll(variant.wrapper());
         words.add(String.join(File.separator, System.getProperty("java.home"), "bin", "java"));
         words.addAll(JmhLauncher.flags());
         words.addAll(HEAP);
         words.add(POOL);
-        words.addAll(kind.jvmFlags());
+        words.addAll(variant.jvmFlags());
         words.addAll(recording);
         words.addAll(external.flags());
-        words.addAll(List.of("-cp", external.classPath(), MeasurementForkMain.class.getName(),
-                kind.label()));
+        words.addAll(List.of("-cp", variant.classPath(external.classPath()),
+                MeasurementForkMain.class.getName(), kind.label()));
         words.addAll(plan.arguments());
-        try (TestHosts hosts = plan.links(kind) == Links.HOSTS ? new TestHosts(Peer.NODES) : null) {
+        final Links links = plan.links(kind);
+        try (TestHosts hosts = links.hasHosts() ? new TestHosts(Peer.NODES, links) : null) {
             final ProcessBuilder fork =
                     hosts == null ? new ProcessBuilder(words) : hosts.onClient(words);
             return watch(fork.redirectErrorStream(true).start(), onStep);

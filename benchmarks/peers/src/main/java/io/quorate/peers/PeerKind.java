@@ -139,8 +139,9 @@ public final class PeerKind implements Comparable<PeerKind> {
     /** Describes a variant of deployed Quorate. */
     static PeerKind of(final QuorateVariant variant) {
         return new PeerKind(8, variant.label(), Way.DEPLOYED,
-                onDisk("its nodes keep a log on a disk"), new ElectionTiming(10, 50),
-                config -> new QuorateMultiProcessPeer(config, variant));
+                durability -> durability == Durability.MEMORY ? "its nodes keep a log on a disk"
+                        : variant.hindrance(),
+                new ElectionTiming(10, 50), config -> new QuorateMultiProcessPeer(config, variant));
     }
 
     /** Describes a system that is not part of Quorate; tables list it after the others. */
@@ -210,10 +211,10 @@ public final class PeerKind implements Comparable<PeerKind> {
         return layouts;
     }
 
-    /** Returns the flags that the client's JVM gets in addition. */
-    List<String> jvmFlags() {
+    /** Returns how the client's JVM differs; the default for all but Quorate's variants. */
+    QuorateVariant variant() {
         return Stream.of(QuorateVariant.values()).filter(variant -> variant.label().equals(label))
-                .flatMap(variant -> variant.jvmFlags().stream()).toList();
+                .findFirst().orElse(QuorateVariant.DEFAULT);
     }
 
     /** Says who runs the system's Aeron media drivers under load, for the record of a run. */

@@ -73,12 +73,15 @@ public final class PeersCommand extends Verb {
             + " aeron-cluster, zookeeper, etcd, ratis, quorate-in-process, sofajraft,"
             + " microraft, quorate-deployed, aeron-cluster-deployed. Variants of Quorate run only"
             + " if named: quorate-deployed-no-offload, quorate-deployed-8-processors,"
-            + " quorate-deployed-keys, quorate-deployed-driver-thread.")
+            + " quorate-deployed-keys, quorate-deployed-driver-thread,"
+            + " quorate-deployed-small-sockets, quorate-deployed-small-shm,"
+            + " quorate-deployed-small-pages, quorate-deployed-released.")
     private List<String> only = new ArrayList<>();
 
     @Option(names = "--links", paramLabel = "LINKS",
             description = "What connects deployed nodes: hosts (network namespaces with MTU 1500;"
-            + " the default where they can be made), loopback (datagrams of 1,408 bytes), or"
+            + " the default where they can be made), hosts-lossy or hosts-reordering (the same,"
+            + " losing or reordering some datagrams), loopback (datagrams of 1,408 bytes), or"
             + " loopback-64k (datagrams of 64 KiB, a laboratory set-up).")
     private String links;
 
@@ -202,16 +205,17 @@ public final class PeersCommand extends Verb {
     /** Chooses the links of all deployed peers: test hosts, unless something rules them out. */
     private Links links(final List<PeerKind> kinds, final List<PeerKind> external) {
         final Links wanted = wantedLinks();
-        if (wanted != Links.HOSTS || kinds.stream().noneMatch(PeersCommand::isDeployed)) {
+        if (!wanted.hasHosts() || kinds.stream().noneMatch(PeersCommand::isDeployed)) {
             return wanted;
         }
         final Optional<String> why = external.stream().filter(PeersCommand::isDeployed).findFirst()
                 .map(kind -> kind + " starts its own nodes, which cannot be put on test hosts");
         if (why.isEmpty()) {
-            return TestHosts.orLoopback(links != null, out());
+            return TestHosts.orLoopback(links != null, out()).hasHosts() ? wanted : Links.LOOPBACK;
         }
         if (links != null) {
-            throw new BadInputException("--links hosts: " + why.get() + "; use --links loopback");
+            throw new BadInputException("--links " + links + ": " + why.get()
+                    + "; use --links loopback");
         }
         out().println("note: " + why.get() + ", so all peers use " + Links.LOOPBACK.description());
         return Links.LOOPBACK;

@@ -76,14 +76,27 @@ final class NetworkNamespace implements AutoCloseable {
 
     /** Runs commands of {@code ip}, such as {@code link set dev lo up}, in the namespace. */
     void configure(final String... commands) throws IOException {
-        final Process ip = new ProcessBuilder(command(List.of(program("ip", "iproute2"), "-batch",
-                "-"))).redirectErrorStream(true).start();
-        try (var input = ip.outputWriter(StandardCharsets.UTF_8)) {
-            input.write(String.join("\n", commands) + "\n");
+        run(List.of(program("ip", "iproute2"), "-batch", "-"), commands);
+    }
+
+    /** Runs commands of {@code tc}, which queues what the namespace sends. */
+    void queue(final String... commands) throws IOException {
+        run(List.of(program("tc", "iproute2"), "-batch", "-"), commands);
+    }
+
+    /** Runs commands of {@code nft}, which filters the namespace's packets. */
+    void filter(final String... commands) throws IOException {
+        run(List.of(program("nft", "nftables"), "-f", "-"), commands);
+    }
+
+    private void run(final List<String> program, final String... lines) throws IOException {
+        final Process tool = new ProcessBuilder(command(program)).redirectErrorStream(true).start();
+        try (var input = tool.outputWriter(StandardCharsets.UTF_8)) {
+            input.write(String.join("\n", lines) + "\n");
         }
-        final List<String> output = ip.inputReader(StandardCharsets.UTF_8).lines().toList();
-        if (ip.onExit().join().exitValue() != 0) {
-            throw new IOException("ip failed: " + String.join(" ", output));
+        final List<String> output = tool.inputReader(StandardCharsets.UTF_8).lines().toList();
+        if (tool.onExit().join().exitValue() != 0) {
+            throw new IOException(program.get(0) + " failed: " + String.join(" ", output));
         }
     }
 

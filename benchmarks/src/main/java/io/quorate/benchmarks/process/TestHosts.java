@@ -20,9 +20,12 @@ import java.util.stream.Collectors;
 public final class TestHosts implements AutoCloseable {
     /** Lists the processes that hold the hosts: the client's, then those of the members. */
     private static final String VARIABLE = "QUORATE_TEST_HOSTS";
+    /** Names the links that these hosts have. */
+    private static final String LINKS_VARIABLE = "QUORATE_TEST_LINKS";
     private static final int CLIENT = 0;
     private static final int MTU = 1500;
 
+    private final Links links;
     private final NetworkNamespace bridge;
     private final List<NetworkNamespace> hosts = new ArrayList<>();
 
@@ -44,6 +47,12 @@ public final class TestHosts implements AutoCloseable {
      * @throws IOException with the reason, if this user cannot create namespaces on this machine
      */
     public TestHosts(final int members) throws IOException {
+        this(members, Links.HOSTS);
+    }
+
+    /** Creates hosts with those links, which may lose or reorder datagrams. */
+    public TestHosts(final int members, final Links links) throws IOException {
+        this.links = links;
         bridge = NetworkNamespace.create();
         try {
             bridge.configure("link add name bridge0 type bridge", "link set dev bridge0 up");
@@ -64,6 +73,35 @@ public final class TestHosts implements AutoCloseable {
                 "link set dev port" + number + " master bridge0 up");
         host.configure("address add " + address(number) + "/24 dev eth0", "link set dev eth0 up",
                 "link set dev lo up");
+        if (links != Links.HOSTS) {
+            impair(host);
+        }
+    }
+
+    /**
+     * Needs no {@code netem}, which many kernels lack. A segmented send is cut up first, as by a
+     * network card, or all its datagrams would share one fate.
+     */
+    private void impair(final NetworkNamespace host) throws IOException {
+        host.configure("link set dev eth0 gso_max_segs 1");
+        if (links == Links.HOSTS_LOSSY) {
+            host.filter("add table ip lossy",
+                    "add chain ip lossy arriving { type filter hook prerouting priority 0; }",
+                    "add rule ip lossy arriving meta l4proto udp numgen random mod 100 == 0 drop");
+        } else {
+            bridge.queue(reordering("dev port" + (hosts.size() - 1)));
+        }
+    }
+
+    /** Sends the packets whose IP id has six certain bits clear through a queue of 20 Mbit/s. */
+    private static String[] reordering(final String device) {
+        return new String[] {"qdisc add " + device + " root handle 1: htb default 1 r2q 10000",
+            "class add " + device + " parent 1: classid 1:1 htb rate 30gbit burst 1m cburst 1m"
+                    + " quantum 60000",
+            "class add " + device + " parent 1: classid 1:2 htb rate 20mbit burst 1 cburst 1"
+                    + " quantum 1500",
+            "filter add " + device + " parent 1: protocol ip u32 match u16 0 0x007e at 4"
+                    + " flowid 1:2"};
     }
 
     private static String address(final int number) {
@@ -100,6 +138,7 @@ public final class TestHosts implements AutoCloseable {
         final ProcessBuilder builder = new ProcessBuilder(hosts.get(CLIENT).command(program));
         builder.environment().put(VARIABLE, hosts.stream().map(host -> Long.toString(host.pid()))
                 .collect(Collectors.joining(",")));
+        builder.environment().put(LINKS_VARIABLE, links.label());
         return builder;
     }
 
@@ -120,8 +159,12 @@ public final class TestHosts implements AutoCloseable {
      * @throws IllegalStateException if the links need a test host that this JVM was not given
      */
     public static Host member(final Links links, final int id) {
-        if (links != Links.HOSTS) {
+        if (!links.hasHosts()) {
             return Host.LOOPBACK;
+        }
+        if (links != Links.HOSTS && !links.label().equals(System.getenv(LINKS_VARIABLE))) {
+            throw new IllegalStateException("only \"quorate peers --links " + links.label()
+                    + "\" makes such links; set links=hosts");
         }
         final String[] pids = isOnClient() ? System.getenv(VARIABLE).split(",", -1) : new String[0];
         if (id >= pids.length) {

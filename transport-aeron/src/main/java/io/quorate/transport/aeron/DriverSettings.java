@@ -12,7 +12,8 @@ import java.util.concurrent.TimeUnit;
  * that another one connects or ends.
  */
 final class DriverSettings {
-    private static final int WINDOW = 2 << 20;
+    // The property lets the suite measure a host that grants less.
+    private static final int WINDOW = Integer.getInteger("io.quorate.aeron.socketBytes", 2 << 20);
 
     // How often the driver runs its timers; the end of a stream is noticed that much later.
     private static final long TIMER_NS = TimeUnit.MILLISECONDS.toNanos(5);

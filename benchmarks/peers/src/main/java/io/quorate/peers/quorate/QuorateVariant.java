@@ -1,5 +1,8 @@
 package io.quorate.peers.quorate;
 
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
@@ -14,7 +17,17 @@ public enum QuorateVariant {
     /** All connections are authenticated and encrypted. */
     KEYS("-keys", Map.of("security", "required"), List.of()),
     /** Each media driver has a thread of its own. */
-    DRIVER_THREAD("-driver-thread", Map.of("transport.aeron.threading", "shared"), List.of());
+    DRIVER_THREAD("-driver-thread", Map.of("transport.aeron.threading", "shared"), List.of()),
+    /** Sockets get the buffers that Linux grants until {@code net.core.rmem_max} is raised. */
+    SMALL_SOCKETS("-small-sockets", Map.of(), List.of("-Dio.quorate.aeron.socketBytes=212992")),
+    /** {@code /dev/shm} has 64 MiB, as in a container, so Aeron's buffers lie on the disk. */
+    SMALL_SHM("-small-shm", Map.of(), List.of()),
+    /** The heaps are in ordinary pages. */
+    SMALL_PAGES("-small-pages", Map.of(), List.of("-XX:-UseTransparentHugePages")),
+    /** Members and client are those of the release that {@code QUORATE_LAST_RELEASE} names. */
+    RELEASED("-released", Map.of(), List.of());
+
+    private static final String RELEASE = "QUORATE_LAST_RELEASE";
 
     private final String suffix;
     @SuppressWarnings("ImmutableEnumChecker")            // made by Map.of
@@ -42,5 +55,27 @@ public enum QuorateVariant {
     /** The flags that the JVMs of members and client have in addition. */
     public List<String> jvmFlags() {
         return jvmFlags;
+    }
+
+    /** The command that runs the client's JVM, whose members inherit its mounts; often empty. */
+    public List<String> wrapper() {
+        return this != SMALL_SHM ? List.of() : List.of("unshare", "--mount", "sh", "-c",
+                "mount -t tmpfs -o size=64m tmpfs /dev/shm && exec \"$@\"", "sh");
+    }
+
+    /** The class path of members and client, given that of the suite. */
+    public String classPath(final String suite) {
+        return this != RELEASED ? suite
+                : releasedJars() + File.separator + "*" + File.pathSeparator + suite;
+    }
+
+    /** Why the variant cannot be measured; empty if it can. */
+    public String hindrance() {
+        return this != RELEASED || Files.exists(releasedJars().resolve("quorate-server.jar")) ? ""
+                : RELEASE + " names no release; set it to what \".ci/released COMMIT\" prints";
+    }
+
+    private static Path releasedJars() {
+        return Path.of(System.getenv().getOrDefault(RELEASE, ""), "lib").toAbsolutePath();
     }
 }
