@@ -71,10 +71,10 @@ public interface VoteStore extends AutoCloseable {
 
     /**
      * The term that {@link StorageFactory#openDespiteLoss} stored last; 0 if it was never called.
-     * It is more than 2,000 above any term in the log, higher than any that this member has lost,
-     * and drawn at random, so that no two recoveries use the same terms.
-     * Until its log has an entry of this term or a later one, the member may lack entries that it
-     * has acknowledged.
+     * It is more than 2,000 above any term in the log, and higher than any that this member has
+     * lost. It rises with the date and is partly random, so that no two recoveries use the same
+     * terms and the later one has the higher. Until its log has an entry of this term or a later
+     * one, the member may lack entries that it has acknowledged.
      */
     default long lossTerm() {
         return 0;

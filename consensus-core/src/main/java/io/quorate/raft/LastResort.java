@@ -16,19 +16,19 @@ import java.util.Set;
  */
 @Internal
 public final class LastResort {
-    /** The forced entry's term is one to two such steps above that of the entry before it. */
-    private static final long TERM_STEP = 1_000;
-    /** A prime, so that each survivor changes the term in any cluster. */
-    private static final int TERMS_FOR_SURVIVORS = 997;
+    /** Terms are counted in blocks. A recovery skips some, and no leader uses those. */
+    private static final long BLOCK = 1_000;
+    /** The last terms of a skipped block are for forced entries, one for each member. */
+    private static final long FORCED_TERMS = 100;
 
     private LastResort() {
     }
 
     /**
-     * Performs the first of two recovery steps: stores a term above any that this member knows,
-     * and more than two steps above that of the forced entry. It removes the entry of an earlier
-     * recovery that no leader has followed, or each repetition would make this log look more
-     * complete. Close the storage before the second step, so that the term is durable first.
+     * Performs the first of two recovery steps: stores a term in a block far above any
+     * that this member knows. It removes the entry of an earlier recovery that no leader has
+     * followed, or each repetition would make this log look more complete. Close the storage before
+     * the second step, so that the term is durable before the entry is.
      *
      * @param disk the opened storage of that member
      * @throws IllegalArgumentException naming a survivor that is no member
@@ -41,8 +41,9 @@ public final class LastResort {
             log.storage.endBatch();
         }
         final VoteStore votes = disk.votes();
-        votes.store(Math.max(votes.term() + 1, log.lastTerm() + 4 * TERM_STEP), VoteStore.NOBODY,
-                votes.promiseNs());
+        final long block = Math.max(votes.term(), log.lastTerm()) / BLOCK + 3;
+        final long drawn = votes.term() % (BLOCK / 2);      // keeps the random part of a loss term
+        votes.store(block * BLOCK + drawn, VoteStore.NOBODY, votes.promiseNs());
     }
 
     /**
@@ -75,9 +76,8 @@ public final class LastResort {
      * If all survivors have priority 0, they get the default priority, as no other member is left
      * to lead.
      *
-     * <p>The entry's term follows from the log and the survivors. So if several members are
-     * recovered, their entries have one index and term only if they are equal (§5.3). The history
-     * gets its own id from the election; see {@link VotesAfterLoss#beginHistory}.
+     * <p>The entry's term is one that only this member can have written. So if several members are
+     * recovered, the leader's entry replaces those of the others (§5.3).
      *
      * @param disk      the opened storage of that member; closing it makes the entry durable
      * @param survivors the ids of the members that go on as voters, with this one among them
@@ -91,8 +91,9 @@ public final class LastResort {
         final Configuration now = log.membership.current();
         final Configuration forced = Configuration.forced(voters(now, survivors))
                 .withClusterIdentity(now.clusterIdentity(), now.isClusterIdentityCommitted());
-        final long term = log.lastTerm() + TERM_STEP + numberOf(survivors, now);
-        if (disk.votes().term() <= term || disk.votes().votedFor() != VoteStore.NOBODY) {
+        final long term =
+                disk.votes().term() / BLOCK * BLOCK - FORCED_TERMS + config.self() % FORCED_TERMS;
+        if (!isTermOfForce(log.lastTerm(), term) || disk.votes().votedFor() != VoteStore.NOBODY) {
             throw new IllegalStateException("call prepare first, and close the storage after it");
         }
         if (!log.append(term, forced)) {
@@ -103,27 +104,18 @@ public final class LastResort {
         return forced;
     }
 
-    /** A number that differs for each choice of survivors among up to nine members. */
-    private static int numberOf(final Set<Integer> survivors, final Configuration now) {
-        int number = 0;
-        for (final Configuration.Member member : now.members()) {
-            number = (2 * number + (survivors.contains(member.id()) ? 1 : 0)) % TERMS_FOR_SURVIVORS;
-        }
-        return number;
-    }
-
     /**
-     * Whether an entry is that of {@link #force}, judged by its term. A leader's term is either
-     * close to the one before it, or further away, after an accepted loss.
+     * Whether an entry is that of {@link #force}, judged by its term. A leader's term is close to
+     * that of the entry before, or in the first half of a block if a recovery has raised it.
      */
-    public static boolean isStepOfForce(final long termBefore, final long term) {
-        return term - termBefore >= TERM_STEP && term - termBefore < 2 * TERM_STEP;
+    public static boolean isTermOfForce(final long termBefore, final long term) {
+        return term - termBefore > BLOCK && term % BLOCK >= BLOCK - FORCED_TERMS;
     }
 
     /** Whether a log ends with the entry of {@link #force}. */
     static boolean hasWrittenEndOf(final RaftLog log) {
         return log.membership.historyIndex() == log.lastIndex()
-                && isStepOfForce(log.termBeforeLast(), log.lastTerm());
+                && isTermOfForce(log.termBeforeLast(), log.lastTerm());
     }
 
     private static boolean hasEntryToReplace(final RaftLog log, final Storage disk) {
@@ -132,11 +124,11 @@ public final class LastResort {
     }
 
     /**
-     * The last term of a log as an election compares it. The choice of survivors has no part in
-     * it, so that among recovered members the most complete log wins.
+     * The last term of a log as an election compares it. A forced entry counts as a fixed step,
+     * so that among recovered members the most complete log wins.
      */
     static long lastTermForVotes(final RaftLog log) {
-        return hasWrittenEndOf(log) ? log.termBeforeLast() + TERM_STEP : log.lastTerm();
+        return hasWrittenEndOf(log) ? log.termBeforeLast() + BLOCK : log.lastTerm();
     }
 
     private static List<Configuration.Member> voters(final Configuration now,

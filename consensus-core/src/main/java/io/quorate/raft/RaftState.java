@@ -162,7 +162,7 @@ final class RaftState {
      * entries or begins a new history; see {@link VotesAfterLoss}.
      */
     boolean mayLackEntries() {
-        return log.lastTerm() < lossTerm;
+        return LastResort.lastTermForVotes(log) < lossTerm;
     }
 
     /** Returns the index of the last entry on this member's disk, as of {@link #pollDurable}. */

@@ -38,7 +38,7 @@ final class VotesAfterLoss {
 
     /**
      * Whether the winner must begin a new history. It also must if its log ends with the entry of
-     * {@link LastResort}, which another recovery from the same state would write alike.
+     * {@link LastResort}, whose voters may have followed that entry further and lost the rest.
      */
     boolean beginHistory() {
         return !proveCompleteLog() || LastResort.hasWrittenEndOf(state.log);

@@ -105,9 +105,9 @@ public abstract class RecoveryContract {
     void whatIsDoneTwiceIsAsGoodAsOnce() {
         final long agreed = agreeAndStop();
         Recovery.force(config(1), Set.of(1));
-        final long once = Recovery.inspect(config(1)).lastTerm();
+        final long once = Recovery.inspect(config(1)).lastIndex();
         assertEquals("forced 1:voter", Recovery.force(config(1), Set.of(1)).toString());
-        assertEquals(once, Recovery.inspect(config(1)).lastTerm());
+        assertEquals(once, Recovery.inspect(config(1)).lastIndex());
         launch(1);
         assertTrue(call() > agreed);
     }

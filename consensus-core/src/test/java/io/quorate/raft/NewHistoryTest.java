@@ -196,6 +196,25 @@ class NewHistoryTest {
                 second.raft().membership().asOf(forced));
     }
 
+    @ParameterizedTest(name = "member 1 names member 3 too: {0}")
+    @CsvSource({"false", "true"})
+    void aRecoveredLogOfTheSameLengthGivesUpItsUncommittedEntries(final boolean firstNamesAll) {
+        cluster.isolate(1);
+        assertTrue(first.propose() > 0 && first.propose() > 0);
+        cluster.run(3 * TIMEOUT_MAX);
+        commit(cluster.leader(), 1);
+        assertEquals(first.log.lastIndex(), second.log.lastIndex());
+        final long committedTerm = second.raft().status().lastTerm();
+        cluster.heal();
+        cluster.isolate(3);
+        force(first, firstNamesAll ? Set.of(1, 2, 3) : Set.of(1, 2));
+        force(second, firstNamesAll ? Set.of(1, 2) : Set.of(1, 2, 3));
+
+        assertEquals(second, awaitLeader(first, second));
+        assertEquals(second.log.terms(), first.log.terms());
+        assertEquals(committedTerm, first.raft().compaction().termAt(kept + 2));
+    }
+
     @Test
     void twoRecoveriesFromTheSameLogBeginHistoriesOfDifferentTerms() {
         List.of(1, 2, 3).forEach(cluster::isolate);

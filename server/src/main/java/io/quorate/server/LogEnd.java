@@ -23,7 +23,7 @@ record LogEnd(long term, long index) implements Comparable<LogEnd> {
 
     /** Leaves out the entry of an earlier {@code recover}, which makes no log more complete. */
     private static LogEnd of(final long termBefore, final long term, final long index) {
-        return LastResort.isStepOfForce(termBefore, term) ? new LogEnd(termBefore, index - 1)
+        return LastResort.isTermOfForce(termBefore, term) ? new LogEnd(termBefore, index - 1)
                 : new LogEnd(term, index);
     }
 

@@ -35,10 +35,11 @@ import picocli.CommandLine.Parameters;
         clusters, and each takes writes. Use it only when a majority of the voters is gone for
         good, and never when it may come back.
 
-        Run it once, on the survivor with the most complete log, which "quorate client FILE status"
-        names. That is the log whose last entry has the highest term, and among those the longest.
-        Stop only that member: recover asks the other survivors that still run, and refuses if one
-        has a more complete log. Then start the member. The others follow it.
+        Run it on the survivor with the most complete log, which "quorate client FILE status" names.
+        That is the log whose last entry has the highest term, and among those the longest. Stop
+        only that member: recover asks the other survivors that still run, and refuses if one has a
+        more complete log. Then start the member. The others follow it. If another survivor turns up
+        before that start, run recover on both, each time with all survivors in --members.
 
         Either way the cluster begins a new history, which ends all sessions, unless a majority that
         has lost nothing elects the next leader. A member that returns later gives up what the new

@@ -76,7 +76,7 @@ class SurvivorChoiceTest {
 
     @Test
     void theEntryOfAnEarlierRecoverMakesNoLogMoreComplete() {
-        final MemberStatus recovered = copy(1, 0, 2, 1_005, 9);
+        final MemberStatus recovered = copy(1, 0, 2, 2_901, 9);
 
         assertHas("member 1, entry 8 of term 2; member 4, entry 9 of term 2\nmember 4 has the most",
                 status(member(recovered), member(copy(4, 0, 2, 9))));

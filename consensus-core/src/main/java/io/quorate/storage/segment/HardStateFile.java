@@ -7,6 +7,7 @@ import io.quorate.storage.Disk;
 import io.quorate.storage.segment.HardState.Stop;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import org.agrona.CloseHelper;
 
 /**
@@ -74,7 +75,7 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
      * @param highestTerm the highest term in the log and the snapshots
      */
     void raiseTermAfterLoss(final long highestTerm) throws IOException {
-        lossTerm = LossTermFile.drawAbove(Math.max(term(), highestTerm));
+        lossTerm = LossTermFile.drawAbove(Math.max(term(), highestTerm), Instant.now());
         state.setTermAndVote(lossTerm, NOBODY, promiseNs());
         write(true);
         LossTermFile.write(file, state.identity, lossTerm);

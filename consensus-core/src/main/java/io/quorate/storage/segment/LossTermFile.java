@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -17,8 +19,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>Terms are counted in blocks of {@value #BLOCK}. The hard state is synced whenever its term
  * enters a new block, so a power failure takes back only terms of the block that is on the disk.
- * The first term of any later block is therefore one that the member has never known. That block
- * is drawn at random, so that two recoveries from the same state begin histories of other terms.
+ * A term of any later block is therefore one that the member has never known. That block
+ * follows from the date, so that a later history has higher terms than an earlier one that this
+ * member never heard of. A random part gives other terms to two recoveries at the same moment.
  *
  * <p>The file is one line: the term, and a checksum of the term and the storage's identity. It lies
  * beside the hard state, where older builds neither read nor erase it.
@@ -27,7 +30,13 @@ final class LossTermFile {
     static final String FILE = "loss-term";
 
     private static final long BLOCK = 1_000;
-    private static final int BLOCKS_TO_DRAW = 1_000_000;
+    /** The date has a block for each second since this one. */
+    private static final Instant FIRST_DATE = Instant.parse("2026-12-01T00:00:00Z");
+    /** That of 2058. Later dates count as this one, because a log holds terms below 2^40. */
+    private static final long LAST_BLOCK_OF_DATE = 1_000_000_000;
+    private static final int BLOCKS_TO_DRAW = 4;
+    /** The end of a block is left to the entries of {@code recover --members}. */
+    private static final int TERMS_TO_DRAW = 500;
 
     private LossTermFile() {
     }
@@ -37,10 +46,13 @@ final class LossTermFile {
         return term - term % BLOCK;
     }
 
-    /** Draws the first term of a block that is more than two whole blocks above {@code term}. */
-    static long drawAbove(final long term) {
-        return Math.addExact(blockOf(term),
-                BLOCK * (3 + new SecureRandom().nextInt(BLOCKS_TO_DRAW)));
+    /** Draws a term in the first half of a block that is more than two above {@code term}. */
+    static long drawAbove(final long term, final Instant now) {
+        final long ofDate =
+                Math.min(Duration.between(FIRST_DATE, now).toSeconds(), LAST_BLOCK_OF_DATE);
+        final SecureRandom random = new SecureRandom();
+        final long block = Math.max(term / BLOCK + 3, ofDate) + random.nextInt(BLOCKS_TO_DRAW);
+        return block * BLOCK + random.nextInt(TERMS_TO_DRAW);
     }
 
     /** Replaces the file, atomically and durably. */
@@ -66,7 +78,8 @@ final class LossTermFile {
         if (line.equals(line(state.identity, term))) {
             return term;
         }
-        final long highest = blockOf(state.termAndVote.term());
+        final long newest = state.termAndVote.term();
+        final long highest = Math.min(newest, blockOf(newest) + TERMS_TO_DRAW - 1);
         StorageLogger.warn(file + " is damaged, so this member assumes that it last accepted a loss"
                 + " in term " + highest + "; check the disk");
         return highest;

@@ -37,8 +37,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * member has entries 1 to 30 in batches of 10, and a snapshot of entry 15.
  */
 public abstract class DurabilityTableContract {
-    /** Beyond the random step by which a recovery raises the term. */
-    private static final long FAR_TERM = 5_000_000_000L;
+    /** Beyond the term to which a recovery moves. */
+    private static final long FAR_TERM = 1_050_000_000_000L;
     private static final int SNAPSHOT = 15;
     private static final int LAST = 30;
     private static final int PAYLOAD = 600;

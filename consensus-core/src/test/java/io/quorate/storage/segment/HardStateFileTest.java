@@ -155,14 +155,13 @@ class HardStateFileTest {
     }
 
     @Test
-    void anAcceptedLossMovesToARandomThousandAboveEveryKnownTerm() throws IOException {
+    void anAcceptedLossMovesToATermFarAboveEveryKnownTerm() throws IOException {
         store(Durability.PAGE_CACHE, 999);
         final long first = acceptLoss(5);
         final long second = acceptLoss(5);
         final long third = acceptLoss(second + 5_000_000_001L);
         final List<Long> steps = List.of(first, second - first, third - second - 5_000_000_000L);
-        assertTrue(steps.stream().allMatch(step -> step >= 2_000 && step % 1_000 == 0), "" + steps);
-        assertTrue(steps.stream().distinct().count() > 1, "" + steps);
+        assertTrue(steps.stream().allMatch(step -> step > 2_000), "" + steps);
 
         store(Durability.PAGE_CACHE, third + 1_500);
         try (HardStateFile votes = open()) {
@@ -183,12 +182,12 @@ class HardStateFileTest {
 
     @Test
     void aDamagedLossTermCountsAsTheHighestThatItCanHaveBeen() throws IOException {
-        final long term = acceptLoss(5);
-        store(Durability.FSYNC, term + 2_456);
+        final long term = LossTermFile.blockOf(acceptLoss(5));
+        store(Durability.FSYNC, term + 2_756);
         final Path lossTerm = directory.resolve(LossTermFile.FILE);
         Files.writeString(lossTerm, "0" + Files.readString(lossTerm).substring(1));
         try (HardStateFile votes = open()) {
-            assertEquals(term + 2_000, votes.lossTerm());
+            assertEquals(term + 2_499, votes.lossTerm());
         }
     }
 
