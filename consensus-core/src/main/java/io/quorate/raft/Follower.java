@@ -68,6 +68,7 @@ final class Follower {
             return;
         }
         round = Math.max(round, message.round());
+        LastResort.dropEntryAfter(state, agreedIndex);
         state.requireSameHistory(prevIndex, message.prevTerm());
         if (prevIndex > state.commitIndex()
                 && !state.log.holds(prevIndex, message.prevTerm())) {

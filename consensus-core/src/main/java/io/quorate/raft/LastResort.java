@@ -76,8 +76,9 @@ public final class LastResort {
      * If all survivors have priority 0, they get the default priority, as no other member is left
      * to lead.
      *
-     * <p>The entry's term is one that only this member can have written. So if several members are
-     * recovered, the leader's entry replaces those of the others (§5.3).
+     * <p>The entry's term depends on this member's place among the members, so that those of other
+     * survivors differ. As no election has made it unique, a follower does not rely on that; see
+     * {@link #dropEntryAfter}.
      *
      * @param disk      the opened storage of that member; closing it makes the entry durable
      * @param survivors the ids of the members that go on as voters, with this one among them
@@ -91,8 +92,8 @@ public final class LastResort {
         final Configuration now = log.membership.current();
         final Configuration forced = Configuration.forced(voters(now, survivors))
                 .withClusterIdentity(now.clusterIdentity(), now.isClusterIdentityCommitted());
-        final long term =
-                disk.votes().term() / BLOCK * BLOCK - FORCED_TERMS + config.self() % FORCED_TERMS;
+        final long term = disk.votes().term() / BLOCK * BLOCK - FORCED_TERMS
+                + now.members().indexOf(now.member(config.self()));
         if (!isTermOfForce(log.lastTerm(), term) || disk.votes().votedFor() != VoteStore.NOBODY) {
             throw new IllegalStateException("call prepare first, and close the storage after it");
         }
@@ -116,6 +117,21 @@ public final class LastResort {
     static boolean hasWrittenEndOf(final RaftLog log) {
         return log.membership.historyIndex() == log.lastIndex()
                 && isTermOfForce(log.termBeforeLast(), log.lastTerm());
+    }
+
+    /**
+     * Removes the entry of {@link #force} from the end of a follower's log, unless it is known to
+     * be the leader's. Its index and term do not prove that the logs agree up to it. Nothing is
+     * lost: such an entry is committed only by a later one, which this member has not acknowledged.
+     *
+     * @param agreedIndex up to which the log is known to agree with the leader's
+     */
+    static void dropEntryAfter(final RaftState state, final long agreedIndex) {
+        final long last = state.lastIndex();
+        if (last > Math.max(agreedIndex, state.commitIndex()) && hasWrittenEndOf(state.log)) {
+            state.log.truncateFrom(last);
+            state.damage.onTruncated(last);
+        }
     }
 
     private static boolean hasEntryToReplace(final RaftLog log, final Storage disk) {

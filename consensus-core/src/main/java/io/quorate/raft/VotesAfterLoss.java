@@ -36,16 +36,15 @@ final class VotesAfterLoss {
         grantedWithoutLoss[slot] = mayLackEntries ? 0 : 1;
     }
 
-    /**
-     * Whether the winner must begin a new history. It also must if its log ends with the entry of
-     * {@link LastResort}, whose voters may have followed that entry further and lost the rest.
-     */
+    /** Whether the winner must begin a new history. */
     boolean beginHistory() {
-        return !proveCompleteLog() || LastResort.hasWrittenEndOf(state.log);
+        return !proveCompleteLog();
     }
 
+    /** A quorum of the survivors that {@link LastResort} has named proves nothing. */
     private boolean proveCompleteLog() {
-        return state.membership.quorum().reached(grantedWithoutLoss) == 1;
+        return state.membership.quorum().reached(grantedWithoutLoss) == 1
+                && !LastResort.hasWrittenEndOf(state.log);
     }
 
     /**

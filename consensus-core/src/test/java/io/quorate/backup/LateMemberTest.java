@@ -13,11 +13,14 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.RaftNode;
 import io.quorate.node.Recovery;
+import io.quorate.node.events.NodeEventLogger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
@@ -27,6 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two members lose writes and are recovered; the third returns with a snapshot of those writes. */
 class LateMemberTest {
+    private final Logger logger = Logger.getLogger(NodeEventLogger.NAME);
+
     @TempDir
     Path home;
     private BackupClusters clusters;
@@ -39,6 +44,7 @@ class LateMemberTest {
     @AfterEach
     void close() {
         clusters.close();
+        logger.setFilter(null);
     }
 
     private static void copy(final Path from, final Path to) throws IOException {
@@ -86,11 +92,36 @@ class LateMemberTest {
         assertEquals("alice", BackupClusters.get(clusters.launch(List.of(late)), "owner"));
     }
 
+    @Test
+    void oneThatWasRecoveredTooNamesTheEntriesThatItDrops() {
+        final List<NodeConfig> all = clusters.configs("member", clusters.id, 1, 1, 2, 3);
+        final QuorateClient client = clusters.launch(all);
+        awaitApplied(clusters.nodes.get(0), BackupClusters.fill(client, 1));
+        clusters.nodes.get(0).close();
+        awaitApplied(clusters.nodes.get(2), BackupClusters.fill(client, 30));
+        clusters.close();
+        final long last = Recovery.inspect(all.get(2)).lastIndex();
+        Recovery.force(all.get(0), Set.of(1, 2, 3));
+        Recovery.force(all.get(2), Set.of(1, 2, 3));
+        clusters.launch(all.subList(0, 2)).submit(KeyValue.put("owner", "bob")).join();
+        final List<String> lines = new CopyOnWriteArrayList<>();
+        logger.setFilter(line -> lines.add(line.getMessage()));
+
+        clusters.launch(all.get(2), new KeyValueStore());
+
+        Await.until("the warning", () -> lines.stream().anyMatch(line -> line.matches(
+                "member 3 .* has dropped its entries \\d+ to " + last + ", .*")));
+    }
+
+    private static void awaitApplied(final RaftNode node, final long index) {
+        Await.until("the write", () -> node.counters().get(NodeCounter.APPLIED_INDEX) >= index);
+    }
+
     private void commitIntoSnapshotOfTheThird(final QuorateClient client) {
         BackupClusters.fill(client, 20);
         final long index = client.submit(KeyValue.put("owner", "alice")).join().index();
         final RaftNode third = clusters.nodes.get(2);
-        Await.until("the write", () -> third.counters().get(NodeCounter.APPLIED_INDEX) >= index);
+        awaitApplied(third, index);
         third.takeSnapshot();
         Await.until("a snapshot", () -> third.counters().get(NodeCounter.SNAPSHOT_INDEX) >= index);
     }

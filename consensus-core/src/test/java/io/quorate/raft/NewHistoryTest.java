@@ -216,6 +216,41 @@ class NewHistoryTest {
     }
 
     @Test
+    void aForcedEntryWithTheLeadersIndexAndTermProvesNoAgreement() {
+        cluster.isolate(1);
+        assertTrue(first.propose() > 0 && first.propose() > 0);
+        cluster.run(3 * TIMEOUT_MAX);
+        commit(cluster.leader(), 1);
+        cluster.heal();
+        cluster.isolate(3);
+        force(second, Set.of(1, 2));
+        final RaftLog twin = second.raft().state.log;
+        first.votes.store(second.votes.term(), 0, first.votes.promiseNs());
+        first.raft().state.log.append(twin.lastTerm(), twin.membership.current());
+        first.log.endBatch();
+        first.restart();
+
+        assertEquals(second, awaitLeader(first, second));
+        assertEquals(second.log.terms(), first.log.terms());
+    }
+
+    @Test
+    void aQuorumOfSurvivorsThatWereNotRecoveredWaitsForTheOthersToo() {
+        cluster.isolate(3);
+        cluster.isolate(1);
+        cluster.run(3 * TIMEOUT_MAX);
+        final RaftConfig config = TestMember.config(2, 3, 1, 0);
+        LastResort.prepare(config, second.disk(), Set.of(1, 2, 3));
+        LastResort.force(config, second.disk(), Set.of(1, 2, 3));
+        second.restart();
+        cluster.heal();
+        cluster.isolate(3);
+
+        assertEquals(List.of(), cluster.run(3 * TIMEOUT_MAX).leaders());
+        assertEquals(second, awaitLeader(first, second));
+    }
+
+    @Test
     void twoRecoveriesFromTheSameLogBeginHistoriesOfDifferentTerms() {
         List.of(1, 2, 3).forEach(cluster::isolate);
         force(first, Set.of(1));

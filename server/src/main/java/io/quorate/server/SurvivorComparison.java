@@ -73,7 +73,8 @@ record SurvivorComparison(Set<Integer> others, List<Said<MemberStatus>> answers)
                 throw new BadInputException("nothing was done: " + where + "member " + other.id()
                         + " has a more complete log, which ends with " + its + ", while this one"
                         + " ends with " + own + "; stop member " + other.id()
-                        + " and run recover there before you start this member");
+                        + " and run recover there. If this member was recovered before, then"
+                        + " repeat recover here too, before you start either");
             }
             if (!its.isKnown() && new LogEnd(other.term(), its.index()).compareTo(own) > 0) {
                 throw new BadInputException("nothing was done: " + where + "member " + other.id()
