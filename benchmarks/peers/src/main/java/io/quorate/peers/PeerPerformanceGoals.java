@@ -23,6 +23,8 @@ final class PeerPerformanceGoals {
     private static final int SMALL = 32;
     private static final int LARGE = 1024;
     private static final PeerKind AERON = PeerKind.AERON_CLUSTER_DEPLOYED;
+    private static final List<QuorateVariant> SMALL_HOSTS = List.of(QuorateVariant.SMALL_SOCKETS,
+            QuorateVariant.SMALL_SHM, QuorateVariant.SMALL_PAGES);
     /** Deployed throughput relative to Aeron Cluster's: for each payload, by window. */
     private static final Map<Durability, Map<Integer, List<Double>>> DEPLOYED = Map.of(
             Durability.PAGE_CACHE, Map.of(
@@ -97,6 +99,12 @@ final class PeerPerformanceGoals {
         add(withEight, false, 1.1, eight, ours, rate);
         add("commits/s with keys relative to without" + cell, true, 0.8,
                 PeerKind.of(QuorateVariant.KEYS), ours, rate);
+        add("commits/s relative to the release" + cell, true, 1, ours,
+                PeerKind.of(QuorateVariant.RELEASED), rate);
+        for (final QuorateVariant host : SMALL_HOSTS) {
+            add("commits/s of " + host.label() + " relative to the default" + cell, true, 0.9,
+                    PeerKind.of(host), ours, rate);
+        }
     }
 
     private void throughput(final PeerKind.Way way, final int payload, final int window,
