@@ -67,6 +67,9 @@ final class VoteTally {
         }
         refusals[slot] = reply.isGranted() ? VoteRefusal.NONE : reply.refusal();
         answeredNs[slot] = state.nowNs();
+        if (refusals[slot] == VoteRefusal.LOG_BEHIND) {
+            afterLoss.onBehind();
+        }
         if (reply.isGranted()) {
             answers[slot] = GRANTED;
             afterLoss.onGranted(slot, reply.mayLackEntries());

@@ -9,16 +9,21 @@ import java.util.Arrays;
  * it (§5.4). Any other leader must begin a new history, which ends all sessions. So without such a
  * quorum a candidate needs the votes of all voters: then no better log exists. If some stay away,
  * it waits for {@value #WAIT_TIMEOUTS} election timeouts, in which they can start or elect one
- * of themselves, and then takes any quorum.
+ * of themselves, and then takes any quorum. If a voter has refused because its log is better, the
+ * wait is {@value #WAIT_TIMEOUTS_IF_BEHIND} timeouts: enough for that one to stand late and to end
+ * its own wait, and not endless, as it may be unable to win.
  */
 final class VotesAfterLoss {
     private static final int WAIT_TIMEOUTS = 5;
+    private static final int WAIT_TIMEOUTS_IF_BEHIND = 20;
 
     private final RaftState state;
     private final long[] granted = new long[MemberSlots.CAPACITY];       // by slot, 1 or 0
     private final long[] grantedWithoutLoss = new long[MemberSlots.CAPACITY];
     private boolean isWaiting;
     private long waitingSinceNs;
+    private boolean wasBehind;
+    private long behindNs;               // when a voter last said so
 
     VotesAfterLoss(final RaftState state) {
         this.state = state;
@@ -34,6 +39,12 @@ final class VotesAfterLoss {
     void onGranted(final int slot, final boolean mayLackEntries) {
         granted[slot] = 1;
         grantedWithoutLoss[slot] = mayLackEntries ? 0 : 1;
+    }
+
+    /** Notes that a voter has refused because its log is more complete. */
+    void onBehind() {
+        wasBehind = true;
+        behindNs = state.nowNs();
     }
 
     /** Whether the winner must begin a new history. */
@@ -66,7 +77,9 @@ final class VotesAfterLoss {
 
     /** For how long this member still waits for the other voters; 0 if it does not. */
     long waitLeftNs(final long leaderlessNs) {
-        final long patienceNs = WAIT_TIMEOUTS * state.config.electionTimeoutNsMax();
+        final boolean isBehind = wasBehind && state.nowNs() - behindNs <= leaderlessNs;
+        final long patienceNs = state.config.electionTimeoutNsMax()
+                * (isBehind ? WAIT_TIMEOUTS_IF_BEHIND : WAIT_TIMEOUTS);
         return hasBegunToWait(leaderlessNs)
                 ? Math.max(0, patienceNs - (state.nowNs() - waitingSinceNs)) : 0;
     }

@@ -251,6 +251,24 @@ class NewHistoryTest {
     }
 
     @Test
+    void theBestLogWinsThoughItsMemberStartsLateAndAnotherStaysAway() {
+        final TestCluster five = TestCluster.of(5).elect(1).run(5 * HEARTBEAT);
+        final long shared = five.member(1).raft().lastIndex();
+        assertTrue(five.member(1).propose() > 0);
+        five.run(2 * HEARTBEAT);
+        List.of(1, 5).forEach(five::isolate);
+        List.of(2, 3, 4).forEach(id -> recover(five.member(id), shared));
+        five.run(3 * TIMEOUT_MAX);
+        recover(five.member(1), shared + 1);
+        five.heal();
+        five.isolate(5);
+
+        five.runUntil("a leader", () -> !five.leaders().isEmpty());
+
+        assertEquals(List.of(1), five.leaders());
+    }
+
+    @Test
     void twoRecoveriesFromTheSameLogBeginHistoriesOfDifferentTerms() {
         List.of(1, 2, 3).forEach(cluster::isolate);
         force(first, Set.of(1));
