@@ -92,7 +92,10 @@ public interface LogStorage extends AutoCloseable {
      */
     long read(long fromIndex, long toIndex, int maxBytes, DirectBuffer view);
 
-    /** Removes the entry at {@code index}, which must be the first of a frame, and all after it. */
+    /**
+     * Removes the entry at {@code index}, which must be the first of a frame, and all after it. The
+     * entries may return after a restart until another one is durable in their place.
+     */
     void truncateFrom(long index);
 
     /**

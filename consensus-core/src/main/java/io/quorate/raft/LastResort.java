@@ -25,10 +25,9 @@ public final class LastResort {
     }
 
     /**
-     * Performs the first of two recovery steps: stores a term in a block far above any
-     * that this member knows. It removes the entry of an earlier recovery that no leader has
-     * followed, or each repetition would make this log look more complete. Close the storage before
-     * the second step, so that the term is durable before the entry is.
+     * Performs the first of two recovery steps: stores a term in a block far above any that this
+     * member knows. Close the storage before the second step, so that the term is durable before
+     * the entry is.
      *
      * @param disk the opened storage of that member
      * @throws IllegalArgumentException naming a survivor that is no member
@@ -36,10 +35,6 @@ public final class LastResort {
     public static void prepare(final RaftConfig config, final Storage disk,
             final Set<Integer> survivors) {
         final RaftLog log = open(config, disk, survivors);
-        if (hasEntryToReplace(log, disk)) {
-            log.truncateFrom(log.lastIndex());
-            log.storage.endBatch();
-        }
         final VoteStore votes = disk.votes();
         final long block = Math.max(votes.term(), log.lastTerm()) / BLOCK + 3;
         final long drawn = votes.term() % (BLOCK / 2);      // keeps the random part of a loss term
@@ -59,8 +54,7 @@ public final class LastResort {
     private static RaftLog open(final RaftConfig config, final Storage disk,
             final Set<Integer> survivors) {
         final RaftLog log = RaftLog.open(disk, config);
-        final Configuration now =
-                log.membership.asOf(log.lastIndex() - (hasEntryToReplace(log, disk) ? 1 : 0));
+        final Configuration now = log.membership.asOf(lastIndexToKeep(log, disk));
         for (final int id : survivors) {
             require(now.member(id) != null, "member " + id
                     + " is not among the members of this log: " + now);
@@ -76,6 +70,9 @@ public final class LastResort {
      * If all survivors have priority 0, they get the default priority, as no other member is left
      * to lead.
      *
+     * <p>It replaces the entry of an earlier recovery that no leader has followed, or each
+     * repetition would make this log look more complete.
+     *
      * <p>The entry's term depends on this member's place among the members, so that those of other
      * survivors differ. As no election has made it unique, a follower does not rely on that; see
      * {@link #dropEntryAfter}.
@@ -89,13 +86,17 @@ public final class LastResort {
     public static Configuration force(final RaftConfig config, final Storage disk,
             final Set<Integer> survivors) {
         final RaftLog log = open(config, disk, survivors);
-        final Configuration now = log.membership.current();
+        final long kept = lastIndexToKeep(log, disk);
+        final Configuration now = log.membership.asOf(kept);
         final Configuration forced = Configuration.forced(voters(now, survivors))
                 .withClusterIdentity(now.clusterIdentity(), now.isClusterIdentityCommitted());
         final long term = disk.votes().term() / BLOCK * BLOCK - FORCED_TERMS
                 + now.members().indexOf(now.member(config.self()));
         if (!isTermOfForce(log.lastTerm(), term) || disk.votes().votedFor() != VoteStore.NOBODY) {
             throw new IllegalStateException("call prepare first, and close the storage after it");
+        }
+        if (kept < log.lastIndex()) {
+            log.truncateFrom(kept + 1);          // only an append makes that durable
         }
         if (!log.append(term, forced)) {
             throw new IllegalStateException("the log has no room for one more entry;"
@@ -134,9 +135,11 @@ public final class LastResort {
         }
     }
 
-    private static boolean hasEntryToReplace(final RaftLog log, final Storage disk) {
+    private static long lastIndexToKeep(final RaftLog log, final Storage disk) {
         final Snapshot newest = disk.snapshots().newest();
-        return hasWrittenEndOf(log) && (newest == null || newest.lastIndex() < log.lastIndex());
+        final boolean isReplaced =
+                hasWrittenEndOf(log) && (newest == null || newest.lastIndex() < log.lastIndex());
+        return log.lastIndex() - (isReplaced ? 1 : 0);
     }
 
     /**

@@ -27,8 +27,8 @@ import picocli.CommandLine.Parameters;
         cut or a disk took a part of it. From then on only what can still be read counts. Keep a
         copy of the directory first. If other members hold the data, let this one rejoin instead.
         If several members need it, recover all of them first and then start them together. A
-        majority waits only five election timeouts for the other voters, so that the most complete
-        log wins.
+        majority waits only five election timeouts for the other voters, or twenty if one of them
+        has a better log, so that the most complete log wins.
 
         With --members it makes the survivors of a lost majority the only voters; they may not hold
         all that was acknowledged. If members that are left out still run, there may be two
