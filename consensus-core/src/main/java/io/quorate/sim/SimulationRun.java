@@ -170,8 +170,6 @@ final class SimulationRun {
         running.plant = sim.plant.afterLoss();
         running.links = SimulatedLiveness.draw(running, ofLoss.fork());
         running.churn = new MembershipChurn(running, ofLoss.fork(), false);
-        running.founders = Configuration.ofVoters(
-                IntStream.rangeClosed(1, sim.cluster.nodes()).boxed().toList());
         new RecoveryRun(running, ofLoss).run();
         sim.countIf(Fault.ACCEPTED_LOSS, running.coverage.of(Fault.ACCEPTED_LOSS) > 0);
         running = sim;

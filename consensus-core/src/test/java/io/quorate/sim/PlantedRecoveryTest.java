@@ -7,6 +7,8 @@ import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.wire.AppendEntries;
 import io.quorate.wire.Message;
 import io.quorate.wire.ReadReply;
+import io.quorate.wire.VoteRefusal;
+import io.quorate.wire.VoteReply;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
@@ -53,6 +55,16 @@ class PlantedRecoveryTest {
                     message.readIndex(0);
                 }
                 return true;
+            }
+        });
+    }
+
+    @Test
+    void aCandidateThatTakesARefusalForAnAbsenceIsFound(final TestInfo test) {
+        assertFound(test, "a more complete log has started with it", new MessageForger() {
+            @Override
+            boolean forge(final SimulatedNode node, final VoteReply message) {
+                return message.refusal() != VoteRefusal.LOG_BEHIND;
             }
         });
     }

@@ -8,7 +8,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** All that a disk surely keeps over a crash. */
 public final class DiskContent {
-    private static final long TERMS_PER_BLOCK = 1_000;
+    private static final int TERMS_PER_BLOCK = 1_000;
 
     public final long identity;
     public final EntryList log = new EntryList();
@@ -44,8 +44,9 @@ public final class DiskContent {
      */
     public DiskContent afterLossOf(final DiskContent newest, final SeededRandom random) {
         final DiskContent left = copy();
-        left.lossTerm = (newest.hardState.term() / TERMS_PER_BLOCK + 3 + random.below(10_000))
-                * TERMS_PER_BLOCK;
+        final int blocks = random.below(random.chance(0.5) ? 2 : 10_000);   // as the date has moved
+        left.lossTerm = (newest.hardState.term() / TERMS_PER_BLOCK + 3 + blocks) * TERMS_PER_BLOCK
+                + random.below(TERMS_PER_BLOCK / 2);
         left.hardState = new SimulatedVoteStore.HardState(left.lossTerm, VoteStore.NOBODY,
                 hardState.promiseNs(), hardState.logHolder(), newest.hardState.version());
         return left;

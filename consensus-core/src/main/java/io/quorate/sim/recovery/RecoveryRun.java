@@ -3,6 +3,7 @@ package io.quorate.sim.recovery;
 import io.quorate.port.Snapshot;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.LastResort;
+import io.quorate.raft.MemberRole;
 import io.quorate.sim.Fault;
 import io.quorate.sim.checks.RuleViolation;
 import io.quorate.sim.cluster.SimulatedNode;
@@ -19,11 +20,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Lets a cluster under load lose writes, several times, and follows the operator's procedures:
  * {@code recover} on one, some or all members, {@code recover --members}, and the restore of a
- * backup. After each, all members that run must have one state (I14).
+ * backup. After each, all members that run must have one state, and among members that start
+ * together the most complete log must win (I14).
  */
 public final class RecoveryRun {
     private static final int ACCIDENTS = 4;
@@ -50,7 +54,17 @@ public final class RecoveryRun {
             machines.put(node.id(), new HistoryMachine(states, index -> beginning(node, index)));
             return machines.get(node.id());
         };
+        sim.founders = drawFounders();
         sim.createNodes(random);
+    }
+
+    /** In some runs the members have different priorities, 0 among them. */
+    private Configuration drawFounders() {
+        final boolean areEqual = random.chance(0.5);
+        return Configuration.of(IntStream.rangeClosed(1, sim.cluster.nodes()).mapToObj(id ->
+                new Configuration.Member(id, 0, MemberRole.VOTER,
+                MemberRole.VOTER, areEqual || id == 1 ? Configuration.DEFAULT_PRIORITY
+                        : random.below(3), "")).toList());
     }
 
     /** Finds the first new history behind an entry. Its term tells which of two is the later. */
@@ -71,10 +85,11 @@ public final class RecoveryRun {
         sim.nodes.forEach(SimulatedNode::start);
         requireOneState();
         for (int i = 0; i < ACCIDENTS && running().size() == sim.nodes.size(); i++) {
-            switch (random.below(6)) {
+            switch (random.below(7)) {
                 case 0 -> recoverBesideMajority();
                 case 1 -> recoverSurvivors();
                 case 2 -> restoreBackup();
+                case 3 -> recoverAllAndStartTogether();
                 default -> recoverAfterPowerFailure();
             }
             requireOneState();
@@ -130,40 +145,92 @@ public final class RecoveryRun {
         }
     }
 
+    /** All members lose writes. A minority may start only when the others have a leader. */
+    private void recoverAllAndStartTogether() {
+        final Map<Integer, DiskContent> writtenBack = new HashMap<>();
+        for (final SimulatedNode node : shuffled()) {
+            writtenBack.put(node.id(), node.stored().copy());
+            pass(0);
+        }
+        final Map<Integer, DiskContent> left = new HashMap<>();
+        sim.nodes.forEach(node ->
+                left.put(node.id(), loseAndRecover(node, writtenBack.get(node.id()))));
+        final List<SimulatedNode> first =
+                shuffled().subList(random.below((sim.nodes.size() + 1) / 2), sim.nodes.size());
+        requireWinner(first, best(first.stream().map(node -> left.get(node.id()))).copy());
+        sim.nodes.forEach(SimulatedNode::comeBack);
+    }
+
+    private static DiskContent best(final Stream<DiskContent> disks) {
+        return disks.reduce((one, other) -> one.log.isBehind(other.log) ? other : one)
+                .orElseThrow();
+    }
+
+    /** Starts these members within two timeouts; their leader must hold all of that disk's log. */
+    private void requireWinner(final List<SimulatedNode> nodes, final DiskContent best) {
+        for (final SimulatedNode node : nodes) {
+            node.comeBack();
+            if (nodes.stream().noneMatch(SimulatedNode::isLeader)) {
+                sim.time.runFor(2 * timeoutNs * random.below(100) / (100L * nodes.size()));
+            }
+        }
+        await("a leader", () -> nodes.stream().anyMatch(SimulatedNode::isLeader));
+        final SimulatedNode leader =
+                nodes.stream().filter(SimulatedNode::isLeader).findFirst().orElseThrow();
+        final EntryList log = leader.disk().log().live();
+        final long last = best.log.lastIndex();
+        if (last >= log.firstIndex() && log.termAt(last) != best.log.termAt(last)) {
+            throw new RuleViolation("I14 one history: node {} leads without entry {}, although a"
+                    + " member with a more complete log has started with it", leader.id(), last);
+        }
+    }
+
     private void cutBothWays(final SimulatedNode one, final SimulatedNode other) {
         sim.network.cut(one.id(), other.id());
         sim.network.cut(other.id(), one.id());
     }
 
     /** The member keeps an older state of its disk, or all of it, and stays down. */
-    private void loseAndRecover(final SimulatedNode node, final DiskContent writtenBack) {
+    private DiskContent loseAndRecover(final SimulatedNode node, final DiskContent writtenBack) {
         sim.struck(Fault.ACCEPTED_LOSS, node);
         sim.announce(node.id(), "is recovered, and loses what follows entry",
                 writtenBack.log.lastIndex());
         node.stayAway();
-        final DiskContent left = random.chance(0.8) ? writtenBack : node.stored();
-        node.disk().replace(left.afterLossOf(node.stored(), random));
+        final DiskContent left = (random.chance(0.8) ? writtenBack : node.stored())
+                .afterLossOf(node.stored(), random);
+        node.disk().replace(left);
+        return left;
     }
 
-    /** A minority survives, and the best survivor is told so, and perhaps others. */
+    /** Some members survive. The best is told so, and perhaps others, perhaps repeatedly. */
     private void recoverSurvivors() {
         final List<SimulatedNode> survivors =
-                shuffled().subList(0, 1 + random.below(Math.max(1, sim.nodes.size() / 2)));
+                shuffled().subList(0, 1 + random.below(Math.max(1, sim.nodes.size() - 1)));
         final Set<Integer> ids =
                 survivors.stream().map(SimulatedNode::id).collect(Collectors.toSet());
         sim.nodes.forEach(SimulatedNode::stayAway);
-        final SimulatedNode best = survivors.stream().reduce((one, other) ->
-                one.stored().log.isBehind(other.stored().log) ? other : one).orElseThrow();
+        final DiskContent best = best(survivors.stream().map(SimulatedNode::stored));
+        final DiskContent kept = best.copy();
         for (final SimulatedNode node : survivors) {
-            if (node == best || random.chance(0.5)) {
-                sim.struck(Fault.ACCEPTED_LOSS, node);
-                sim.announce(node.id(), "is recovered; survivors", ids.size());
-                node.disk().replace(node.stored().afterLossOf(node.stored(), random));
-                node.disk().whileStopped(disk -> LastResort.prepare(node.config(), disk, ids));
-                node.disk().whileStopped(disk -> LastResort.force(node.config(), disk, ids));
+            final int times = random.below(3) + (node.stored() == best ? 1 : 0);
+            for (int i = 0; i < times; i++) {
+                recoverWithMembers(node, ids);
+                if (ids.size() > 1 && random.chance(0.3)) {      // started too early, and alone
+                    node.comeBack();
+                    pass(random.below(8));
+                    node.stayAway();
+                }
             }
         }
-        survivors.forEach(SimulatedNode::comeBack);
+        requireWinner(survivors, kept);
+    }
+
+    private void recoverWithMembers(final SimulatedNode node, final Set<Integer> ids) {
+        sim.struck(Fault.ACCEPTED_LOSS, node);
+        sim.announce(node.id(), "is recovered; survivors", ids.size());
+        node.disk().replace(node.stored().afterLossOf(node.stored(), random));
+        node.disk().whileStopped(disk -> LastResort.prepare(node.config(), disk, ids));
+        node.disk().whileStopped(disk -> LastResort.force(node.config(), disk, ids));
     }
 
     private void restoreBackup() {
@@ -192,11 +259,18 @@ public final class RecoveryRun {
         final State before = clients.newest();
         await("an answer to a new command", () -> !clients.newest().equals(before));
         await("one state on all members", () -> {
-            final List<SimulatedNode> members = running();
-            return members.stream().allMatch(node -> isSettled(node)
+            running().stream().filter(this::isOfOtherCluster).forEach(SimulatedNode::stayAway);
+            return running().stream().allMatch(node -> isSettled(node)
                     && machines.get(node.id()).state().history() == clients.newest().history()
                     && states.contains(machines.get(node.id()).state(), clients.newest()));
         });
+    }
+
+    /** If the new history lacks even the cluster's identity, it is another cluster to this node. */
+    private boolean isOfOtherCluster(final SimulatedNode node) {
+        final int foreign = node.raft().cluster().foreignMember();
+        return foreign != 0 && node.raft().leaderId() == 0 && sim.node(foreign).isLeader()
+                && machines.get(node.id()).state().history() != clients.newest().history();
     }
 
     /** Whether a member follows a leader of its own history, and has lost nothing. */
