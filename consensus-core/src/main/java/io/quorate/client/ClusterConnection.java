@@ -216,7 +216,10 @@ final class ClusterConnection {
             return;
         }
         if (outcome == Outcome.NOT_LEADER || outcome == Outcome.STOPPED) {
-            switchTo(members.nextAfterRefusal(target, nowNs));
+            final long longNs = 5 * settings.responseNs();       // longer than an election
+            switchTo(retryDelay.refusedForNs(nowNs) > longNs
+                    ? members.nextAfterManyRefusals(target, nowNs, longNs)
+                    : members.nextAfterRefusal(target, nowNs));
         }
         retryDelay.begin(nowNs, outcome);
     }

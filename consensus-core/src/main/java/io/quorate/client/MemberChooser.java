@@ -101,6 +101,19 @@ final class MemberChooser {
         return choose(indexOf(id) + 1, members.size() - 1, nowNs);
     }
 
+    /**
+     * Returns whom to ask if the live members have known no leader for a long time: they may be cut
+     * off from a majority that is marked dead. Each dead member is asked once in {@code everyNs}.
+     */
+    int nextAfterManyRefusals(final int id, final long nowNs, final long everyNs) {
+        for (final Member member : members) {
+            if (isDead(member.id, nowNs) && !hasJustFailed(member.id, nowNs, everyNs)) {
+                return member.id;
+            }
+        }
+        return nextAfterRefusal(id, nowNs);
+    }
+
     /** The first of {@code count} members that is not dead, or the one with the oldest failure. */
     private int choose(final int from, final int count, final long nowNs) {
         Member best = members.get(from % members.size());

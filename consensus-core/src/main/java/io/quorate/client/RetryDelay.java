@@ -18,6 +18,7 @@ final class RetryDelay {
     private int doublings;
     private int halvings = HALVINGS_MAX;
     private int refusals;                // in a row
+    private long firstRefusalNs;         // of those
 
     RetryDelay(final long usualNs, final long nowNs) {
         this.usualNs = usualNs;
@@ -40,6 +41,7 @@ final class RetryDelay {
             doublings = Math.min(doublings + 1, DOUBLINGS_MAX);
             halvings = 0;
         }
+        firstRefusalNs = refusals == 0 ? nowNs : firstRefusalNs;
         untilNs = nowNs + (usualNs << doublings >> halvings);
         refusals += isLeaderLacking(refusal) ? 1 : SHORT_MAX;
         halvings = refusals < SHORT_MAX ? halvings : Math.max(0, halvings - 1);
@@ -48,6 +50,11 @@ final class RetryDelay {
     private static boolean isLeaderLacking(final Outcome refusal) {
         return refusal == Outcome.NOT_LEADER || refusal == Outcome.INDETERMINATE
                 || refusal == Outcome.STOPPED;
+    }
+
+    /** For how long all calls have been refused. */
+    long refusedForNs(final long nowNs) {
+        return refusals == 0 ? 0 : nowNs - firstRefusalNs;
     }
 
     /** Resets the delay to its shortest value, after a call has succeeded. */

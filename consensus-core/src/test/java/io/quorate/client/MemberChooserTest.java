@@ -74,6 +74,18 @@ class MemberChooserTest {
     }
 
     @Test
+    void whileTwoLiveMembersKeepRefusingEachDeadOneIsAskedNowAndThen() {
+        final MemberChooser five = new MemberChooser(List.of(1, 2, 3, 4, 5), MINUTE, MAX);
+        List.of(1, 2, 3).forEach(id -> five.failed(id, NOW));
+        assertEquals(5, five.nextAfterManyRefusals(4, NOW + 9, 10));
+        for (final int dead : List.of(1, 2, 3)) {
+            assertEquals(dead, five.nextAfterManyRefusals(4, NOW + 10, 10));
+            five.failed(dead, NOW + 10);
+        }
+        assertEquals(4, five.nextAfterManyRefusals(5, NOW + 10, 10));
+    }
+
+    @Test
     void aReplyAfterAllHaveFailedClearsTheWholeList() {
         for (int i = 0; i < 5; i++) {
             members.failed(1, NOW);
