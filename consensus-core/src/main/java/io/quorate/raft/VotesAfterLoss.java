@@ -11,7 +11,8 @@ import java.util.Arrays;
  * it waits for {@value #WAIT_TIMEOUTS} election timeouts, in which they can start or elect one
  * of themselves, and then takes any quorum. If a voter has refused because its log is better, the
  * wait is {@value #WAIT_TIMEOUTS_IF_BEHIND} timeouts: enough for that one to stand late and to end
- * its own wait, and not endless, as it may be unable to win.
+ * its own wait, and not endless, as it may be unable to win. The wait starts again after a pre-vote
+ * without a quorum, because no better log could have won meanwhile.
  */
 final class VotesAfterLoss {
     private static final int WAIT_TIMEOUTS = 5;
@@ -22,6 +23,7 @@ final class VotesAfterLoss {
     private final long[] grantedWithoutLoss = new long[MemberSlots.CAPACITY];
     private boolean isWaiting;
     private long waitingSinceNs;
+    private boolean lacksQuorum;         // in a pre-vote
     private boolean wasBehind;
     private long behindNs;               // when a voter last said so
 
@@ -31,6 +33,8 @@ final class VotesAfterLoss {
 
     /** Starts a pre-vote or a vote, in which only this member's own vote is granted so far. */
     void begin() {
+        isWaiting &= !lacksQuorum;
+        lacksQuorum = state.role() == Role.PRE_CANDIDATE;
         Arrays.fill(granted, 0);
         Arrays.fill(grantedWithoutLoss, 0);
         onGranted(MemberSlots.SELF, state.mayLackEntries());
@@ -65,6 +69,7 @@ final class VotesAfterLoss {
      * @param leaderlessNs for how long this member has known no leader
      */
     boolean suffice(final long leaderlessNs) {
+        lacksQuorum = false;
         if (proveCompleteLog() || areUnanimous()) {
             return true;
         }

@@ -269,6 +269,25 @@ class NewHistoryTest {
     }
 
     @Test
+    void timeWithoutAMajorityDoesNotUseUpTheWaitForABetterLog() {
+        commit(first, 1);
+        cluster.isolate(1);
+        recover(second, kept);
+        recover(third, kept);
+        cluster.run(2 * TIMEOUT_MAX);
+        cluster.isolate(3);
+        cluster.run(30 * TIMEOUT_MAX);
+        recover(first, kept + 1);
+        cluster.heal();
+        cluster.isolate(1);
+        assertEquals(List.of(), cluster.run(4 * TIMEOUT_MAX).leaders());
+
+        cluster.heal();
+
+        assertEquals(first, awaitLeader(first, second, third));
+    }
+
+    @Test
     void twoRecoveriesFromTheSameLogBeginHistoriesOfDifferentTerms() {
         List.of(1, 2, 3).forEach(cluster::isolate);
         force(first, Set.of(1));
