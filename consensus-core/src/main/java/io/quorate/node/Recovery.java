@@ -12,6 +12,7 @@ import io.quorate.port.VoteStore;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.LastResort;
 import io.quorate.wire.EntryFrame;
+import java.util.List;
 import java.util.Set;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -94,8 +95,27 @@ public final class Recovery {
             final String covered = snapshot == null ? ""
                     : "a snapshot of entry " + snapshot.lastIndex() + ", and ";
             return covered + (log.lastIndex() < log.firstIndex() ? "no entries"
-                    : "entries " + log.firstIndex() + " to " + log.lastIndex()) + " of the log";
+                    : "entries " + log.firstIndex() + " to " + log.lastIndex()) + " of the log"
+                    + warnOfUnknownVoters(config, storage);
+        } catch (final IllegalStateException e) {
+            throw new ConfigException(config.disk().directory() + ": " + e.getMessage(), e);
         }
+    }
+
+    /** Damage can take the entries that added members; the member would then elect without them. */
+    private static String warnOfUnknownVoters(final NodeConfig config, final Storage storage) {
+        final Configuration kept = LastResort.members(config.raft(), storage);
+        final List<Integer> unknown = config.raft().configuration().members().stream()
+                .filter(member -> member.isVoter() && !isVoter(kept.member(member.id())))
+                .map(Configuration.Member::id).toList();
+        return unknown.isEmpty() ? "" : "\nWARNING: the configuration file lists members " + unknown
+                + ", which are no voters by this log. If they were voters, this member has lost"
+                + " that change and could form a second cluster: do not start it, but replace its"
+                + " disk, or recover a member that has the change with --members";
+    }
+
+    private static boolean isVoter(final Configuration.Member member) {
+        return member != null && member.isVoter();
     }
 
     /**

@@ -77,6 +77,11 @@ public abstract class ForwardingLog implements LogStorage {
     }
 
     @Override
+    public void requireSync(final long index) {
+        log.requireSync(index);
+    }
+
+    @Override
     public long read(final long fromIndex, final long toIndex, final int maxBytes,
             final DirectBuffer view) {
         return log.read(fromIndex, toIndex, maxBytes, view);

@@ -61,6 +61,11 @@ public abstract class ForwardingVotes implements VoteStore {
     }
 
     @Override
+    public int markedVersion() {
+        return votes.markedVersion();
+    }
+
+    @Override
     public long lossTerm() {
         return votes.lossTerm();
     }

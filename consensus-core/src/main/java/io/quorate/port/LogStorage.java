@@ -82,6 +82,16 @@ public interface LogStorage extends AutoCloseable {
     void endBatch();
 
     /**
+     * Asks that the entries up to {@code index} become durable only when a power failure cannot
+     * take them back, even with {@link Durability#PAGE_CACHE}. Raft asks this for changes of
+     * members and upgrades. Call it before the {@link #endBatch} that publishes that entry; it does
+     * nothing for an entry that is already durable.
+     */
+    default void requireSync(final long index) {
+        // right for a log that syncs all entries, or has no disk
+    }
+
+    /**
      * Points {@code view} at consecutive frames in the log, without copying. It starts with the
      * frame that holds {@code fromIndex}, which is always included. It ends at {@code toIndex}, at
      * {@code maxBytes}, or where the log's memory is not contiguous, always with a whole frame. The

@@ -69,6 +69,11 @@ public interface VoteStore extends AutoCloseable {
         return markUpgraded();
     }
 
+    /** The highest version that {@link #markUpgraded(int)} has stored; 0 if there is no mark. */
+    default int markedVersion() {
+        return 0;
+    }
+
     /**
      * The term that {@link StorageFactory#openDespiteLoss} stored last; 0 if it was never called.
      * It is more than 2,000 above any term in the log, and higher than any that this member has

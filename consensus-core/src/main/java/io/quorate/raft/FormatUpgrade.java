@@ -185,6 +185,15 @@ public final class FormatUpgrade {
         }
     }
 
+    /**
+     * The version of an upgrade that the storage is marked with and the log lacks, as after a loss.
+     * It is 0 if there is none, or if a member is known to be too old for it.
+     */
+    int lostVersion() {
+        final int marked = votes.markedVersion();
+        return marked > versionInLog() && membersBelow(marked).isEmpty() ? marked : 0;
+    }
+
     /** Appends an upgrade; false if the storage's mark is not durable yet or there is no room. */
     boolean append(final long term, final int version) {
         if (!markStorage(version) || !log.hasRoom(UpgradeEntry.LENGTH)) {

@@ -51,6 +51,11 @@ public final class LastResort {
         open(config, disk, survivors);
     }
 
+    /** The members by the log of a stopped member, as it would start with them. */
+    public static Configuration members(final RaftConfig config, final Storage disk) {
+        return RaftLog.open(disk, config).membership.current();
+    }
+
     private static RaftLog open(final RaftConfig config, final Storage disk,
             final Set<Integer> survivors) {
         final RaftLog log = RaftLog.open(disk, config);

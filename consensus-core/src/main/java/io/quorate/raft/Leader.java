@@ -82,13 +82,25 @@ final class Leader {
             hasAppendedNoOp = state.upgrade.append(state.term(), founding);
         }
         if (isHistoryDue && (hasAppendedNoOp || founding == Message.VERSION)) {
-            isHistoryDue = !state.log.append(state.term(), state.configuration().asNewHistory());
+            isHistoryDue = !appendHistory();
         }
         if (!hasAppendedNoOp && !isHistoryDue && founding == Message.VERSION
                 && state.log.hasRoom(0)) {
             state.log.append(state.term(), EntryType.NO_OP, 1, NOTHING, 0, 0);
             hasAppendedNoOp = true;
         }
+    }
+
+    /**
+     * Begins a new history. If the loss took an upgrade, that is repeated and the history begins
+     * again behind it, because only there it ends sessions and lets locks wait.
+     */
+    private boolean appendHistory() {
+        if (!state.log.append(state.term(), state.configuration().asNewHistory())) {
+            return false;
+        }
+        final int lost = state.upgrade.lostVersion();
+        return lost == 0 || state.upgrade.append(state.term(), lost) && appendHistory();
     }
 
     /** Handles a follower's reply, which tells how far the logs agree or rejects an append. */

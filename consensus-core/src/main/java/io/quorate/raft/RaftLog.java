@@ -102,16 +102,22 @@ final class RaftLog {
         }
     }
 
+    /**
+     * Members and upgrades must outlast a power failure with any durability. A log that had lost
+     * them would elect by an old quorum, or forget the rules for a new history.
+     */
     private void noteFrame(final long index, final long term, final int type,
             final DirectBuffer payload, final int offset, final int length) {
         terms.append(index, term);
         if (type == EntryType.CONFIGURATION && index > membership.index()) {
             membership.append(index, payload, offset, length);   // else the snapshot's is newer
+            storage.requireSync(index);
         }
         final int version = UpgradeEntry.version(type, payload, offset, length);
         if (version > 0) {
             upgrades.note(UpgradeEntry.versionBefore(payload, offset), firstIndex() - 1);
             upgrades.note(version, index);
+            storage.requireSync(index);
         }
     }
 

@@ -104,6 +104,41 @@ class FormatUpgradeTest {
     }
 
     @Test
+    void everyMemberSyncsTheUpgradeAndEachConfiguration() {
+        foundOldAndRestart(leader, second, third);
+        cluster.members.forEach(member -> member.log.synced.clear());
+        attempt(leader, State.DONE);
+        final long upgrade = leader.raft().lastIndex();
+        assertTrue(leader.propose() > 0);
+        assertTrue(leader.raft().state.log.append(leader.raft().term(),
+                leader.raft().configuration()));
+        cluster.run(HEARTBEAT);
+
+        cluster.members.forEach(member ->
+                assertEquals(List.of(upgrade, upgrade + 2), member.log.synced));
+    }
+
+    @Test
+    void anUpgradeThatALossHasTakenIsRepeatedBeforeTheNewHistory() {
+        foundOldAndRestart(leader, second, third);
+        attempt(leader, State.DONE);
+        final long upgrade = leader.raft().lastIndex();
+        cluster.run(HEARTBEAT);
+        for (final TestMember member : cluster.members) {
+            member.log.truncateFrom(upgrade);
+            member.votes.acceptLoss();
+            member.restart();
+        }
+
+        cluster.run(10 * TIMEOUT_MAX);
+
+        for (final TestMember member : cluster.members) {
+            assertUpgradedAt(upgrade + 1, member);
+            assertEquals(upgrade + 2, member.raft().membership().historyIndex());
+        }
+    }
+
+    @Test
     void anOldBuildIsNamedAndNothingChanges() {
         foundOldAndRestart(leader, second);
         assertEquals("the cluster was not upgraded: member 3 runs an old build; start every member"

@@ -13,6 +13,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class TestLog implements LogStorage {
     private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
 
+    /** The entries for which a sync was required. */
+    final List<Long> synced = new ArrayList<>();
     private final List<byte[]> frames = new ArrayList<>();   // one for each entry; some share one
     private boolean isDiskStalled;
     private boolean isFull;
@@ -88,6 +90,11 @@ final class TestLog implements LogStorage {
     @Override
     public long durableIndex() {
         return durable;
+    }
+
+    @Override
+    public void requireSync(final long index) {
+        synced.add(index);
     }
 
     @Override

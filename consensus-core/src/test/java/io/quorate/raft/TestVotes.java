@@ -116,8 +116,8 @@ final class TestVotes implements VoteStore {
         return durableVersion >= version;
     }
 
-    /** Builds below this version refuse the disk; 0 if it has no mark. */
-    int markedVersion() {
+    @Override
+    public int markedVersion() {
         return durableVersion;
     }
 

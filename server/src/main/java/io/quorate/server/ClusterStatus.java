@@ -83,7 +83,8 @@ record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
         if (leaderless > 0) {
             throw new CommandFailedException(CommandFailureCode.NO_LEADER, "no leader is known"
                     + (shards == 1 ? "" : " for " + leaderless + " of " + shards + " shards")
-                    + "; a majority of the voters must run and reach each other");
+                    + "; a majority of the voters must run and reach each other; if one does,"
+                    + " \"explain\" says what it waits for");
         }
         if (!silent().isEmpty()) {
             throw ParallelMemberQuery.silenceOf(silent());

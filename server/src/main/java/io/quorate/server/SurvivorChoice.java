@@ -57,8 +57,7 @@ record SurvivorChoice(int shard, boolean isSharded, List<MemberStatus> survivors
     private String adviceFor(final int id) {
         return "member " + id + " has the most complete log of those that answer. Only if a"
                 + " majority of the voters is lost permanently, stop member " + id
-                + " and run this"
-                + " with its FILE:\n  " + command();
+                + " and run this with its FILE:\n  " + command();
     }
 
     private String adviceWithoutChoice() {

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -120,6 +121,17 @@ class RecoverCommandTest {
         assertTrue(run.out().contains("would keep entries 1 to 11 of the log")
                 && run.out().contains("would lose entries 12 to 20"), run.toString());
         assertTrue(Run.of("recover", file, MEANT).out().contains("entries 1 to 11 of the log"));
+    }
+
+    @Test
+    void recoverNamesListedMembersThatItsLogDoesNotKnowAsVoters() throws IOException {
+        assertFalse(Run.of("recover", file, "--members", "1", MEANT).out().contains("WARNING"));
+        assertFalse(Run.of("recover", file, MEANT).out().contains("WARNING"));
+        Files.writeString(Path.of(file), "\nmember.2 = 127.0.0.1:2", StandardOpenOption.APPEND);
+
+        final Run run = Run.of("recover", file, MEANT);
+
+        assertTrue(run.out().contains("lists members [2], which are no voters"), run.toString());
     }
 
     @Test

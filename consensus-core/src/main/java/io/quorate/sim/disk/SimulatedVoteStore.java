@@ -96,6 +96,11 @@ public final class SimulatedVoteStore implements VoteStore {
     }
 
     @Override
+    public int markedVersion() {
+        return live.version();
+    }
+
+    @Override
     public long lossTerm() {
         return content.lossTerm;
     }

@@ -48,7 +48,7 @@ final class DurabilityWatermark {
         requests = ++publications;
     }
 
-    /** Sets the published and the durable index together, for a log that is never synced. */
+    /** Sets the published and the durable index together, for entries that need no sync. */
     void publishDurable(final long index) {
         published.setRelease(index);
         durable.setRelease(index);
@@ -78,8 +78,8 @@ final class DurabilityWatermark {
      * since {@code ofGeneration} was read.
      */
     synchronized void markDurable(final long index, final long ofGeneration) {
-        if (ofGeneration == generation && index > durable.get()) {
-            durable.set(index);
+        if (ofGeneration == generation) {
+            durable.accumulateAndGet(index, Math::max);      // publishDurable takes no lock
         }
     }
 }

@@ -178,6 +178,11 @@ final class HardState {
         return version > VERSION ? ~crc ^ Math.max(0, version - UPGRADED_VERSION) : crc;
     }
 
+    /** The wire version that this record is marked with; 0 before the first upgrade. */
+    int markedWireVersion() {
+        return version < UPGRADED_VERSION ? 0 : version - 1;
+    }
+
     /**
      * Returns the version that only builds read which know that wire version.
      *

@@ -242,6 +242,11 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
         return syncedSequence >= upgradedSequence;
     }
 
+    @Override
+    public int markedVersion() {
+        return state.markedWireVersion();
+    }
+
     private void save() {
         if (!isEachWriteSynced) {
             writeToPageCache();

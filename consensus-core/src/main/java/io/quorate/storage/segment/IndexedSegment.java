@@ -13,6 +13,7 @@ final class IndexedSegment extends LogChunk {
     private final Segment segment;
     private boolean isDeleted;                  // both guarded by this
     private boolean isForcing;
+    private volatile boolean isGone;
 
     IndexedSegment(final Segment segment, final int expectedEntries, final int expectedRuns) {
         super(segment.memory(), expectedEntries, expectedRuns);
@@ -78,8 +79,14 @@ final class IndexedSegment extends LogChunk {
             // Under the lock: a sync may pass over this segment only once it is durably gone.
             FileErrorMessages.on(segment.file(), segment::delete);
         }
+        isGone = true;
         free();
         return true;
+    }
+
+    /** Whether the file is durably deleted. Never waits. */
+    boolean isGone() {
+        return isGone;
     }
 
     /** Frees the memory and closes the file. The file stays. */

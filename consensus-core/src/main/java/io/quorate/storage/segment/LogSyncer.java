@@ -11,9 +11,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Makes a log's published entries durable, and knows how far they are. With {@code page-cache} they
- * are durable at once. With {@code fsync} a background thread syncs them: one sync covers all
- * batches that were published while the one before it ran. Called by the log's thread.
+ * Makes a log's published entries durable, and knows how far they are. With {@code fsync} a
+ * background thread syncs them: one sync covers all batches that were published while the one
+ * before it ran. With {@code page-cache} they are durable at once, except while a sync is
+ * {@linkplain #require required}. Called by the log's thread.
  */
 final class LogSyncer {
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(50);
@@ -21,23 +22,27 @@ final class LogSyncer {
     private final String threadName;
     private final FailureLatch failure;
     private final SegmentPool pool;
+    private final LogEndRecorder recorder;
+    private final boolean isAlwaysSynced;
     private final DurabilityWatermark watermark;
     private final Queue<IndexedSegment> added = new ConcurrentLinkedQueue<>();
     private final List<IndexedSegment> dirty = new ArrayList<>();   // the thread's; oldest first
-    private final StorageThread thread;      // null without fsync
+    private StorageThread thread;            // null until the first sync
+    private long requiredIndex;
+    private boolean hasFailed;               // the thread's, until it has ended
     private long handledRequests;            // the thread's
     private long resetIndex;                 // argument of the last onReset()
     private volatile Runnable waker = () -> {};
 
     /** For a log that is durable up to {@code lastIndex}. */
     LogSyncer(final LogSettings settings, final FailureLatch failure, final SegmentPool pool,
-            final long lastIndex) {
+            final LogEndRecorder recorder, final long lastIndex) {
         threadName = "quorate-sync " + settings.name();
         this.failure = failure;
         this.pool = pool;
         watermark = new DurabilityWatermark(lastIndex);
-        thread = settings.durability() == Durability.FSYNC
-                ? StorageThread.start(threadName, failure, this::syncIfRequested) : null;
+        this.recorder = recorder;
+        isAlwaysSynced = settings.durability() == Durability.FSYNC;
     }
 
     long published() {
@@ -60,34 +65,46 @@ final class LogSyncer {
     }
 
     /**
-     * Sets what runs after each sync; false if nothing is synced. See
+     * Sets what runs after each sync; false if syncs are the exception. See
      * {@link io.quorate.port.LogStorage#wakeBy}.
      */
     boolean wakeBy(final Runnable next) {
         waker = next;
-        return thread != null;
+        return isAlwaysSynced;
     }
 
-    /** Records that batches are published in {@code segment} from now on. */
+    /** Records that the next sync must cover {@code segment}, unless that is deleted before. */
     void onSegment(final IndexedSegment segment) {
-        if (thread != null) {
-            added.add(segment);
+        if (!isAlwaysSynced) {
+            added.removeIf(IndexedSegment::isGone);      // a sync may never come
+        }
+        added.add(segment);
+    }
+
+    /** See {@link io.quorate.port.LogStorage#requireSync}. */
+    void require(final long index) {
+        if (index > watermark.durable()) {
+            requiredIndex = Math.max(requiredIndex, index);
         }
     }
 
     void onPublished(final long lastIndex) {
-        if (thread == null) {
+        if (!isAlwaysSynced && watermark.durable() >= requiredIndex) {
             watermark.publishDurable(lastIndex);
-        } else {
-            watermark.publish(lastIndex);
-            thread.wake();
+            return;
         }
+        watermark.publish(lastIndex);
+        if (thread == null) {
+            thread = StorageThread.start(threadName, failure, this::syncIfRequested);
+        }
+        thread.wake();
     }
 
     /** Records that the entries from {@code index} on were removed. */
     void onTruncated(final long index) {
+        requiredIndex = Math.min(requiredIndex, index - 1);
         watermark.truncate(index);
-        if (thread != null) {
+        if (watermark.durable() < watermark.published()) {
             thread.wake();
         }
     }
@@ -95,6 +112,7 @@ final class LogSyncer {
     /** Records that the log restarts after {@code index}, which a snapshot covers. */
     void onReset(final long index) {
         resetIndex = index;
+        requiredIndex = 0;
         watermark.reset(index);
     }
 
@@ -110,8 +128,9 @@ final class LogSyncer {
      * Syncs the whole log, whatever the durability setting, so that a closed log survives power
      * loss.
      */
-    void syncAll(final LogChunks<IndexedSegment> segments, final LogEndRecorder recorder) {
-        if (thread == null) {
+    void syncAll(final LogChunks<IndexedSegment> segments) {
+        close();
+        if (!isAlwaysSynced && !hasFailed) {
             recorder.onSyncing();
             StorageThread.runOnce(threadName, failure, () -> {
                 for (int place = 0; place < segments.size(); place++) {
@@ -121,13 +140,15 @@ final class LogSyncer {
                 }
             });
         }
-        close();
     }
 
     /** Ends the sync thread after it has synced what was published. Idempotent. */
     void close() {
         if (thread != null) {
             thread.close();
+        }
+        if (hasFailed && !isAlwaysSynced) {
+            recorder.onSyncing();            // the next start must not trust the page cache
         }
     }
 
@@ -141,6 +162,7 @@ final class LogSyncer {
         try {
             sync();
         } catch (final IOException | RuntimeException | Error e) {
+            hasFailed = true;
             failure.set(e);
             throw e;
         } finally {
@@ -158,7 +180,11 @@ final class LogSyncer {
             dirty.add(segment);
         }
         for (int i = 0; i < dirty.size(); i++) {
-            dirty.get(i).force();
+            if (isAlwaysSynced) {
+                dirty.get(i).force();
+            } else {
+                dirty.get(i).forceWhole();
+            }
         }
         while (dirty.size() > 1) {
             dirty.remove(0);                         // only the newest gets more batches

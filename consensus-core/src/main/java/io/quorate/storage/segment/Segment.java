@@ -33,7 +33,7 @@ public interface Segment extends AutoCloseable {
 
     /**
      * Syncs a segment that was created with {@link io.quorate.port.Durability#PAGE_CACHE}, whose
-     * directory entry was never synced. Called when the log is closed.
+     * directory entry was never synced. Called when the log is closed, or must be synced.
      */
     default void forceWhole() throws IOException {
         force();

@@ -1,6 +1,7 @@
 package io.quorate.storage.segment;
 
 import io.quorate.Internal;
+import io.quorate.port.Durability;
 import io.quorate.port.GatheringLog;
 import io.quorate.port.StorageException;
 import io.quorate.storage.LogChunk;
@@ -46,7 +47,13 @@ public final class SegmentedLog implements GatheringLog {
         writer = new BatchWriter(settings.identity(), recovered.lastIndex(), recovered.lastTerm());
         pool = new SegmentPool("quorate-segments " + name, failure, made, recorder,
                 Math.max(recovered.newestFound(), recorder.highestSegment()) + 1);
-        sync = new LogSyncer(settings, failure, pool, recovered.lastIndex());
+        sync = new LogSyncer(settings, failure, pool, recorder, recovered.lastIndex());
+        for (int place = 0; place < segments.size(); place++) {
+            if (settings.durability() != Durability.FSYNC
+                    && segments.get(place).number() > recorder.syncedSegment()) {
+                sync.onSegment(segments.get(place));
+            }
+        }
     }
 
     /**
@@ -211,6 +218,11 @@ public final class SegmentedLog implements GatheringLog {
         }
     }
 
+    @Override
+    public void requireSync(final long index) {
+        sync.require(index);
+    }
+
     private void announceBatches() {
         isChanged = true;
         sync.onPublished(writer.lastIndex());
@@ -330,7 +342,7 @@ public final class SegmentedLog implements GatheringLog {
     }
 
     private void syncAll() {
-        sync.syncAll(segments, recorder);
+        sync.syncAll(segments);
         if (!failure.isSet()) {
             // the segment with the last batch
             final int place = segments.size() - (isChanged ? 1 : 2);

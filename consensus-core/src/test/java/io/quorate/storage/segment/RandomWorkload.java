@@ -54,6 +54,7 @@ final class RandomWorkload {
             case 3 -> install();
             case 4 -> writeBack();
             case 5, 6, 7 -> snapshot();
+            case 8 -> appendSynced();
             default -> append();
         }
         Await.until("durable entries", () -> log.durableIndex() == log.lastIndex());
@@ -93,6 +94,15 @@ final class RandomWorkload {
             }
             commit(between(promises.committedIndex, log.lastIndex()));
         });
+    }
+
+    /** Appends what a power failure must not take, such as a change of members. */
+    private void appendSynced() {
+        final TestEntry change = new TestEntry(log.lastIndex() + 1, storage.votes().term());
+        log.requireSync(change.index());
+        append();
+        Await.until("the synced entry", () -> log.durableIndex() >= change.index());
+        note(() -> promises.synced = change);
     }
 
     private void commit(final long index) {

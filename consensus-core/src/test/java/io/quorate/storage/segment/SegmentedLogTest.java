@@ -88,6 +88,45 @@ class SegmentedLogTest {
         awaitDurable(5);
     }
 
+    private void openWithPageCache() throws IOException {
+        closeLog();
+        log = disk.open(IDENTITY, Durability.PAGE_CACHE, PAYLOAD);
+    }
+
+    @Test
+    void withPageCacheOnlyARequiredSyncIsWaitedFor() throws IOException, InterruptedException {
+        openWithPageCache();
+        disk.hold();
+        append(1, 3);
+        log.requireSync(3);
+        append(1, 1);
+        assertEquals(4, log.durableIndex());
+
+        log.requireSync(5);
+        append(1, 1);
+        disk.awaitSync();
+        append(1, 1);
+        assertEquals(4, log.durableIndex());
+        disk.release();
+        awaitDurable(6);
+
+        disk.hold();
+        append(1, 1);
+        assertEquals(7, log.durableIndex());
+    }
+
+    @Test
+    void aRequiredSyncThatFailsEndsTheLogAndIsRecordedForTheNextStart() throws IOException {
+        openWithPageCache();
+        disk.failNext(new IOException("test"));
+        log.requireSync(1);
+        append(1, 1);
+
+        assertThrows(StorageException.class, () -> awaitDurable(1));
+        closeLog();
+        assertEquals(1, disk.syncingMarks.get());
+    }
+
     @Test
     void batchesPublishedDuringASyncShareTheNextSync() throws InterruptedException {
         disk.hold();

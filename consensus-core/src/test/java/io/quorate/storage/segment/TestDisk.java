@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A disk in memory. Tests can hold back its syncs, make them fail, and cut the power: then each
@@ -15,6 +16,8 @@ import java.util.TreeMap;
  * #usingFilesAgain} it hands out the files of deleted segments as they are.
  */
 final class TestDisk implements Segments {
+    /** How often a log has recorded that its page cache may be unreliable. */
+    final AtomicInteger syncingMarks = new AtomicInteger();
     private final int segmentBytes;
     private final TreeMap<Integer, TestSegment> files = new TreeMap<>();   // guarded by this
     /** The number of syncs that may still return. */
@@ -101,10 +104,12 @@ final class TestDisk implements Segments {
         }
         return SegmentedLog.open(recovery, this,
                 new LogSettings(identity, durability, maxPayloadLength, "test"),
-                new NoHardState(reusesFiles));
+                new NoHardState(reusesFiles, syncingMarks));
     }
 
-    private record NoHardState(boolean isFormat2) implements LogEndRecorder {
+    private record NoHardState(boolean isFormat2, AtomicInteger syncingMarks)
+            implements
+                LogEndRecorder {
         @Override
         public int syncedSegment() {
             return 0;
@@ -122,7 +127,7 @@ final class TestDisk implements Segments {
 
         @Override
         public void onSyncing() {
-            // nothing is recorded
+            syncingMarks.incrementAndGet();
         }
 
         @Override
