@@ -24,7 +24,7 @@ final class PeerPerformanceGoals {
     private static final int LARGE = 1024;
     private static final PeerKind AERON = PeerKind.AERON_CLUSTER_DEPLOYED;
     private static final List<QuorateVariant> SMALL_HOSTS = List.of(QuorateVariant.SMALL_SOCKETS,
-            QuorateVariant.SMALL_SHM, QuorateVariant.SMALL_PAGES);
+            QuorateVariant.SMALL_SHM, QuorateVariant.SMALL_PAGES, QuorateVariant.XFS);
     /** Deployed throughput relative to Aeron Cluster's: for each payload, by window. */
     private static final Map<Durability, Map<Integer, List<Double>>> DEPLOYED = Map.of(
             Durability.PAGE_CACHE, Map.of(

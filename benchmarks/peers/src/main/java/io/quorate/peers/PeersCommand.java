@@ -75,7 +75,7 @@ public final class PeersCommand extends Verb {
             + " if named: quorate-deployed-no-offload, quorate-deployed-8-processors,"
             + " quorate-deployed-keys, quorate-deployed-driver-thread,"
             + " quorate-deployed-small-sockets, quorate-deployed-small-shm,"
-            + " quorate-deployed-small-pages, quorate-deployed-released.")
+            + " quorate-deployed-small-pages, quorate-deployed-xfs, quorate-deployed-released.")
     private List<String> only = new ArrayList<>();
 
     @Option(names = "--links", paramLabel = "LINKS",

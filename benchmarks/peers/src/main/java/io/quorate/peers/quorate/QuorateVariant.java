@@ -24,6 +24,8 @@ public enum QuorateVariant {
     SMALL_SHM("-small-shm", Map.of(), List.of()),
     /** The heaps are in ordinary pages. */
     SMALL_PAGES("-small-pages", Map.of(), List.of("-XX:-UseTransparentHugePages")),
+    /** The logs lie on XFS, where they are written by system calls, on a loop device. */
+    XFS("-xfs", Map.of(), List.of("-Djava.io.tmpdir=" + xfsDirectory())),
     /** Members and client are those of the release that {@code QUORATE_LAST_RELEASE} names. */
     RELEASED("-released", Map.of(), List.of());
 
@@ -59,8 +61,21 @@ public enum QuorateVariant {
 
     /** The command that runs the client's JVM, whose members inherit its mounts; often empty. */
     public List<String> wrapper() {
-        return this != SMALL_SHM ? List.of() : List.of("unshare", "--mount", "sh", "-c",
-                "mount -t tmpfs -o size=64m tmpfs /dev/shm && exec \"$@\"", "sh");
+        return switch (this) {
+            case SMALL_SHM -> afterMount("mount -t tmpfs -o size=64m tmpfs /dev/shm", "sh");
+            case XFS -> afterMount("mkdir -p \"$0\" && image=$(mktemp) && truncate -s 8G \"$image\""
+                    + " && mkfs.xfs -q \"$image\" && mount -o loop \"$image\" \"$0\""
+                    + " && rm \"$image\"", xfsDirectory());
+            default -> List.of();
+        };
+    }
+
+    private static List<String> afterMount(final String script, final String dollarZero) {
+        return List.of("unshare", "--mount", "sh", "-c", script + " && exec \"$@\"", dollarZero);
+    }
+
+    private static String xfsDirectory() {
+        return Path.of(System.getProperty("java.io.tmpdir"), "quorate-xfs").toString();
     }
 
     /** The class path of members and client, given that of the suite. */
@@ -71,6 +86,11 @@ public enum QuorateVariant {
 
     /** Why the variant cannot be measured; empty if it can. */
     public String hindrance() {
+        if (this == XFS) {
+            return Files.isWritable(Path.of("/dev/loop-control"))
+                    && Files.exists(Path.of("/sbin/mkfs.xfs")) ? ""
+                            : "it mounts a loop device, and needs root and the package xfsprogs";
+        }
         return this != RELEASED || Files.exists(releasedJars().resolve("quorate-server.jar")) ? ""
                 : RELEASE + " names no release; set it to what \".ci/released COMMIT\" prints";
     }
