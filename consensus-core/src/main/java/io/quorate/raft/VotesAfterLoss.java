@@ -11,19 +11,21 @@ import java.util.Arrays;
  * it waits for {@value #WAIT_TIMEOUTS} election timeouts, in which they can start or elect one
  * of themselves, and then takes any quorum. If a voter has refused because its log is better, the
  * wait is {@value #WAIT_TIMEOUTS_IF_BEHIND} timeouts: enough for that one to stand late and to end
- * its own wait, and not endless, as it may be unable to win. The wait starts again after a pre-vote
- * without a quorum, because no better log could have won meanwhile.
+ * its own wait, and not endless, as it may be unable to win. The wait starts again if this
+ * member was paused or had no quorum for {@value #GAP_TIMEOUTS} timeouts, because no better log may
+ * have been able to win meanwhile.
  */
 final class VotesAfterLoss {
     private static final int WAIT_TIMEOUTS = 5;
     private static final int WAIT_TIMEOUTS_IF_BEHIND = 20;
+    private static final int GAP_TIMEOUTS = 2;
 
     private final RaftState state;
     private final long[] granted = new long[MemberSlots.CAPACITY];       // by slot, 1 or 0
     private final long[] grantedWithoutLoss = new long[MemberSlots.CAPACITY];
     private boolean isWaiting;
     private long waitingSinceNs;
-    private boolean lacksQuorum;         // in a pre-vote
+    private long quorumNs;               // when it last had one
     private boolean wasBehind;
     private long behindNs;               // when a voter last said so
 
@@ -33,8 +35,6 @@ final class VotesAfterLoss {
 
     /** Starts a pre-vote or a vote, in which only this member's own vote is granted so far. */
     void begin() {
-        isWaiting &= !lacksQuorum;
-        lacksQuorum = state.role() == Role.PRE_CANDIDATE;
         Arrays.fill(granted, 0);
         Arrays.fill(grantedWithoutLoss, 0);
         onGranted(MemberSlots.SELF, state.mayLackEntries());
@@ -69,7 +69,6 @@ final class VotesAfterLoss {
      * @param leaderlessNs for how long this member has known no leader
      */
     boolean suffice(final long leaderlessNs) {
-        lacksQuorum = false;
         if (proveCompleteLog() || areUnanimous()) {
             return true;
         }
@@ -77,6 +76,7 @@ final class VotesAfterLoss {
             isWaiting = true;
             waitingSinceNs = state.nowNs();
         }
+        quorumNs = state.nowNs();
         return waitLeftNs(leaderlessNs) == 0;
     }
 
@@ -90,7 +90,8 @@ final class VotesAfterLoss {
     }
 
     private boolean hasBegunToWait(final long leaderlessNs) {
-        return isWaiting && state.nowNs() - waitingSinceNs <= leaderlessNs;
+        return isWaiting && state.nowNs() - waitingSinceNs <= leaderlessNs
+                && state.nowNs() - quorumNs <= GAP_TIMEOUTS * state.config.electionTimeoutNsMax();
     }
 
     private boolean areUnanimous() {

@@ -288,6 +288,20 @@ class NewHistoryTest {
     }
 
     @Test
+    void aPauseOfTheWaitingMemberDoesNotUseUpItsWait() {
+        commit(first, 1);
+        cluster.isolate(1);
+        recover(second, kept + 1);
+        recover(third, kept);
+        cluster.run(3 * TIMEOUT_MAX);
+
+        second.cycle(30 * TIMEOUT_MAX);
+
+        assertEquals(Role.PRE_CANDIDATE, second.raft().role());
+        assertEquals(List.of(), cluster.run(2 * TIMEOUT_MAX).leaders());
+    }
+
+    @Test
     void twoRecoveriesFromTheSameLogBeginHistoriesOfDifferentTerms() {
         List.of(1, 2, 3).forEach(cluster::isolate);
         force(first, Set.of(1));
