@@ -12,7 +12,6 @@ import io.quorate.port.VoteStore;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.LastResort;
 import io.quorate.wire.EntryFrame;
-import java.util.List;
 import java.util.Set;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -69,9 +68,10 @@ public final class Recovery {
      *
      * <p>This may lose acknowledged writes. If other members can restore this one, let it rejoin
      * instead. Unless a majority that has lost nothing elects the next leader, the cluster begins a
-     * new history, which ends all sessions.
+     * new history, which ends all sessions. Do not start the member if damage has taken a change of
+     * the voters: it could elect a leader by the earlier ones.
      *
-     * @return what is left, in words
+     * @return what is left, in words, with the voters that the remaining log names
      * @throws ConfigException                  if a snapshot is missing that the log needs, or the
      *                                          cluster has given up this member's history
      * @throws io.quorate.port.StorageException if the directory belongs to another member or is in
@@ -96,26 +96,10 @@ public final class Recovery {
                     : "a snapshot of entry " + snapshot.lastIndex() + ", and ";
             return covered + (log.lastIndex() < log.firstIndex() ? "no entries"
                     : "entries " + log.firstIndex() + " to " + log.lastIndex()) + " of the log"
-                    + warnOfUnknownVoters(config, storage);
+                    + ", with the voters " + LastResort.votersOf(config.raft(), storage);
         } catch (final IllegalStateException e) {
             throw new ConfigException(config.disk().directory() + ": " + e.getMessage(), e);
         }
-    }
-
-    /** Damage can take the entries that added members; the member would then elect without them. */
-    private static String warnOfUnknownVoters(final NodeConfig config, final Storage storage) {
-        final Configuration kept = LastResort.members(config.raft(), storage);
-        final List<Integer> unknown = config.raft().configuration().members().stream()
-                .filter(member -> member.isVoter() && !isVoter(kept.member(member.id())))
-                .map(Configuration.Member::id).toList();
-        return unknown.isEmpty() ? "" : "\nWARNING: the configuration file lists members " + unknown
-                + ", which are no voters by this log. If they were voters, this member has lost"
-                + " that change and could form a second cluster: do not start it, but replace its"
-                + " disk, or recover a member that has the change with --members";
-    }
-
-    private static boolean isVoter(final Configuration.Member member) {
-        return member != null && member.isVoter();
     }
 
     /**

@@ -6,8 +6,10 @@ import io.quorate.Internal;
 import io.quorate.port.Snapshot;
 import io.quorate.port.Storage;
 import io.quorate.port.VoteStore;
+import io.quorate.wire.EntryType;
 import java.util.List;
 import java.util.Set;
+import org.agrona.DirectBuffer;
 
 /**
  * Recovers a cluster that has permanently lost a majority of its voters: an operator decides which
@@ -51,9 +53,10 @@ public final class LastResort {
         open(config, disk, survivors);
     }
 
-    /** The members by the log of a stopped member, as it would start with them. */
-    public static Configuration members(final RaftConfig config, final Storage disk) {
-        return RaftLog.open(disk, config).membership.current();
+    /** The voters by the log of a stopped member, as it would start with them. */
+    public static List<Integer> votersOf(final RaftConfig config, final Storage disk) {
+        return RaftLog.open(disk, config).membership.current().members().stream()
+                .filter(Configuration.Member::isVoter).map(Configuration.Member::id).toList();
     }
 
     private static RaftLog open(final RaftConfig config, final Storage disk,
@@ -100,13 +103,16 @@ public final class LastResort {
         if (!isTermOfForce(log.lastTerm(), term) || disk.votes().votedFor() != VoteStore.NOBODY) {
             throw new IllegalStateException("call prepare first, and close the storage after it");
         }
-        if (kept < log.lastIndex()) {
-            log.truncateFrom(kept + 1);          // only an append makes that durable
-        }
-        if (!log.append(term, forced)) {
+        final DirectBuffer payload = forced.encode();
+        if (!log.hasRoom(payload.capacity())) {
             throw new IllegalStateException("the log has no room for one more entry;"
                     + " free some space on its disk");
         }
+        if (kept < log.lastIndex()) {
+            log.truncateFrom(kept + 1);          // only an append makes that durable
+        }
+        // After a cut this may wait for a new segment.
+        log.append(term, EntryType.CONFIGURATION, 1, payload, 0, payload.capacity());
         log.storage.endBatch();
         return forced;
     }

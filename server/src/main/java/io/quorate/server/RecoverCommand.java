@@ -95,7 +95,8 @@ public final class RecoverCommand extends Verb {
                 chosen.forEach(shard -> recover(config, shard));
             }
             out().println(isDryRun ? "nothing was changed"
-                    : members.isEmpty() ? "start the member now"
+                    : members.isEmpty() ? "start the member now, unless those voters are outdated:"
+                            + " then replace its disk"
                     : "start it now, then the other survivors; never start those left out");
             return ExitCode.OK;
         } catch (final ConfigException | StorageException e) {

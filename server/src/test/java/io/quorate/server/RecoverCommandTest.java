@@ -124,14 +124,23 @@ class RecoverCommandTest {
     }
 
     @Test
-    void recoverNamesListedMembersThatItsLogDoesNotKnowAsVoters() throws IOException {
-        assertFalse(Run.of("recover", file, "--members", "1", MEANT).out().contains("WARNING"));
-        assertFalse(Run.of("recover", file, MEANT).out().contains("WARNING"));
+    void eachRepeatedRecoverReplacesTheEntryOfTheOneBefore() throws IOException {
+        for (int i = 0; i < 4; i++) {
+            final Run run = Run.of("recover", file, "--members", "1", MEANT);
+            assertEquals(0, run.code(), run.toString());
+        }
+
+        assertTrue(withoutChange("recover", file, "--dry-run").out().contains("entries 1 to 21 "));
+    }
+
+    @Test
+    void recoverNamesTheVotersOfTheLogAndNotThoseOfTheFile() throws IOException {
+        assertEquals(0, Run.of("recover", file, "--members", "1", MEANT).code());
         Files.writeString(Path.of(file), "\nmember.2 = 127.0.0.1:2", StandardOpenOption.APPEND);
 
         final Run run = Run.of("recover", file, MEANT);
 
-        assertTrue(run.out().contains("lists members [2], which are no voters"), run.toString());
+        assertTrue(run.out().contains("with the voters [1]"), run.toString());
     }
 
     @Test
