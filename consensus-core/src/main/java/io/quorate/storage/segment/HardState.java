@@ -37,8 +37,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>{@code newest} is the number of the newest segment that must exist. {@code synced} is that of
  * the last segment that is on the disk, with all before it. The log reaches at least {@code kept
  * index}: entries up to there are committed and durable. {@code stop} tells how the last run ended;
- * after a clean stop the log ends with {@code end index}. {@code holder} is the member whose log
- * this one has heard of while it had none; builds that do not know the field keep it as it is.
+ * after a clean stop the log ends with {@code end index}, and after a stop during a sync it reaches
+ * at least that far. {@code holder} is the member whose log this one has heard of while it had
+ * none; builds that do not know the field keep it as it is.
  *
  * <p>{@code highest} is the highest number of a segment that was ever written to; it never falls.
  *

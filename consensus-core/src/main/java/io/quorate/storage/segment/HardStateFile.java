@@ -299,18 +299,19 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     }
 
     @Override
-    public void onSyncing() {
+    public void onSyncing(final long lastIndex) {
         if (isStarted) {
-            markSyncing();
+            markSyncing(lastIndex);
         }
     }
 
     /**
      * Records that a sync of earlier runs' data has begun. If that sync fails, the next start finds
-     * this mark and writes the data again. The mark itself needs no sync.
+     * this mark and writes the data again, or refuses a log that no longer reaches {@code
+     * lastIndex}, since the kernel may drop what it failed to write. The mark itself needs no sync.
      */
-    void markSyncing() {
-        state.setStop(Stop.SYNCING, 0);
+    void markSyncing(final long lastIndex) {
+        state.setStop(Stop.SYNCING, lastIndex);
         writeToPageCache();
     }
 

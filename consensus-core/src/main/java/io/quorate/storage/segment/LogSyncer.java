@@ -131,7 +131,7 @@ final class LogSyncer {
     void syncAll(final LogChunks<IndexedSegment> segments) {
         close();
         if (!isAlwaysSynced && !hasFailed) {
-            recorder.onSyncing();
+            recorder.onSyncing(published());
             StorageThread.runOnce(threadName, failure, () -> {
                 for (int place = 0; place < segments.size(); place++) {
                     if (segments.get(place).number() > recorder.syncedSegment()) {
@@ -148,7 +148,7 @@ final class LogSyncer {
             thread.close();
         }
         if (hasFailed && !isAlwaysSynced) {
-            recorder.onSyncing();            // the next start must not trust the page cache
+            recorder.onSyncing(published());
         }
     }
 

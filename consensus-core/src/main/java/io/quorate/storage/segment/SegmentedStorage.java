@@ -243,7 +243,7 @@ public final class SegmentedStorage {
         }
         votes.beforeRepair(recovery.newestKept(), recovery.newestFound());
         if (before.usedPageCache && before.stop != Stop.CLEAN) {
-            votes.markSyncing();
+            votes.markSyncing(recovery.lastIndex());
         }
         scan.snapshots().sync(before);
         repair.clean();

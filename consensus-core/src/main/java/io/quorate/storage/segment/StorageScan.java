@@ -98,8 +98,8 @@ final class StorageScan implements AutoCloseable {
 
     /** The last entry that the hard state knows of. */
     private long expectedEnd() {
-        return state.stop == Stop.CLEAN ? Math.max(state.keptIndex, state.endIndex)
-                : state.keptIndex;
+        return state.stop == Stop.NONE ? state.keptIndex
+                : Math.max(state.keptIndex, state.endIndex);
     }
 
     /** Checks that the log goes as far as the hard state says. */

@@ -189,6 +189,44 @@ public abstract class DurabilityTableContract {
         assertWarned("00000001.* entries 31 to 40 ");
     }
 
+    private void failSyncsOfTheLog() {
+        host.volume().observe(step -> {
+            if (step.startsWith("sync") && step.contains("/log/")) {
+                throw new IOException("Input/output error");
+            }
+        });
+    }
+
+    @Test
+    void fsyncAcknowledgesNothingThatTheDiskFailedToWrite() {
+        run(FSYNC);
+        failSyncsOfTheLog();
+        assertThrows(StorageException.class, () -> appendBatches(LAST + 10));
+        host.volume().observe(step -> {});
+
+        assertOpensWith(LAST + 10, FSYNC);               // written again from the page cache
+    }
+
+    @ParameterizedTest(name = "the kernel drops the pages: {0}")
+    @ValueSource(booleans = {false, true})
+    void pageCacheIsRefusedAfterAFailedSyncIfEntriesAreMissing(final boolean areDropped)
+            throws IOException {
+        run(PAGE_CACHE);
+        final Path segment = host.files().get(1);
+        final byte[] onDisk = Files.readAllBytes(segment);
+        appendBatches(LAST + 10);
+        failSyncsOfTheLog();
+        assertThrows(StorageException.class, storage::close);
+        host.volume().observe(step -> {});
+
+        if (areDropped) {
+            Files.write(segment, onDisk);
+            assertRefused(PAGE_CACHE, "ends with entry 30, and went to 40");
+            host.openDespiteLoss(PAGE_CACHE).close();
+        }
+        assertOpensWith(areDropped ? LAST : LAST + 10, PAGE_CACHE);
+    }
+
     @ParameterizedTest
     @CsvSource({"POWER_FAILURE, the host was restarted", "REMOUNT, mounted again"})
     void pageCacheIsRefusedAndLosesOnlyTheNewestWrites(final Accident accident, final String words)

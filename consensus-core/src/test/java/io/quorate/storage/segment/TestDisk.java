@@ -126,7 +126,7 @@ final class TestDisk implements Segments {
         }
 
         @Override
-        public void onSyncing() {
+        public void onSyncing(final long endIndex) {
             syncingMarks.incrementAndGet();
         }
 
