@@ -1,6 +1,7 @@
 package io.quorate.storage.segment;
 
 import io.quorate.port.Durability;
+import io.quorate.port.StorageException;
 import io.quorate.storage.LogChunks;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -29,7 +30,6 @@ final class LogSyncer {
     private final List<IndexedSegment> dirty = new ArrayList<>();   // the thread's; oldest first
     private StorageThread thread;            // null until the first sync
     private long requiredIndex;
-    private boolean hasFailed;               // the thread's, until it has ended
     private long handledRequests;            // the thread's
     private long resetIndex;                 // argument of the last onReset()
     private volatile Runnable waker = () -> {};
@@ -130,7 +130,7 @@ final class LogSyncer {
      */
     void syncAll(final LogChunks<IndexedSegment> segments) {
         close();
-        if (!isAlwaysSynced && !hasFailed) {
+        if (!isAlwaysSynced && !failure.isSet()) {
             recorder.onSyncing(published());
             StorageThread.runOnce(threadName, failure, () -> {
                 for (int place = 0; place < segments.size(); place++) {
@@ -147,8 +147,19 @@ final class LogSyncer {
         if (thread != null) {
             thread.close();
         }
-        if (hasFailed && !isAlwaysSynced) {
-            recorder.onSyncing(published());
+    }
+
+    /**
+     * After any failure of a {@code page-cache} log, tells the next start how far the log went, as
+     * the kernel may drop what it could not write.
+     */
+    void recordFailure() {
+        if (!isAlwaysSynced && failure.isSet()) {
+            try {
+                recorder.onSyncing(published());
+            } catch (final StorageException alsoFailed) {
+                // the log's own failure is the one to report
+            }
         }
     }
 
@@ -162,7 +173,6 @@ final class LogSyncer {
         try {
             sync();
         } catch (final IOException | RuntimeException | Error e) {
-            hasFailed = true;
             failure.set(e);
             throw e;
         } finally {

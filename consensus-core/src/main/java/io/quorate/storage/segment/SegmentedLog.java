@@ -354,6 +354,7 @@ public final class SegmentedLog implements GatheringLog {
     private void release() {
         sync.close();
         pool.close();
+        sync.recordFailure();
         while (segments.size() > 0) {
             segments.removeFirst().close();
         }

@@ -165,7 +165,7 @@ public final class SegmentedStorage {
     private StorageException unusable(final IOException reason) {
         return new StorageException("the storage in " + settings.directory()
                 + " cannot be opened (" + FileErrorMessages.describe(reason)
-                + "); check the disk and the permissions", reason);
+                + "); check the disk and the permissions. " + FailureLatch.AFTER_IO_ERROR, reason);
     }
 
     private void requireBootstrap(final boolean isNew) {

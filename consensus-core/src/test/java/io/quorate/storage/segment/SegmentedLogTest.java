@@ -128,6 +128,17 @@ class SegmentedLogTest {
     }
 
     @Test
+    void aFailureOutsideASyncIsRecordedForTheNextStartToo() throws IOException {
+        openWithPageCache();
+        await(log::isReadyToReset);
+        disk.fill();
+
+        assertThrows(StorageException.class, () -> append(1, 5 * ENTRIES_PER_SEGMENT));
+        log.close();
+        assertEquals(1, disk.syncingMarks.get());
+    }
+
+    @Test
     void batchesPublishedDuringASyncShareTheNextSync() throws InterruptedException {
         disk.hold();
         append(1, 1);
