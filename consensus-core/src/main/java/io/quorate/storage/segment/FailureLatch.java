@@ -10,8 +10,8 @@ import io.quorate.port.StorageException;
  */
 final class FailureLatch {
     /** What an operator must know before the next start. */
-    static final String AFTER_IO_ERROR = "After an I/O error with durability = page-cache, first"
-            + " replace its disk or run \"quorate recover\", as the kernel may have dropped writes";
+    static final String AFTER_IO_ERROR = "After an I/O error with durability = page-cache,"
+            + " replace the disk or run \"quorate recover\", as the kernel may have dropped writes";
 
     private final String what;
     private volatile Throwable cause;
@@ -57,7 +57,8 @@ final class FailureLatch {
                 ? "the disk is full or fails, and did not take a page of a mapped file: " : "")
                 + cause;
         return new StorageException(what + " failed (" + reason + "), so what was written last may"
-                + " be lost; check the disk and start this member again. " + AFTER_IO_ERROR, cause);
+                + " be lost; check the disk. " + AFTER_IO_ERROR + "; then start this member again",
+                cause);
     }
 
     @Override

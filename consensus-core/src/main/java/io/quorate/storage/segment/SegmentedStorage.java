@@ -1,6 +1,7 @@
 package io.quorate.storage.segment;
 
 import io.quorate.FileErrorMessages;
+import io.quorate.OsErrorClassifier;
 import io.quorate.Uninterrupted;
 import io.quorate.port.Durability;
 import io.quorate.port.LogStorage;
@@ -13,6 +14,7 @@ import io.quorate.storage.Identity;
 import io.quorate.storage.segment.HardState.Stop;
 import io.quorate.wire.EntryFrame;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
@@ -163,9 +165,13 @@ public final class SegmentedStorage {
     }
 
     private StorageException unusable(final IOException reason) {
+        final String remedy = OsErrorClassifier.isDiskFull(reason) ? "the disk is full: make room"
+                : isSynced() || reason instanceof AccessDeniedException
+                        ? "check the disk and the permissions"
+                : "check the disk and the permissions. " + FailureLatch.AFTER_IO_ERROR;
         return new StorageException("the storage in " + settings.directory()
-                + " cannot be opened (" + FileErrorMessages.describe(reason)
-                + "); check the disk and the permissions. " + FailureLatch.AFTER_IO_ERROR, reason);
+                + " cannot be opened (" + FileErrorMessages.describe(reason) + "); " + remedy,
+                reason);
     }
 
     private void requireBootstrap(final boolean isNew) {
