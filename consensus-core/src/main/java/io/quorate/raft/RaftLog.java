@@ -117,7 +117,9 @@ final class RaftLog {
         if (version > 0) {
             upgrades.note(UpgradeEntry.versionBefore(payload, offset), firstIndex() - 1);
             upgrades.note(version, index);
-            storage.requireSync(index);
+            if (index > 1) {                     // a log that has lost its first is founded again
+                storage.requireSync(index);
+            }
         }
     }
 

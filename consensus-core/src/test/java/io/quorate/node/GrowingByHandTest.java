@@ -66,7 +66,8 @@ class GrowingByHandTest {
     @Test
     void theNewOnesFoundNoClusterSayWhatToDoAndGetAllDataOnceTheyAreAdded() {
         final RaftNode standalone = start(1, 1);
-        await("leader", () -> standalone.role() == Role.LEADER);
+        await("members in the log, which replace those of the file",
+                () -> standalone.role() == Role.LEADER && standalone.membership().index() > 0);
         try (Caller caller = standalone.caller()) {
             assertEquals(Outcome.COMMITTED,
                     caller.call(KeyValue.put("old", "data"), CALL).outcome());
