@@ -200,7 +200,8 @@ class NewHistoryTest {
     @CsvSource({"false", "true"})
     void aRecoveredLogOfTheSameLengthGivesUpItsUncommittedEntries(final boolean firstNamesAll) {
         cluster.isolate(1);
-        assertTrue(first.propose() > 0 && first.propose() > 0);
+        assertTrue(first.propose() > 0);
+        assertTrue(first.propose() > 0);
         cluster.run(3 * TIMEOUT_MAX);
         commit(cluster.leader(), 1);
         assertEquals(first.log.lastIndex(), second.log.lastIndex());
@@ -218,7 +219,8 @@ class NewHistoryTest {
     @Test
     void aForcedEntryWithTheLeadersIndexAndTermProvesNoAgreement() {
         cluster.isolate(1);
-        assertTrue(first.propose() > 0 && first.propose() > 0);
+        assertTrue(first.propose() > 0);
+        assertTrue(first.propose() > 0);
         cluster.run(3 * TIMEOUT_MAX);
         commit(cluster.leader(), 1);
         cluster.heal();
