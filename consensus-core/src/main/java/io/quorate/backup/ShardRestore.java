@@ -48,14 +48,15 @@ final class ShardRestore {
     /** Writes the next block of the back-up, with the new cluster's id and members. */
     void write(final DirectBuffer block) {
         final int section = SnapshotBlock.section(block, 0);
-        switch (section) {
-            case SnapshotBlock.BEGIN -> builder.begin(group.clusterId(), offer.lastIndex(),
-                    offer.lastTerm(), offer.lastIndex());
-            case SnapshotBlock.CONFIGURATION ->
-                putMembers(BackupRestoreBootstrap.version(block, SnapshotBlock.HEADER_LENGTH));
-            case SnapshotBlock.END -> builder.end();
-            default -> builder.copyBlock(section, block, SnapshotBlock.HEADER_LENGTH,
-                    SnapshotBlock.bodyLength(block, 0));
+        if (section == SnapshotBlock.BEGIN) {
+            builder.begin(group.clusterId(), offer.lastIndex(), offer.lastTerm(),
+                    offer.lastIndex());
+        } else {
+            start.copyBlock(section, block, SnapshotBlock.HEADER_LENGTH,
+                    SnapshotBlock.bodyLength(block, 0), builder);
+        }
+        if (section == SnapshotBlock.CONFIGURATION) {
+            markUpgraded(start.copiedVersion());
         }
         int offered = 0;
         while (offered < builder.length()) {
@@ -68,7 +69,7 @@ final class ShardRestore {
         builder.clear();
     }
 
-    private void putMembers(final int version) {
+    private void markUpgraded(final int version) {
         if (version > Message.NEWEST_VERSION) {
             throw new BackupException("the back-up is of a cluster that a newer version of Quorate"
                     + " has upgraded; restore it with that version");
@@ -76,8 +77,6 @@ final class ShardRestore {
         while (version > Message.VERSION && !storage.votes().markUpgraded(version)) {
             pause();
         }
-        final DirectBuffer members = start.snapshotConfiguration(version);
-        builder.configuration(members, 0, members.capacity());
     }
 
     /** Waits until the snapshot is durable, and starts the log after the snapshot's last entry. */

@@ -5,6 +5,8 @@ import io.quorate.port.Snapshot;
 import io.quorate.port.Storage;
 import io.quorate.port.VoteStore;
 import io.quorate.wire.EntryType;
+import io.quorate.wire.SnapshotBlock;
+import io.quorate.wire.SnapshotBuilder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -21,6 +23,7 @@ public final class BackupRestoreBootstrap {
     private final Configuration members;
     private final long identity;
     private final long floorMs;
+    private int version;
 
     /**
      * For the members of the settings, and a cluster identity other than 0.
@@ -44,11 +47,38 @@ public final class BackupRestoreBootstrap {
         return Configuration.markedVersion(block, offset);
     }
 
-    /** The configuration block of the restored snapshot. */
-    public DirectBuffer snapshotConfiguration(final int version) {
-        final MutableDirectBuffer encoded = members.withClusterIdentity(identity, true).encode();
-        Configuration.markVersion(encoded, version);
-        return encoded;
+    /** The same for the block that {@link #copyBlock} has met. */
+    public int copiedVersion() {
+        return version;
+    }
+
+    /** Copies a whole back-up that fits into memory, for the cluster of that id. */
+    public SnapshotBuilder copy(final Snapshot backup, final long clusterId) {
+        final SnapshotBuilder restored = new SnapshotBuilder();
+        restored.begin(clusterId, backup.lastIndex(), backup.lastTerm(), backup.lastIndex());
+        final SnapshotBlockReader blocks = new SnapshotBlockReader(backup);
+        blocks.next();
+        while (blocks.next()) {
+            copyBlock(blocks.section(), blocks.buffer(), blocks.offset(), blocks.length(),
+                    restored);
+        }
+        return restored;
+    }
+
+    /** Copies a block of the back-up, other than its first, and puts the new members in. */
+    public void copyBlock(final int section, final DirectBuffer body, final int offset,
+            final int length, final SnapshotBuilder restored) {
+        switch (section) {
+            case SnapshotBlock.CONFIGURATION -> {
+                version = version(body, offset);
+                final MutableDirectBuffer encoded =
+                        members.withClusterIdentity(identity, true).encode();
+                Configuration.markVersion(encoded, version);
+                restored.configuration(encoded, 0, encoded.capacity());
+            }
+            case SnapshotBlock.END -> restored.end();
+            default -> restored.copyBlock(section, body, offset, length);
+        }
     }
 
     /**

@@ -9,7 +9,6 @@ import io.quorate.raft.BackupRestoreBootstrap;
 import io.quorate.storage.memory.MemoryLog;
 import io.quorate.storage.memory.MemorySnapshotStore;
 import io.quorate.storage.memory.MemoryVoteStore;
-import io.quorate.wire.SnapshotBlock;
 import io.quorate.wire.SnapshotBuilder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -68,24 +67,7 @@ final class MemoryDisk {
 
     /** Does what {@code quorate backup restore} does to an empty directory. */
     void restore(final Snapshot backup, final BackupRestoreBootstrap start) {
-        final DirectBuffer blocks = bytesOf(backup);
-        final SnapshotBuilder builder = new SnapshotBuilder();
-        for (int at = 0; at < blocks.capacity();
-                at += SnapshotBlock.HEADER_LENGTH + SnapshotBlock.bodyLength(blocks, at)) {
-            final int body = at + SnapshotBlock.HEADER_LENGTH;
-            switch (SnapshotBlock.section(blocks, at)) {
-                case SnapshotBlock.BEGIN -> builder.begin(CLUSTER_ID, backup.lastIndex(),
-                        backup.lastTerm(), backup.lastIndex());
-                case SnapshotBlock.CONFIGURATION -> {
-                    final DirectBuffer members = start.snapshotConfiguration(
-                            BackupRestoreBootstrap.version(blocks, body));
-                    builder.configuration(members, 0, members.capacity());
-                }
-                case SnapshotBlock.END -> builder.end();
-                default -> builder.copyBlock(SnapshotBlock.section(blocks, at), blocks, body,
-                        SnapshotBlock.bodyLength(blocks, at));
-            }
-        }
+        final SnapshotBuilder builder = start.copy(backup, CLUSTER_ID);
         keep(backup, builder.buffer(), builder.length());
         start.beginLog(open());
     }
