@@ -40,6 +40,9 @@ public final class Main {
     /** Exits with an {@link ExitCode}. */
     public static void main(final String[] arguments) {
         final PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
+        // A library's warning takes one line, in verbs that have no log of their own.
+        System.getProperties().putIfAbsent("java.util.logging.SimpleFormatter.format",
+                "%4$s: %5$s%6$s%n");
         ClassArchiveCheck.run(err);
         System.exit(run(new PrintWriter(System.out, true, StandardCharsets.UTF_8), err, arguments));
     }
