@@ -6,16 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Idle;
+import io.quorate.LogLines;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.logging.Handler;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -138,29 +135,10 @@ class SettingsFileTest {
     @Test
     void aMemberThatLiesInADirectoryNamedLikeTheTextIsOpenedWithAWarning() throws IOException {
         final Path named = begun("data # our disk");
-        final List<String> warnings = new ArrayList<>();
-        final Handler handler = new Handler() {
-            @Override
-            public void publish(final LogRecord entry) {
-                warnings.add(entry.getMessage());
-            }
-
-            @Override
-            public void flush() {
-                // nothing is kept back
-            }
-
-            @Override
-            public void close() {
-                // nothing is held
-            }
-        };
-        final Logger logger = Logger.getLogger("io.quorate.node");
-        logger.addHandler(handler);
-        try {
+        final List<String> warnings;
+        try (LogLines log = LogLines.of("io.quorate.node")) {
             assertEquals(named.toString(), directory(named.toString()));
-        } finally {
-            logger.removeHandler(handler);
+            warnings = log.lines();
         }
         assertEquals(1, warnings.size());
         assertTrue(warnings.get(0).contains("line 3: ") && warnings.get(0).contains(

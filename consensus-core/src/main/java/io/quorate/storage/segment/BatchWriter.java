@@ -34,6 +34,10 @@ final class BatchWriter {
         this.lastTerm = lastTerm;
     }
 
+    long lastTerm() {
+        return lastTerm;
+    }
+
     long lastIndex() {
         return lastIndex;
     }

@@ -99,6 +99,8 @@ final class HardState {
     int syncedSegment;
     long keptIndex;
     long endIndex;
+    /** The term of entry {@link #endIndex} during a sync; 0 if unknown. Stored like the mount. */
+    long endTerm;
     Stop stop = Stop.NONE;
     int logHolder;
     private int logVersion;
@@ -215,6 +217,7 @@ final class HardState {
     HardState copy() {
         final HardState copy = read(encode(), 0);
         copy.mountId = mountId;
+        copy.endTerm = endTerm;
         return copy;
     }
 
@@ -263,11 +266,18 @@ final class HardState {
         highestSegment = Math.max(number, highestSegment());
     }
 
-    /** Records how the run ended; {@code lastIndex} matters only after a clean stop. */
+    /** Records how the run ended, and with which entry. */
     void setStop(final Stop how, final long lastIndex) {
         stop = how;
         endIndex = lastIndex;
+        endTerm = 0;
         sequence++;
+    }
+
+    /** Records that the log is being synced up to that entry. */
+    void setSyncing(final long lastIndex, final long lastTerm) {
+        setStop(Stop.SYNCING, lastIndex);
+        endTerm = lastTerm;
     }
 
     /** Records term, vote and lease promise, if {@link TermAndVote#replace} accepts them. */

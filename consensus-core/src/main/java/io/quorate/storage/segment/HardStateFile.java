@@ -299,19 +299,19 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     }
 
     @Override
-    public void onSyncing(final long lastIndex) {
+    public void onSyncing(final long lastIndex, final long lastTerm) {
         if (isStarted) {
-            markSyncing(lastIndex);
+            markSyncing(lastIndex, lastTerm);
         }
     }
 
     /**
      * Records that a sync of earlier runs' data has begun. If that sync fails, the next start finds
-     * this mark and writes the data again, or refuses a log that no longer reaches {@code
-     * lastIndex}, since the kernel may drop what it failed to write. The mark itself needs no sync.
+     * this mark and writes the data again, or refuses a log that no longer holds that last
+     * entry, since the kernel may drop what it failed to write. The mark itself needs no sync.
      */
-    void markSyncing(final long lastIndex) {
-        state.setStop(Stop.SYNCING, lastIndex);
+    void markSyncing(final long lastIndex, final long lastTerm) {
+        state.setSyncing(lastIndex, lastTerm);
         writeToPageCache();
     }
 

@@ -22,26 +22,28 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Reads and writes the two slots of the hard state's file.
  * <pre>
- *  0           256           4096                      8192
- *  +-----------+-------+-----+-----------+-------+-----+
- *  | HardState | mount | 0.. | HardState | mount | 0.. |
- *  +-----------+-------+-----+-----------+-------+-----+
+ *  0           256     272        288   4096                                 8192
+ *  +-----------+-------+----------+-----+-----------+-------+----------+-----+
+ *  | HardState | mount | end term | 0.. | HardState | mount | end term | 0.. |
+ *  +-----------+-------+----------+-----+-----------+-------+----------+-----+
  * </pre>
  * Each state is written to the first slot and then, when it is safe there, to the second. It counts
  * once both slots hold it. At most one slot can be torn, and the other is at least as new as
  * anything that the node has sent to others. For one thread at a time.
  *
- * <p>{@code mount} is the {@link MountId} of the last run, that run's incarnation, and a checksum
- * of both. Builds up to b527f619 ignore it. It does not count once one of them has run, because the
- * incarnation is then another.
+ * <p>{@code mount} is the {@link MountId} of the last run, and {@code end term} is {@link
+ * HardState#endTerm}. Builds up to b527f619 ignore both. So each is followed by a key and a
+ * checksum, and counts only while the key fits the record: for the mount that is the incarnation,
+ * and for the term the low half of the sequence.
  */
 final class HardStateSlots implements AutoCloseable {
 
     private static final int SLOT_BYTES = 4 << 10;
     private static final int FILE_BYTES = 2 * SLOT_BYTES;
     private static final int MOUNT = 256;
-    private static final int MOUNT_INCARNATION = MOUNT + Long.BYTES;
-    private static final int MOUNT_CRC = MOUNT_INCARNATION + Integer.BYTES;
+    private static final int END_TERM = 272;
+    private static final int KEY = Long.BYTES;           // these two count from the value
+    private static final int CRC = KEY + Integer.BYTES;
 
     private final UninterruptibleFile disk;
     /** A slot to write; a part of one would first be read from the disk if it was not cached. */
@@ -96,22 +98,20 @@ final class HardStateSlots implements AutoCloseable {
         if (newest.logVersion() > HardState.LOG_VERSION) {
             throw newer(file, "a log of format " + newest.logVersion(), HardState.LOG_VERSION);
         }
-        newest.mountId = mountId(slots, newest.incarnation);
+        newest.mountId = keyedValue(slots, MOUNT, newest.incarnation, MountId.UNKNOWN);
+        newest.endTerm = keyedValue(slots, END_TERM, (int) newest.sequence, 0);
         return newest;
     }
 
-    private static long mountId(final DirectBuffer slots, final int incarnation) {
-        for (int at = 0; at < FILE_BYTES; at += SLOT_BYTES) {
-            if (slots.getInt(at + MOUNT_INCARNATION, LITTLE_ENDIAN) == incarnation
-                    && slots.getInt(at + MOUNT_CRC, LITTLE_ENDIAN) == mountChecksum(slots, at)) {
-                return slots.getLong(at + MOUNT, LITTLE_ENDIAN);
+    private static long keyedValue(final DirectBuffer slots, final int offset, final int key,
+            final long unknown) {
+        for (int at = offset; at < FILE_BYTES; at += SLOT_BYTES) {
+            if (slots.getInt(at + KEY, LITTLE_ENDIAN) == key
+                    && slots.getInt(at + CRC, LITTLE_ENDIAN) == Crc32c.of(slots, at, CRC)) {
+                return slots.getLong(at, LITTLE_ENDIAN);
             }
         }
-        return MountId.UNKNOWN;
-    }
-
-    private static int mountChecksum(final DirectBuffer slots, final int at) {
-        return Crc32c.of(slots, at + MOUNT, MOUNT_CRC - MOUNT);
+        return unknown;
     }
 
     private static StorageException unreadable(final Path file, final DirectBuffer slots,
@@ -142,9 +142,14 @@ final class HardStateSlots implements AutoCloseable {
     /** Takes the state that the next {@link #write} writes. */
     void prepare(final HardState state) {
         state.encode().getBytes(0, bytes, 0, HardState.LENGTH);
-        slot.putLong(MOUNT, state.mountId, LITTLE_ENDIAN);
-        slot.putInt(MOUNT_INCARNATION, state.incarnation, LITTLE_ENDIAN);
-        slot.putInt(MOUNT_CRC, mountChecksum(slot, 0), LITTLE_ENDIAN);
+        putKeyedValue(MOUNT, state.incarnation, state.mountId);
+        putKeyedValue(END_TERM, (int) state.sequence, state.endTerm);
+    }
+
+    private void putKeyedValue(final int offset, final int key, final long value) {
+        slot.putLong(offset, value, LITTLE_ENDIAN);
+        slot.putInt(offset + KEY, key, LITTLE_ENDIAN);
+        slot.putInt(offset + CRC, Crc32c.of(slot, offset, CRC), LITTLE_ENDIAN);
     }
 
     /** Writes the state to both slots, one after the other; syncs each if {@code isForced}. */

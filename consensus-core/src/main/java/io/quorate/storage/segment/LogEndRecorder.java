@@ -27,7 +27,7 @@ interface LogEndRecorder {
     void onSegment(int number, long keptIndex);
 
     /** Called before files that were left to the page cache are synced, or after that failed. */
-    void onSyncing(long endIndex);
+    void onSyncing(long endIndex, long endTerm);
 
     /**
      * Called when the log is closed and all of it is on the disk.

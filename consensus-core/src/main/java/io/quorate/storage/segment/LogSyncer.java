@@ -29,14 +29,16 @@ final class LogSyncer {
     private final Queue<IndexedSegment> added = new ConcurrentLinkedQueue<>();
     private final List<IndexedSegment> dirty = new ArrayList<>();   // the thread's; oldest first
     private StorageThread thread;            // null until the first sync
+    private long publishedTerm;
     private long requiredIndex;
     private long handledRequests;            // the thread's
     private long resetIndex;                 // argument of the last onReset()
     private volatile Runnable waker = () -> {};
 
-    /** For a log that is durable up to {@code lastIndex}. */
+    /** For a log that is durable up to that entry. */
     LogSyncer(final LogSettings settings, final FailureLatch failure, final SegmentPool pool,
-            final LogEndRecorder recorder, final long lastIndex) {
+            final LogEndRecorder recorder, final long lastIndex, final long lastTerm) {
+        publishedTerm = lastTerm;
         threadName = "quorate-sync " + settings.name();
         this.failure = failure;
         this.pool = pool;
@@ -88,7 +90,8 @@ final class LogSyncer {
         }
     }
 
-    void onPublished(final long lastIndex) {
+    void onPublished(final long lastIndex, final long lastTerm) {
+        publishedTerm = lastTerm;
         if (!isAlwaysSynced && watermark.durable() >= requiredIndex) {
             watermark.publishDurable(lastIndex);
             return;
@@ -101,7 +104,8 @@ final class LogSyncer {
     }
 
     /** Records that the entries from {@code index} on were removed. */
-    void onTruncated(final long index) {
+    void onTruncated(final long index, final long termBefore) {
+        publishedTerm = index <= published() ? termBefore : publishedTerm;
         requiredIndex = Math.min(requiredIndex, index - 1);
         watermark.truncate(index);
         if (watermark.durable() < watermark.published()) {
@@ -110,7 +114,8 @@ final class LogSyncer {
     }
 
     /** Records that the log restarts after {@code index}, which a snapshot covers. */
-    void onReset(final long index) {
+    void onReset(final long index, final long term) {
+        publishedTerm = term;
         resetIndex = index;
         requiredIndex = 0;
         watermark.reset(index);
@@ -131,7 +136,7 @@ final class LogSyncer {
     void syncAll(final LogChunks<IndexedSegment> segments) {
         close();
         if (!isAlwaysSynced && !failure.isSet()) {
-            recorder.onSyncing(published());
+            recorder.onSyncing(published(), publishedTerm);
             StorageThread.runOnce(threadName, failure, () -> {
                 for (int place = 0; place < segments.size(); place++) {
                     if (segments.get(place).number() > recorder.syncedSegment()) {
@@ -156,7 +161,7 @@ final class LogSyncer {
     void recordFailure() {
         if (!isAlwaysSynced && failure.isSet()) {
             try {
-                recorder.onSyncing(published());
+                recorder.onSyncing(published(), publishedTerm);
             } catch (final StorageException alsoFailed) {
                 // the log's own failure is the one to report
             }

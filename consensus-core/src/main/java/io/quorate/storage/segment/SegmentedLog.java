@@ -47,7 +47,8 @@ public final class SegmentedLog implements GatheringLog {
         writer = new BatchWriter(settings.identity(), recovered.lastIndex(), recovered.lastTerm());
         pool = new SegmentPool("quorate-segments " + name, failure, made, recorder,
                 Math.max(recovered.newestFound(), recorder.highestSegment()) + 1);
-        sync = new LogSyncer(settings, failure, pool, recorder, recovered.lastIndex());
+        sync = new LogSyncer(settings, failure, pool, recorder, recovered.lastIndex(),
+                recovered.lastTerm());
         for (int place = 0; place < segments.size(); place++) {
             if (settings.durability() != Durability.FSYNC
                     && segments.get(place).number() > recorder.syncedSegment()) {
@@ -225,7 +226,7 @@ public final class SegmentedLog implements GatheringLog {
 
     private void announceBatches() {
         isChanged = true;
-        sync.onPublished(writer.lastIndex());
+        sync.onPublished(writer.lastIndex(), writer.lastTerm());
     }
 
     @Override
@@ -247,7 +248,7 @@ public final class SegmentedLog implements GatheringLog {
         }
         segments.last().truncateFrom(index);
         writer.truncateTo(index - 1, termAt(index - 1), segments.last() == writer.segment());
-        sync.onTruncated(index);
+        sync.onTruncated(index, writer.lastTerm());
         isChanged = true;
     }
 
@@ -293,7 +294,7 @@ public final class SegmentedLog implements GatheringLog {
         }
         writer.resetTo(index, term);
         termBeforeFirst = term;
-        sync.onReset(index);
+        sync.onReset(index, term);
         switchToNextSegment(0);
         begin(0);
         writer.markReset();

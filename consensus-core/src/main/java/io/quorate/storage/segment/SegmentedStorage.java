@@ -249,7 +249,7 @@ public final class SegmentedStorage {
         }
         votes.beforeRepair(recovery.newestKept(), recovery.newestFound());
         if (before.usedPageCache && before.stop != Stop.CLEAN) {
-            votes.markSyncing(recovery.lastIndex());
+            votes.markSyncing(recovery.lastIndex(), recovery.lastTerm());
         }
         scan.snapshots().sync(before);
         repair.clean();

@@ -7,10 +7,12 @@ import java.lang.System.Logger.Level;
  * each start would pay.
  */
 final class StorageLogger {
+    static final String NAME = "io.quorate.storage";
+
     private StorageLogger() {
     }
 
     static void warn(final String text) {
-        System.getLogger("io.quorate.storage").log(Level.WARNING, text);
+        System.getLogger(NAME).log(Level.WARNING, text);
     }
 }

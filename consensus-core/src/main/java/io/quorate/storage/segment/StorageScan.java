@@ -59,6 +59,7 @@ final class StorageScan implements AutoCloseable {
         snapshots.requireNoGap(log.firstIndex(), log.lastIndex());
         if (!advice.isLossAccepted()) {
             requireExpectedEnd();
+            requireExpectedTerm();
         }
     }
 
@@ -115,6 +116,16 @@ final class StorageScan implements AutoCloseable {
                 + ": the log ends with entry " + found + (found >= end ? ", and there may be more"
                         : ", and went to " + end + " at least")
                 + "; nothing was changed: put the file back as it was, or " + advice.restore());
+    }
+
+    /** Checks that entries which were replaced have not come back in place of the lost ones. */
+    private void requireExpectedTerm() {
+        if (state.endTerm != 0 && state.endIndex > snapshots.lastIndex()
+                && !log.holds(state.endIndex, state.endTerm)) {
+            throw new StorageException(directory.log() + " has lost its end: it went to entry "
+                    + state.endIndex + " of term " + state.endTerm + ", and now holds older entries"
+                    + " there; nothing was changed: " + advice.restoreOrAccept());
+        }
     }
 
     /** The bytes that a repair drops. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
+import io.quorate.LogLines;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValueMachine;
 import io.quorate.node.ClusterHealth;
@@ -15,11 +16,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.logging.Handler;
-import java.util.logging.Level;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,30 +29,11 @@ class LostDiskTest {
     Path home;
 
     private final Map<Integer, RaftNode> nodes = new ConcurrentHashMap<>();
-    private final List<String> warnings = new CopyOnWriteArrayList<>();
-    private final Logger logger = Logger.getLogger(NodeEventLogger.NAME);
-    private final Handler handler = new Handler() {
-        @Override
-        public void publish(final LogRecord record) {
-            if (record.getLevel().equals(Level.WARNING)) {
-                warnings.add(record.getMessage());
-            }
-        }
-
-        @Override
-        public void flush() {
-            // nothing is buffered
-        }
-
-        @Override
-        public void close() {
-            // nothing is open
-        }
-    };
+    private final LogLines log = LogLines.withLevels(NodeEventLogger.NAME);
 
     @AfterEach
     void close() {
-        logger.removeHandler(handler);
+        log.close();
         nodes.values().forEach(RaftNode::close);
     }
 
@@ -68,7 +45,8 @@ class LostDiskTest {
     }
 
     private void awaitWarning(final String words) {
-        Await.until("the warning \"" + words + "\"", () -> warnings.stream()
+        Await.until("the warning \"" + words + "\"", () -> log.lines().stream()
+                .filter(line -> line.startsWith("WARNING"))
                 .anyMatch(line -> line.contains(words) && line.contains(REMEDY)));
     }
 
@@ -84,7 +62,6 @@ class LostDiskTest {
         Await.until("a log that names the storage of member 3", () -> nodes.values().stream()
                 .allMatch(node -> node.membership().configuration().member(3).identity() != 0));
         nodes.remove(3).close();
-        logger.addHandler(handler);
         launch(3, "new-disk");
 
         awaitWarning("member 3 of cluster " + CLUSTER + " has lost its disk");

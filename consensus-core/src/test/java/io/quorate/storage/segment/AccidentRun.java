@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
+import io.quorate.LogLines;
 import io.quorate.port.Durability;
 import io.quorate.port.LogStorage;
 import io.quorate.port.Storage;
@@ -42,7 +43,7 @@ final class AccidentRun {
     private final List<String> story = new CopyOnWriteArrayList<>();
     private TestHost host;
     private Promises promises = new Promises();
-    private StorageWarnings warnings;
+    private LogLines warnings;
     private int stepsLeft;                   // these three are guarded by the volume
     private TestHost nextHost;
     private Promises nextPromises;
@@ -58,7 +59,7 @@ final class AccidentRun {
     /** Throws an {@link AssertionError} that tells the story if a promise is broken. */
     void run() throws IOException {
         Durability durability = seed % 2 == 0 ? Durability.FSYNC : Durability.PAGE_CACHE;
-        try (StorageWarnings heard = new StorageWarnings()) {
+        try (LogLines heard = LogLines.of(StorageLogger.NAME)) {
             warnings = heard;
             for (int life = 0; life < LIVES && live(durability); life++) {
                 host.close();

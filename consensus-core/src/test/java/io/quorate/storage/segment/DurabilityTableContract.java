@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
+import io.quorate.LogLines;
 import io.quorate.port.Durability;
 import io.quorate.port.LogStorage;
 import io.quorate.port.SnapshotBytes;
@@ -45,7 +46,7 @@ public abstract class DurabilityTableContract {
 
     private final Segments.Opener opener;
     private final List<TestHost> hosts = new ArrayList<>();
-    private StorageWarnings warnings;
+    private LogLines warnings;
     private TestHost host;
     private Storage storage;
 
@@ -56,7 +57,7 @@ public abstract class DurabilityTableContract {
 
     @BeforeEach
     void createHost(@TempDir final Path temp) throws IOException {
-        warnings = new StorageWarnings();
+        warnings = LogLines.of(StorageLogger.NAME);
         host = TestHost.in(temp, opener, 64 << 10);
         hosts.add(host);
     }
@@ -225,6 +226,42 @@ public abstract class DurabilityTableContract {
             host.openDespiteLoss(PAGE_CACHE).close();
         }
         assertOpensWith(areDropped ? LAST : LAST + 10, PAGE_CACHE);
+    }
+
+    @ParameterizedTest(name = "the kernel drops the pages: {0}")
+    @ValueSource(booleans = {false, true})
+    void replacedEntriesDoNotHideWhatAFailedSyncHasLost(final boolean areDropped)
+            throws IOException {
+        run(PAGE_CACHE);
+        final Path segment = host.files().get(1);
+        final byte[] onDisk = Files.readAllBytes(segment);
+        final TestEntry replacement = new TestEntry(LAST - 5, 2);
+        storage.log().truncateFrom(replacement.index());
+        replacement.appendTo(storage.log(), PAYLOAD);
+        storage.log().endBatch();
+        failSyncsOfTheLog();
+        assertThrows(StorageException.class, storage::close);
+        host.volume().observe(step -> {});
+
+        if (areDropped) {
+            Files.write(segment, onDisk);
+            assertRefused(PAGE_CACHE, "went to entry 25 of term 2, and now holds older entries");
+        } else {
+            storage = host.open(PAGE_CACHE);
+            assertTrue(replacement.isIn(storage.log()));
+        }
+    }
+
+    @Test
+    void pageCacheMissesWhatTheKernelDroppedIfTheMemberWasKilledBeforeItMetTheError()
+            throws IOException {
+        run(PAGE_CACHE);
+        final byte[] onDisk = Files.readAllBytes(host.files().get(1));
+        appendBatches(LAST + 10);
+        suffer(Accident.KILL);
+        Files.write(host.files().get(1), onDisk);
+
+        assertOpensWith(LAST, PAGE_CACHE);
     }
 
     @ParameterizedTest

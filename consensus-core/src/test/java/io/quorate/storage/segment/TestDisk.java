@@ -126,7 +126,7 @@ final class TestDisk implements Segments {
         }
 
         @Override
-        public void onSyncing(final long endIndex) {
+        public void onSyncing(final long endIndex, final long endTerm) {
             syncingMarks.incrementAndGet();
         }
 
