@@ -98,6 +98,10 @@ public final class RecoverCommand extends Verb {
                     : members.isEmpty() ? "start the member now, unless those voters are outdated:"
                             + " then replace its disk"
                     : "start it now, then the other survivors; never start those left out");
+            if (!isDryRun && chosen.size() < config.shards()) {
+                out().println("the other shards were not changed; if one of them refuses its"
+                        + " directory, recover it before the start");
+            }
             return ExitCode.OK;
         } catch (final ConfigException | StorageException e) {
             throw new BadInputException(e.getMessage(), e);

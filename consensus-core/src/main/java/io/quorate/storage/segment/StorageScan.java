@@ -58,8 +58,8 @@ final class StorageScan implements AutoCloseable {
         readLog();
         snapshots.requireNoGap(log.firstIndex(), log.lastIndex());
         if (!advice.isLossAccepted()) {
+            requireSyncedEnd();
             requireExpectedEnd();
-            requireExpectedTerm();
         }
     }
 
@@ -118,13 +118,21 @@ final class StorageScan implements AutoCloseable {
                 + "; nothing was changed: put the file back as it was, or " + advice.restore());
     }
 
-    /** Checks that entries which were replaced have not come back in place of the lost ones. */
-    private void requireExpectedTerm() {
-        if (state.endTerm != 0 && state.endIndex > snapshots.lastIndex()
-                && !log.holds(state.endIndex, state.endTerm)) {
-            throw new StorageException(directory.log() + " has lost its end: it went to entry "
-                    + state.endIndex + " of term " + state.endTerm + ", and now holds older entries"
-                    + " there; nothing was changed: " + advice.restoreOrAccept());
+    /**
+     * Whether the entry is missing with which the log ended when a sync began. Entries that it had
+     * replaced may have come back, so the index alone does not tell.
+     */
+    private boolean lacksSyncedEnd() {
+        return state.endTerm != 0 && state.endIndex > snapshots.lastIndex()
+                && !log.holds(state.endIndex, state.endTerm);
+    }
+
+    private void requireSyncedEnd() {
+        if (lacksSyncedEnd()) {
+            throw new StorageException(directory.log() + " has lost its end in a sync that failed:"
+                    + " the log ends with entry " + log.lastIndex() + ", and went to "
+                    + state.endIndex + " of term " + state.endTerm + "; nothing was changed: "
+                    + advice.restoreOrAccept());
         }
     }
 
@@ -146,6 +154,11 @@ final class StorageScan implements AutoCloseable {
         final boolean isLogKept = index == 0 || log.holds(index, term);
         final long lastIndex = isLogKept ? log.lastIndex() : index;
         final List<Loss> losses = losses();
+        if (lacksSyncedEnd() && state.endIndex <= lastIndex) {
+            losses.add(new Loss(directory.log(), state.endIndex, state.endIndex, "entry "
+                    + state.endIndex + " of term " + state.endTerm + " is gone, and maybe some"
+                    + " before it; the log holds older entries in their place"));
+        }
         final long reachedIndex = losses.stream().mapToLong(Loss::lastIndex)
                 .reduce(Math.max(lastIndex, expectedEnd()), Math::max);
         return new StorageInspection(index, term, isLogKept ? log.firstIndex() : index + 1,

@@ -245,7 +245,8 @@ public abstract class DurabilityTableContract {
 
         if (areDropped) {
             Files.write(segment, onDisk);
-            assertRefused(PAGE_CACHE, "went to entry 25 of term 2, and now holds older entries");
+            assertRefused(PAGE_CACHE, "ends with entry 30, and went to 25 of term 2");
+            assertEquals(25, host.inspect().losses().get(0).lastIndex());
         } else {
             storage = host.open(PAGE_CACHE);
             assertTrue(replacement.isIn(storage.log()));
