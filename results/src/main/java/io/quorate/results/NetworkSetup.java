@@ -37,7 +37,8 @@ public record NetworkSetup(Links links, String driverThreading) {
         final String stated = run.info().settings().get(Links.KEY);
         if (stated != null || params.containsKey(Links.KEY)) {
             // The name of a latency log leaves out links=loopback.
-            return of(params).orElse(new NetworkSetup(Links.LOOPBACK, driverThreading(params)));
+            return new NetworkSetup(of(params).map(NetworkSetup::links).orElse(Links.LOOPBACK),
+                    ofPeer(run, params.get("peer")).orElse(driverThreading(params)));
         }
         // Before links were recorded, a node gave its driver a thread from four processors on.
         final boolean isNode = !params.containsKey("threading") && !params.containsKey("driver");
@@ -45,6 +46,13 @@ public record NetworkSetup(Links links, String driverThreading) {
                 run.environment().fact("cpu", "available_to_jvm").matches("[4-9]|\\d{2,}");
         return new NetworkSetup(Links.LOOPBACK_64K,
                 isNode && hadMany ? SHARED : driverThreading(params));
+    }
+
+    /** A comparison of systems states the threading of each, as in {@code etcd=none}. */
+    private static Optional<String> ofPeer(final RecordedRun run, final String peer) {
+        return Stream.of(run.info().settings().getOrDefault(DRIVER_THREADING, "").split(","))
+                .filter(stated -> stated.startsWith(peer + "="))
+                .map(stated -> stated.substring(stated.indexOf('=') + 1)).findAny();
     }
 
     private static boolean isOverUdp(final Map<String, String> params) {

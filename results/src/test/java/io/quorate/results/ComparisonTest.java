@@ -207,6 +207,14 @@ class ComparisonTest {
     }
 
     @Test
+    void peersWithUnequalDriverThreadingAreRefused() {
+        runs.setting("driver_threading", "one=invoker,other=shared");
+        assertRefused(runWith("a", Map.of("links", "hosts", "peer", "one")),
+                runWith("b", Map.of("links", "hosts", "peer", "other")),
+                "the media driver's threading is 'invoker' in A and 'shared' in B");
+    }
+
+    @Test
     void configurationsOfOneCommandMayDifferInTheirLinks() {
         runs.typed("compare", "links=hosts", "links=loopback");
         assertEquals(1, compare(runWith("a", Map.of("links", "hosts")),
