@@ -152,6 +152,10 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <argLine>${jvm.flags} -Djava.util.concurrent.ForkJoinPool.common.parallelism=2</argLine>
+          <systemPropertyVariables>
+            <!-- The tests of other modules may run JMH meanwhile. -->
+            <jmh.ignoreLock>true</jmh.ignoreLock>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>

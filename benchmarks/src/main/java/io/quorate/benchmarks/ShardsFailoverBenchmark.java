@@ -183,6 +183,8 @@ public class ShardsFailoverBenchmark {
                 + " processor, and %d MiB of memory%n", shards,
                 100 * idleShare, memoryBytes >> 20);
         client.close();
-        cluster.close();
+        try (ProcessCluster ending = cluster) {
+            ending.verify();
+        }
     }
 }

@@ -70,10 +70,7 @@ final class CommitRun {
 
     /** Measures commits for one payload length and window, after a short run of the same load. */
     CommitMeasurement measure(final int payload, final int window) {
-        ConditionWaiter.await("all followers to catch up with the last load", () -> {
-            peer.poll(number -> {});
-            return peer.isCaughtUp();
-        });
+        awaitCaughtUp();
         final ClosedLoop loop = new ClosedLoop(new PeerLoadTarget(peer), window, payload);
         run(loop, plan.warmUpNs());
         final CommitMeasurement commits = warmUp.atRest(() -> measure(loop, payload, window));
@@ -81,7 +78,16 @@ final class CommitRun {
             record("peer-commit", loop.latencyNs().copy(), payload, "window", window);
         }
         drain(loop);
+        awaitCaughtUp();
         return commits;
+    }
+
+    /** Keeps one load from slowing the next, and refuses a load that went on without a node. */
+    private void awaitCaughtUp() {
+        ConditionWaiter.await("all followers to catch up with the last load", () -> {
+            peer.poll(number -> {});
+            return peer.isCaughtUp();
+        });
     }
 
     private void drain(final ClosedLoop loop) {
@@ -183,11 +189,13 @@ final class CommitRun {
     }
 
     /**
-     * Checks that the leader applied exactly the commands that were answered.
+     * Checks that the leader applied exactly the commands that were answered, and that no
+     * node was left behind.
      *
      * @throws SafetyViolation if it applied fewer or more
      */
     void verify() {
+        awaitCaughtUp();
         awaitApplied(peer, answered, number -> {});
         if (peer.applied() != answered) {
             throw new SafetyViolation(answered + " commands were sent and answered, and the leader"

@@ -52,6 +52,7 @@ public abstract class MultiProcessPeer<N extends PeerNodeProcess> extends Locall
 
     @Override
     public final boolean isCaughtUp() {
+        nodes.forEach(node -> node.process().checkFailure());
         return nodes.stream().mapToLong(PeerNodeProcess::position).distinct().count() == 1;
     }
 

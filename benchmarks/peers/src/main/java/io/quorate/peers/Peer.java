@@ -54,7 +54,8 @@ public interface Peer extends AutoCloseable {
 
     /**
      * Returns whether every node has applied all that the leader has. The benchmark waits for this
-     * between two loads, so that a follower that catches up with one does not slow the next.
+     * after each load, so that a follower that catches up with one does not slow the next, and so
+     * that a load without one of the nodes gives no figure.
      */
     default boolean isCaughtUp() {
         return true;

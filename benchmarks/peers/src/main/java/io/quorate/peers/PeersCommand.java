@@ -1,5 +1,6 @@
 package io.quorate.peers;
 
+import io.quorate.benchmarks.cli.JmhLauncher;
 import io.quorate.benchmarks.cli.RunRecorder;
 import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.peers.locks.LocksCommand;
@@ -11,6 +12,8 @@ import io.quorate.results.RunPlotBuilder;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
+import java.io.Closeable;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -140,7 +143,7 @@ public final class PeersCommand extends Verb {
     private boolean isResumed;
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         final UserSuppliedPeers external = external();
         final List<PeerKind> kinds = kinds(external.kinds());
         final Links chosen = links(kinds, external.kinds());
@@ -149,11 +152,10 @@ public final class PeersCommand extends Verb {
                 .toList();
         sides.forEach(side -> out().println(side.describe()));
         out().flush();
-        int exitCode = ExitCode.OK;
-        for (final PeerComparisonPlan side : sides) {
-            exitCode = Math.max(exitCode, measure(side));
+        final Closeable lock = JmhLauncher.lockMachine();
+        try (lock) {
+            return sides.stream().mapToInt(this::measure).max().orElse(ExitCode.OK);
         }
-        return exitCode;
     }
 
     private int measure(final PeerComparisonPlan side) {

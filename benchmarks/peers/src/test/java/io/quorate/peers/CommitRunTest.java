@@ -1,6 +1,7 @@
 package io.quorate.peers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.quorate.port.Durability;
 import io.quorate.results.Links;
@@ -28,7 +29,7 @@ class CommitRunTest {
     private Path directory;
 
     /** Answers its commands one by one, and takes so long for each. */
-    private static final class Steady implements Peer {
+    private static class Steady implements Peer {
         private final Deque<Long> outstanding = new ArrayDeque<>();
         private final long eachNs;
         private long applied;
@@ -103,6 +104,31 @@ class CommitRunTest {
     @Test
     void eachRateIsRecordedUpToTheBestOfTheClosedLoops() throws IOException {
         assertEquals(List.of("10", "20"), recorded(0, 25, 10, 20, 30));
+    }
+
+    @Test
+    void aLoadDuringWhichANodeEndsGivesNoFigure() {
+        final Peer failing = new Steady(0) {
+            @Override
+            public boolean isCaughtUp() {
+                if (applied() > 0) {
+                    throw new IllegalStateException("node 1 ended by itself");
+                }
+                return true;
+            }
+
+            @Override
+            public boolean isOrdered() {
+                return false;
+            }
+        };
+        final CommitRun run = new CommitRun(failing, PeerKind.QUORATE_IN_PROCESS, "",
+                PeerConfig.ofLoad(Durability.PAGE_CACHE, 32, 64, directory),
+                new ForkPlan(Durability.PAGE_CACHE, List.of(32), List.of(64), 0, MEASURE_NS, 0, 0,
+                        List.of(), Links.LOOPBACK), null);
+
+        assertEquals("node 1 ended by itself",
+                assertThrows(IllegalStateException.class, () -> run.measure(32, 64)).getMessage());
     }
 
     @Test

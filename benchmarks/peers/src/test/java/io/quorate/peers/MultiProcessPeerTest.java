@@ -1,6 +1,7 @@
 package io.quorate.peers;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.process.ChildProcess;
@@ -67,6 +68,19 @@ class MultiProcessPeerTest {
         @Override
         public void poll(final LongConsumer onAnswer) {
             // there are no answers
+        }
+    }
+
+    @Test
+    void aNodeThatEndedByItselfFailsTheMeasurement() {
+        try (IdlePeer peer = new IdlePeer()) {
+            assertTrue(peer.isCaughtUp());
+            peer.nodes.get(1).handle().destroyForcibly();
+            peer.nodes.get(1).awaitEnd();
+
+            final String said = assertThrows(IllegalStateException.class, peer::isCaughtUp)
+                    .getMessage();
+            assertTrue(said.contains("ended by itself"), said);
         }
     }
 

@@ -119,6 +119,11 @@ final class GateCommand extends Verb {
     private Links links() {
         try {
             final Links wanted = links == null ? Links.HOSTS : Links.ofLabel(links);
+            if (wanted != Links.HOSTS && wanted != Links.LOOPBACK && wanted != Links.LOOPBACK_64K) {
+                throw new BadInputException("--links " + links + " has no limits, as lost and"
+                        + " reordered datagrams are sent again; choose hosts, loopback or"
+                        + " loopback-64k");
+            }
             return wanted == Links.HOSTS ? TestHosts.orLoopback(links != null, out()) : wanted;
         } catch (final IllegalArgumentException e) {
             throw new BadInputException("--" + e.getMessage(), e);

@@ -1,12 +1,18 @@
 package io.quorate.benchmarks.cli;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import io.quorate.JvmFlags;
 import io.quorate.benchmarks.load.LatencyProfiler;
 import io.quorate.benchmarks.profile.ElectionPhasesProfiler;
 import io.quorate.benchmarks.profile.JfrProfiler;
 import io.quorate.server.BadInputException;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +23,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.agrona.CloseHelper;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
@@ -30,6 +37,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 public final class JmhLauncher {
     private static final String UNCHECKED = "-Dagrona.disable.bounds.checks=true";
 
+    private static final Path LOCK = Path.of(System.getProperty("java.io.tmpdir"), "jmh.lock");
     private static final Map<String, String> PROFILERS = Map.of(
             "phases", ElectionPhasesProfiler.class.getName(), "latency",
             LatencyProfiler.class.getName(),
@@ -75,8 +83,32 @@ public final class JmhLauncher {
     /** An error for a failure of JMH, with a remedy if one is known. */
     static IllegalStateException failed(final RunnerException failure) {
         return new IllegalStateException(String.valueOf(failure.getMessage()).contains("JMH lock")
-                ? whyLocked(Path.of(System.getProperty("java.io.tmpdir"), "jmh.lock"))
+                ? whyLocked(LOCK)
                 : failure.getMessage(), failure);
+    }
+
+    /**
+     * Takes JMH's lock for a measurement that does not use JMH; closing the result releases it.
+     *
+     * @throws IllegalStateException if another measurement is under way on this machine
+     */
+    public static Closeable lockMachine() {
+        if (Boolean.getBoolean("jmh.ignoreLock")) {
+            return () -> {};
+        }
+        FileChannel file = null;
+        Exception failure = null;
+        try {
+            file = FileChannel.open(LOCK, CREATE, WRITE);
+            final var unused = LOCK.toFile().setWritable(true, false);   // as JMH does
+            if (file.tryLock() != null) {
+                return file;
+            }
+        } catch (final IOException | OverlappingFileLockException e) {
+            failure = e;
+        }
+        CloseHelper.quietClose(file);
+        throw new IllegalStateException(whyLocked(LOCK), failure);
     }
 
     private static String whyLocked(final Path lock) {

@@ -6,7 +6,9 @@ import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.benchmarks.remote.CommitBenchmarkBase;
 import io.quorate.results.Links;
 import io.quorate.server.RemoteCluster;
+import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
@@ -51,8 +53,20 @@ public class DeployedCommitsBenchmark extends CommitBenchmarkBase {
         return cluster.remote();
     }
 
+    @TearDown(Level.Iteration)
+    public void requireAllMembers() {
+        try {
+            cluster.verify();
+        } catch (final IllegalStateException e) {
+            cluster.close();                             // JMH skips the trial's teardown
+            throw e;
+        }
+    }
+
     @Override
     protected void end() {
-        cluster.close();
+        try (ProcessCluster ending = cluster) {
+            ending.awaitCaughtUp();
+        }
     }
 }

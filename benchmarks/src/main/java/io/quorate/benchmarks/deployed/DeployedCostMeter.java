@@ -88,6 +88,7 @@ public final class DeployedCostMeter {
                 count.accept(loop);
                 loop.drain();
                 target.verify();
+                cluster.awaitCaughtUp();
             }
         }
     }

@@ -120,6 +120,8 @@ public class DeployedFailoverBenchmark {
                 nodes, 100.0 * idle.otherNs() / IDLE_NS, 100.0 * idle.compilerNs() / IDLE_NS);
         trials.close();
         kills.close();
-        cluster.close();
+        try (ProcessCluster ending = cluster) {
+            ending.verify();
+        }
     }
 }

@@ -132,6 +132,8 @@ public class RestartBenchmark {
         loop.drain();
         target.verify();
         target.close();
-        cluster.close();
+        try (ProcessCluster ending = cluster) {
+            ending.verify();
+        }
     }
 }

@@ -63,6 +63,8 @@ public class StartUpBenchmark {
 
     @TearDown(Level.Iteration)
     public void stop() {
-        cluster.close();
+        try (ProcessCluster ending = cluster) {
+            ending.verify();
+        }
     }
 }

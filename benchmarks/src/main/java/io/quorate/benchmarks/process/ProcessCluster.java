@@ -283,6 +283,17 @@ public final class ProcessCluster implements ClusterUnderTest {
         }
     }
 
+    /**
+     * Waits until all members have applied the same entries. Call it after a load, because one that
+     * went on without a member was that of a smaller cluster.
+     */
+    public void awaitCaughtUp() {
+        verify();
+        await("all members to catch up with the load", () -> members.stream()
+                .mapToLong(member -> member.counter(NodeCounter.APPLIED_INDEX)).distinct()
+                .count() == 1);
+    }
+
     @Override
     public void close() {
         isClosed = true;

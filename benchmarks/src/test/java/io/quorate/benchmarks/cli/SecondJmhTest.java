@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.OneJmhAtATime;
@@ -65,6 +66,13 @@ class SecondJmhTest {
         try (Stream<Path> left = Files.exists(runs) ? Files.list(runs) : Stream.empty()) {
             assertEquals(List.of(), left.toList());
         }
+    }
+
+    @Test
+    void aMeasurementWithoutJmhIsRefusedToo() {
+        final String said =
+                assertThrows(IllegalStateException.class, JmhLauncher::lockMachine).getMessage();
+        assertTrue(said.contains("wait until it has ended"), said);
     }
 
     @Test

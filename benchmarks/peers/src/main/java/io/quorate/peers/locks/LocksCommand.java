@@ -1,11 +1,13 @@
 package io.quorate.peers.locks;
 
+import io.quorate.benchmarks.cli.JmhLauncher;
 import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.peers.etcd.EtcdPeer;
 import io.quorate.server.BadInputException;
 import io.quorate.server.Columns;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
+import java.io.Closeable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -67,11 +69,15 @@ public final class LocksCommand extends Verb {
         }
         final Columns table = new Columns("system", "owner's JDK", "commit ms", "unlock ms",
                 "in commits", "kill -9 ms", "idle, " + clients + " clients");
-        for (final LockServiceKind system : only.stream().map(LocksCommand::systemOf).toList()) {
-            if (system == LockServiceKind.ETCD && !EtcdPeer.isInstalled()) {
-                say("etcd is left out: it is not on the PATH");
-            } else {
-                measure(system, table);
+        final List<LockServiceKind> systems = only.stream().map(LocksCommand::systemOf).toList();
+        final Closeable lock = JmhLauncher.lockMachine();
+        try (lock) {
+            for (final LockServiceKind system : systems) {
+                if (system == LockServiceKind.ETCD && !EtcdPeer.isInstalled()) {
+                    say("etcd is left out: it is not on the PATH");
+                } else {
+                    measure(system, table);
+                }
             }
         }
         table.print(out());
@@ -103,6 +109,10 @@ public final class LocksCommand extends Verb {
                     figure(100 * idle, 1) + " %");
             for (final Path jdk : system == LockServiceKind.QUORATE ? ownerJdks : List.<Path>of()) {
                 table.row(system, jdk.getFileName(), "", "", "", takeoverMs(system, run, jdk), "");
+            }
+            if (!service.members().stream().allMatch(ProcessHandle::isAlive)) {
+                throw new IllegalStateException("a member of " + system + " has ended during the"
+                        + " run, so the figures would be those of a smaller cluster; run it again");
             }
         }
     }
