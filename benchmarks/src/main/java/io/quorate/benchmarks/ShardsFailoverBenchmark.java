@@ -91,7 +91,8 @@ public class ShardsFailoverBenchmark {
         } else {
             cpuShare();
         }
-        isReady();
+        cluster.verify();
+        cluster.await("GREEN after the rest", this::isReady);
         killed = shards == 1 ? leaders[0] : killed % MEMBERS + 1;
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.peers;
 
+import io.quorate.benchmarks.deployed.RunningMembers;
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.benchmarks.load.RecordedOpenLoop;
@@ -96,6 +97,7 @@ final class CommitRun {
     }
 
     private CommitMeasurement measure(final ClosedLoop loop, final int payload, final int window) {
+        final RunningMembers members = new RunningMembers(peer.nodeProcesses());
         loop.beginInterval();
         final ResourceUsage before = ResourceUsage.of(peer);
         final long startNs = System.nanoTime();
@@ -104,6 +106,7 @@ final class CommitRun {
         final ResourceUsage effort = ResourceUsage.of(peer).since(before);
         othersShare = effort.othersShare(tookNs);
         loop.endInterval();
+        members.requireAllRan();
         final Histogram latency = loop.latencyNs();
         return new CommitMeasurement(layout, payload, window, commands * 1e9 / tookNs,
                 percentile(latency, 50), percentile(latency, 99),

@@ -1,6 +1,7 @@
 package io.quorate.peers;
 
 import io.quorate.benchmarks.deployed.ProcessCpuTime;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -64,6 +65,11 @@ public abstract class MultiProcessPeer<N extends PeerNodeProcess> extends Locall
     @Override
     public final long outsideCompilerNs() {
         return processes().mapToLong(ProcessCpuTime::compilerNsOf).sum();
+    }
+
+    @Override
+    public final List<ProcessHandle> nodeProcesses() {
+        return processes().toList();
     }
 
     private Stream<ProcessHandle> processes() {

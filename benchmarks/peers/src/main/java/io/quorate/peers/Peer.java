@@ -1,5 +1,6 @@
 package io.quorate.peers;
 
+import java.util.List;
 import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;
 
@@ -64,6 +65,11 @@ public interface Peer extends AutoCloseable {
     /** Returns whether answers arrive in command order. Unordered answers are only counted. */
     default boolean isOrdered() {
         return true;
+    }
+
+    /** The processes of the nodes, each of which must run during a measurement of commits. */
+    default List<ProcessHandle> nodeProcesses() {
+        return List.of();
     }
 
     /** The processor time of the system's other processes, in nanoseconds. */

@@ -3,6 +3,7 @@ package io.quorate.peers;
 import io.quorate.benchmarks.cli.JmhLauncher;
 import io.quorate.benchmarks.cli.RunRecorder;
 import io.quorate.benchmarks.process.TestHosts;
+import io.quorate.peers.etcd.EtcdPeer;
 import io.quorate.peers.locks.LocksCommand;
 import io.quorate.port.Durability;
 import io.quorate.results.Links;
@@ -207,6 +208,11 @@ public final class PeersCommand extends Verb {
     /** Chooses the links of all deployed peers: test hosts, unless something rules them out. */
     private Links links(final List<PeerKind> kinds, final List<PeerKind> external) {
         final Links wanted = wantedLinks();
+        if (wanted.hasHosts() && wanted != Links.HOSTS && kinds.contains(PeerKind.ETCD)
+                && EtcdPeer.isInstalled()) {
+            throw new BadInputException("--links " + links + " disturbs only UDP, and etcd uses"
+                    + " TCP; name the other peers with --only");
+        }
         if (!wanted.hasHosts() || kinds.stream().noneMatch(PeersCommand::isDeployed)) {
             return wanted;
         }

@@ -81,6 +81,9 @@ final class GateCommand extends Verb {
 
     @Override
     public Integer call() {
+        if (links != null && !isDeployed) {
+            throw new BadInputException("--links is only for --deployed; leave it out");
+        }
         if (isExact) {
             return exact(baselineOr("exact.properties"));
         }

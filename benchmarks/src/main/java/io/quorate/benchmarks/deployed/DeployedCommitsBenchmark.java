@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.deployed;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
+import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.benchmarks.remote.CommitBenchmarkBase;
@@ -8,6 +9,7 @@ import io.quorate.results.Links;
 import io.quorate.server.RemoteCluster;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
@@ -40,6 +42,7 @@ public class DeployedCommitsBenchmark extends CommitBenchmarkBase {
     public String driver;
 
     private ProcessCluster cluster;
+    private RunningMembers running;
 
     public DeployedCommitsBenchmark() {
         super("deployed-commit");
@@ -53,10 +56,17 @@ public class DeployedCommitsBenchmark extends CommitBenchmarkBase {
         return cluster.remote();
     }
 
+    @Setup(Level.Iteration)
+    public void watchMembers() {
+        running = new RunningMembers(
+                cluster.members().stream().map(MemberProcess::handle).toList());
+    }
+
     @TearDown(Level.Iteration)
     public void requireAllMembers() {
         try {
             cluster.verify();
+            running.requireAllRan();
         } catch (final IllegalStateException e) {
             cluster.close();                             // JMH skips the trial's teardown
             throw e;

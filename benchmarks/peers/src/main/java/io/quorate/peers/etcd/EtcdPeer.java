@@ -139,6 +139,11 @@ public final class EtcdPeer implements Peer {
     }
 
     @Override
+    public List<ProcessHandle> nodeProcesses() {
+        return processes();
+    }
+
+    @Override
     public long outsideCpuNs() {
         return processes().stream().mapToLong(ProcessCpuTime::cpuNs).sum();
     }

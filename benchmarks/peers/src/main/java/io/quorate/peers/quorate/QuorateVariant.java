@@ -26,8 +26,11 @@ public enum QuorateVariant {
     SMALL_PAGES("-small-pages", Map.of(), List.of("-XX:-UseTransparentHugePages")),
     /** The logs lie on XFS, where they are written by system calls, on a loop device. */
     XFS("-xfs", Map.of(), List.of("-Djava.io.tmpdir=" + xfsDirectory())),
-    /** Members and client are those of the release that {@code QUORATE_LAST_RELEASE} names. */
-    RELEASED("-released", Map.of(), List.of());
+    /**
+     * Members and client are those of the release that {@code QUORATE_LAST_RELEASE} names. They run
+     * their drivers as today's do, which b527f619 does by itself only below four processors.
+     */
+    RELEASED("-released", Map.of("transport.aeron.threading", "invoker"), List.of());
 
     private static final String RELEASE = "QUORATE_LAST_RELEASE";
 
