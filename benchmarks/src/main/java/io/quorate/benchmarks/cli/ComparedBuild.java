@@ -3,6 +3,7 @@ package io.quorate.benchmarks.cli;
 import io.quorate.JvmFlags;
 import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.results.Git;
+import io.quorate.results.JmhJson;
 import io.quorate.results.RunFolder;
 import io.quorate.server.BadInputException;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import java.util.zip.ZipFile;
  */
 record ComparedBuild(String name, Path home, Path jar, Git git) {
     private static final int TOLD_LINES = 15;
+    private static final String JMH_FAILURE = "<failure>";
     private static final String JAR = "benchmarks/target/benchmarks.jar";
 
     /** Returns the build that a command-line argument names; empty if it names none. */
@@ -84,19 +86,29 @@ record ComparedBuild(String name, Path home, Path jar, Git git) {
         }
     }
 
-    /** Runs one fork of a stage by the jar's own command line, into a run's folder. */
+    /**
+     * Runs one fork of a stage by the jar's own command line, into a run's folder.
+     *
+     * @throws IllegalStateException if the fork has failed or left no result
+     */
     void run(final JmhStage stage, final RunFolder folder) {
+        final Path json = folder.nextJmhFile().toAbsolutePath();
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(JvmFlags.list());
-        command.addAll(List.of("-jar", jar.toString(), stage.benchmark(), "-f", "1",
+        command.addAll(List.of("-jar", jar.toString(), stage.benchmark(), "-f", "1", "-foe", "true",
                 "-wi", "" + stage.warmups(), "-i", "" + stage.iterations(),
                 "-w", millis(stage.warmupSeconds()), "-r", millis(stage.seconds()), "-rf", "json",
-                "-rff", folder.nextJmhFile().toAbsolutePath().toString(), "-jvmArgsPrepend",
-                String.join(" ", folder.jvmArgs())));
+                "-rff", json.toString(), "-jvmArgsPrepend", String.join(" ", folder.jvmArgs())));
         stage.params().forEach((key, values) ->
                 command.addAll(List.of("-p", key + "=" + String.join(",", values))));
-        require(name + ", " + stage.title(), folder.path(), command);
+        final List<String> lines = new ArrayList<>();
+        final int exitCode = call(folder.path(), lines, command);
+        if (exitCode != 0 || !JmhJson.isWhole(json)) {
+            throw new IllegalStateException(stage.title() + " has failed; " + folder.path()
+                    + " stays INCOMPLETE" + RunRecorder.resumeHint(folder.commandLine())
+                    + "\nIt ended with exit code " + exitCode + ": " + told(command, lines));
+        }
     }
 
     private static String millis(final double seconds) {
@@ -109,9 +121,16 @@ record ComparedBuild(String name, Path home, Path jar, Git git) {
         final int exitCode = call(directory, lines, command);
         if (exitCode != 0) {
             throw new IllegalStateException(what + " failed with exit code " + exitCode + ": "
-                    + String.join(" ", command) + "\n" + String.join("\n", lines.subList(
-                            Math.max(0, lines.size() - TOLD_LINES), lines.size())));
+                    + told(command, lines));
         }
+    }
+
+    /** A failed command, and its output from JMH's report of a failure on, or else its end. */
+    private static String told(final List<String> command, final List<String> lines) {
+        final int from = lines.contains(JMH_FAILURE) ? lines.indexOf(JMH_FAILURE)
+                : Math.max(0, lines.size() - TOLD_LINES);
+        return String.join(" ", command) + "\n"
+                + String.join("\n", lines.subList(from, Math.min(lines.size(), from + TOLD_LINES)));
     }
 
     /**

@@ -2,11 +2,20 @@ package io.quorate.benchmarks.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.results.Environment;
+import io.quorate.results.RunFolder;
+import io.quorate.results.RunPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +41,39 @@ class ComparedBuildTest {
         final ComparedBuild build = ComparedBuild.of(directory.toString()).orElseThrow();
         assertEquals(directory, build.home());
         assertEquals(directory.resolve("benchmarks/target/benchmarks.jar"), build.jar());
+    }
+
+    /** Behaves like a JMH whose only fork has failed: an empty result, and exit code 0. */
+    public static final class FailedJmh {
+        private FailedJmh() {
+        }
+
+        public static void main(final String[] words) throws IOException {
+            Files.writeString(Path.of(words[List.of(words).indexOf("-rff") + 1]), "[]");
+            System.out.println("<failure>\nmember 2 has died" + "\n\tat".repeat(100));
+        }
+    }
+
+    @Test
+    void aForkThatLeavesNoResultFailsTheRunWithItsCause() throws IOException {
+        final Manifest manifest = new Manifest();
+        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        manifest.getMainAttributes().put(Attributes.Name.MAIN_CLASS, FailedJmh.class.getName());
+        manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH,
+                FailedJmh.class.getProtectionDomain().getCodeSource().getLocation().toString());
+        final Path jar = directory.resolve("failing.jar");
+        new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+        final RunFolder folder = RunFolder.create(directory,
+                new RunPlan("a", List.of("compare"), Map.of(), 0, List.of()),
+                new Environment(Map.of()));
+
+        final String message = assertThrows(IllegalStateException.class,
+                () -> ComparedBuild.of(jar.toString()).orElseThrow()
+                        .run(new JmhStage("commits", "Commit", Map.of(), 1, 0, 1, 1), folder))
+                .getMessage();
+
+        assertTrue(message.contains("stays INCOMPLETE"), message);
+        assertTrue(message.contains("\nmember 2 has died"), message);
     }
 
     @ParameterizedTest
