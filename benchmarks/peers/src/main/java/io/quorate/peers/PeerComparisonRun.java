@@ -4,6 +4,7 @@ import io.quorate.benchmarks.cli.AbbaOrder;
 import io.quorate.benchmarks.cli.JmhLauncher;
 import io.quorate.benchmarks.cli.ProgressLine;
 import io.quorate.benchmarks.cli.RunRecorder;
+import io.quorate.peers.quorate.QuorateVariant;
 import io.quorate.results.InterruptedRun;
 import io.quorate.results.NetworkSetup;
 import io.quorate.results.RunFolder;
@@ -84,6 +85,9 @@ final class PeerComparisonRun implements AutoCloseable {
                 "peers", side.able().stream().map(PeerKind::label)
                         .collect(Collectors.joining(",")),
                 "forks", Integer.toString(side.forks())));
+        if (side.able().contains(PeerKind.of(QuorateVariant.RELEASED))) {
+            settings.put("release", QuorateVariant.release());
+        }
         return settings;
     }
 

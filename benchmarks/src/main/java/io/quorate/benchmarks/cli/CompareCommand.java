@@ -202,6 +202,10 @@ final class CompareCommand extends Verb {
                 new InterleavedRun.Plan(forks, seed, Durations.parse(budget), stages.stages(sides));
         final InterleavedRun asTyped = new InterleavedRun(named(), builds, plan, typedAtFirst());
         asTyped.check();
+        if (builds.isEmpty()) {
+            plan.stages().replacedDifferences(named()).forEach(key -> words().println("note: the"
+                    + " sides differ in " + key + ", but -p gives all of them the same"));
+        }
         for (final ComparedBuild build : builds) {
             words().println("building " + build.name());
             words().flush();

@@ -74,6 +74,12 @@ record ComparisonRoundPlan(String benchmark, Map<String, List<String>> typed,
                 : chosen.stream().flatMap(each -> chosen(each, side.name(), params)).toList();
     }
 
+    /** The typed parameters that take away a difference between the sides. */
+    List<String> replacedDifferences(final List<ParameterPreset> sides) {
+        return typed.keySet().stream().filter(key ->
+                sides.stream().map(side -> side.params().get(key)).distinct().count() > 1).toList();
+    }
+
     private Stream<JmhStage> chosen(final BenchmarkListEntry entry, final String side,
             final Map<String, List<String>> params) {
         final String only = "^" + Pattern.quote(entry.getUsername()) + "$";

@@ -82,7 +82,11 @@ final class SyscallAndDiskGate {
                     count == null ? whyNotCounted(limit.getKey()) : isMore ? "MORE" : "");
         }
         out.println(table);
-        out.println(isWithin ? "passed" : "more than " + file + " allows; if that is meant,"
+        final long missing = limits.keySet().stream().filter(name -> !counts.containsKey(name))
+                .count();
+        final String passed = missing == 0 ? "passed" : "passed in part: " + missing + " of "
+                + limits.size() + " limits were not checked";
+        out.println(isWithin ? passed : "more than " + file + " allows; if that is meant,"
                 + " \"quorate gate --deployed --update\" raises the limits, and the commit says"
                 + " why");
         return isWithin ? ExitCode.OK : REGRESSED;

@@ -40,6 +40,16 @@ class CompareForkOptionsTest {
                 commits.iterations(), commits.seconds()));
     }
 
+    @Test
+    void aParameterThatTakesAwayADifferenceOfTwoPresetsIsNamed() {
+        final CompareForkOptions options = new CompareForkOptions();
+        new CommandLine(options).parseArgs("-p", "heartbeatMs=5", "-p", "window=1");
+        final List<String> sides = List.of("raft-default", "raft-fast");
+
+        assertEquals(List.of("heartbeatMs"), options.stages(sides)
+                .replacedDifferences(sides.stream().map(ParameterPreset::of).toList()));
+    }
+
     @ParameterizedTest
     @CsvSource({"-p windw=1, has a parameter windw", "-p window, is not KEY=VALUES",
         "-p nodes=7, would replace the nodes", "-i 0, must be 1 or more",

@@ -44,5 +44,6 @@ class SyscallAndDiskGateTest {
     void whatAHostCannotCountIsSaidAndDoesNotFail() {
         assertEquals(0, judge(Map.of("leader.waits", 1L)));
         assertTrue(out.toString().contains("strace is missing"), out.toString());
+        assertTrue(out.toString().contains("1 of 2 limits were not checked"), out.toString());
     }
 }

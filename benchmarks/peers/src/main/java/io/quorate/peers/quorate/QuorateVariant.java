@@ -98,6 +98,11 @@ public enum QuorateVariant {
                 : RELEASE + " names no release; set it to what \".ci/released COMMIT\" prints";
     }
 
+    /** The folder of the release; {@code .ci/released} names it by its commit. */
+    public static String release() {
+        return String.valueOf(releasedJars().normalize().getParent().getFileName());
+    }
+
     private static Path releasedJars() {
         return Path.of(System.getenv().getOrDefault(RELEASE, ""), "lib").toAbsolutePath();
     }
