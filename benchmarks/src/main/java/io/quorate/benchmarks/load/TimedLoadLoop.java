@@ -22,6 +22,10 @@ public abstract class TimedLoadLoop {
     private final UnsafeBuffer command;
 
     TimedLoadLoop(final LoadTarget target, final int payload) {
+        if (payload < PAYLOAD_MIN) {
+            throw new IllegalArgumentException("payload must be " + PAYLOAD_MIN + " or more, as"
+                    + " each command begins with its number; not " + payload);
+        }
         this.target = target;
         command = new UnsafeBuffer(ByteBuffer.allocateDirect(payload));
         command.setMemory(0, payload, (byte) 'q');

@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.load;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
@@ -19,6 +20,13 @@ class ClosedLoopTest {
 
         assertEquals(5, target.mostOutstanding);
         assertTrue(client.offered() >= 100);
+    }
+
+    @Test
+    void aCommandThatCannotHoldItsNumberIsRefused() {
+        assertEquals("payload must be 8 or more, as each command begins with its number; not 7",
+                assertThrows(IllegalArgumentException.class, () -> new ClosedLoop(target, 5, 7))
+                        .getMessage());
     }
 
     @Test
