@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -64,6 +65,11 @@ public final class InterruptedRun {
     /** The run's folder. */
     public Path path() {
         return run;
+    }
+
+    /** The settings with which it began. */
+    public Map<String, String> settings() {
+        return RunInfo.read(run).settings();
     }
 
     /** Returns the number of forks that finished. */

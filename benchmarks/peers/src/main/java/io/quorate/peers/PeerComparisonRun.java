@@ -9,6 +9,7 @@ import io.quorate.results.InterruptedRun;
 import io.quorate.results.NetworkSetup;
 import io.quorate.results.RunFolder;
 import io.quorate.results.RunPlan;
+import io.quorate.server.BadInputException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -31,6 +33,7 @@ final class PeerComparisonRun implements AutoCloseable {
     private static final String VERSIONS = "/io/quorate/peers/versions.properties";
     private static final String NAME = "peers";
     private static final String FORKS = "forks";         // what each fork told that ended well
+    private static final String RELEASE = "release";
     private static final long SEED = 42;
 
     private final PeerComparisonPlan side;
@@ -55,6 +58,11 @@ final class PeerComparisonRun implements AutoCloseable {
      */
     static PeerComparisonRun resume(final List<String> commandLine, final PeerComparisonPlan side) {
         final InterruptedRun run = RunRecorder.interrupted(NAME, commandLine);
+        final String release = run.settings().get(RELEASE);
+        if (!Objects.equals(release, settings(side).get(RELEASE))) {
+            throw new BadInputException(run.path() + " began with the release " + release
+                    + "; set QUORATE_LAST_RELEASE as it was, or run without --resume");
+        }
         return new PeerComparisonRun(side,
                 new RunRecorder(run.resume(newest(run.path().resolve(FORKS)))));
     }
@@ -86,7 +94,7 @@ final class PeerComparisonRun implements AutoCloseable {
                         .collect(Collectors.joining(",")),
                 "forks", Integer.toString(side.forks())));
         if (side.able().contains(PeerKind.of(QuorateVariant.RELEASED))) {
-            settings.put("release", QuorateVariant.release());
+            settings.put(RELEASE, QuorateVariant.release());
         }
         return settings;
     }

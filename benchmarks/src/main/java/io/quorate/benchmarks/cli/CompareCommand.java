@@ -211,9 +211,17 @@ final class CompareCommand extends Verb {
             words().flush();
             build.prepare();
         }
-        return defaultLinks(asTyped, plan.stages()).map(links -> new InterleavedRun(
-                named().stream().map(side -> withDefault(side, links)).toList(), builds, plan,
-                typedAtFirst())).orElse(asTyped);
+        final InterleavedRun run = defaultLinks(asTyped, plan.stages()).map(links ->
+                new InterleavedRun(named().stream().map(side -> withDefault(side, links)).toList(),
+                builds, plan, typedAtFirst())).orElse(asTyped);
+        for (int side = 0; side < builds.size(); side++) {
+            if (run.lackingParams(side).contains(Links.KEY)
+                    && TestHostLauncher.needHosts(asTyped.params())) {
+                words().println("note: the benchmarks of " + builds.get(side).name()
+                        + " do not notice a member that ends during a fork");
+            }
+        }
+        return run;
     }
 
     /** Returns the links that replace the benchmarks' own default, if that cannot be had. */

@@ -1,9 +1,9 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.JvmFlags;
-import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.results.Git;
 import io.quorate.results.JmhJson;
+import io.quorate.results.Links;
 import io.quorate.results.RunFolder;
 import io.quorate.server.BadInputException;
 import java.io.IOException;
@@ -12,8 +12,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.openjdk.jmh.runner.BenchmarkList;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
 
 /**
  * A build of Quorate that is compared with others: a jar of benchmarks, a checkout, or a commit of
@@ -79,8 +86,43 @@ record ComparedBuild(String name, Path home, Path jar, Git git) {
 
     /** Returns whether the benchmarks of this prepared build have the parameter {@code links}. */
     boolean hasLinks() {
+        return benchmarks().stream()
+                .anyMatch(each -> BenchmarkCatalogue.defaults(each).containsKey(Links.KEY));
+    }
+
+    /**
+     * Returns the parameters of a stage that this prepared build lacks. JMH would ignore them.
+     *
+     * @throws BadInputException if it lacks the benchmark, or a parameter that is not at its
+     *                           default; but for {@code links}, which the comparison settles
+     */
+    Set<String> lackingParams(final JmhStage stage) {
+        final List<BenchmarkListEntry> own = benchmarks();
+        final Set<String> lacking = new TreeSet<>();
+        for (final BenchmarkListEntry wanted : stage.chosen()) {
+            final Set<String> known = BenchmarkCatalogue.defaults(own.stream()
+                    .filter(each -> each.getUsername().equals(wanted.getUsername())).findAny()
+                    .orElseThrow(() -> new BadInputException(name + " has no benchmark "
+                            + wanted.getUsername() + "; choose others with --benchmark"))).keySet();
+            final Map<String, List<String>> defaults = BenchmarkCatalogue.defaults(wanted);
+            defaults.keySet().removeAll(known);
+            defaults.forEach((key, usual) -> {
+                if (!key.equals(Links.KEY)
+                        && !usual.containsAll(stage.params().getOrDefault(key, usual))) {
+                    throw new BadInputException(name + " has no parameter " + key
+                            + ", and would measure something else; leave it out");
+                }
+            });
+            lacking.addAll(defaults.keySet());
+        }
+        return lacking;
+    }
+
+    private List<BenchmarkListEntry> benchmarks() {
         try (ZipFile classes = new ZipFile(jar.toFile())) {
-            return classes.getEntry(TestHosts.class.getName().replace('.', '/') + ".class") != null;
+            final ZipEntry list = classes.getEntry(BenchmarkList.BENCHMARK_LIST.substring(1));
+            return list == null ? List.of()
+                    : BenchmarkList.readBenchmarkList(classes.getInputStream(list));
         } catch (final IOException e) {
             throw new BadInputException(jar + " is no jar of benchmarks: " + e.getMessage(), e);
         }
@@ -96,6 +138,9 @@ record ComparedBuild(String name, Path home, Path jar, Git git) {
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(JvmFlags.list());
+        if (jar.endsWith(JAR)) {                         // some benchmarks start its server
+            command.add("-Dquorate.home=" + jar.getParent().getParent().getParent());
+        }
         command.addAll(List.of("-jar", jar.toString(), stage.benchmark(), "-f", "1", "-foe", "true",
                 "-wi", "" + stage.warmups(), "-i", "" + stage.iterations(),
                 "-w", millis(stage.warmupSeconds()), "-r", millis(stage.seconds()), "-rf", "json",
@@ -127,8 +172,9 @@ record ComparedBuild(String name, Path home, Path jar, Git git) {
 
     /** A failed command, and its output from JMH's report of a failure on, or else its end. */
     private static String told(final List<String> command, final List<String> lines) {
-        final int from = lines.contains(JMH_FAILURE) ? lines.indexOf(JMH_FAILURE)
-                : Math.max(0, lines.size() - TOLD_LINES);
+        final int from = IntStream.range(0, lines.size())
+                .filter(i -> lines.get(i).endsWith(JMH_FAILURE)).findFirst()
+                .orElse(Math.max(0, lines.size() - TOLD_LINES));
         return String.join(" ", command) + "\n"
                 + String.join("\n", lines.subList(from, Math.min(lines.size(), from + TOLD_LINES)));
     }

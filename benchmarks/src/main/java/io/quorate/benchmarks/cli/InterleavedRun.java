@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -67,6 +68,13 @@ final class InterleavedRun {
         }
     }
 
+    /** The parameters that a side's prepared build lacks; throws if one of them matters. */
+    Set<String> lackingParams(final int side) {
+        return stages.get(side).stream()
+                .flatMap(stage -> builds.get(side).lackingParams(stage).stream())
+                .collect(Collectors.toSet());
+    }
+
     /** Estimates how many seconds the run takes, unless its time budget ends it early. */
     int seconds() {
         return plan.forks() * stages.stream().flatMap(List::stream)
@@ -89,9 +97,11 @@ final class InterleavedRun {
 
     private BenchmarkRun begin(final int side) {
         final SortedMap<String, String> settings = BenchmarkCatalogue.common(params(side));
-        if (!builds.get(side).hasLinks()) {              // it is recorded like the runs of its time
-            settings.keySet().removeAll(Set.of(Links.KEY, NetworkSetup.DATAGRAM_BYTES,
-                    NetworkSetup.DRIVER_THREADING));
+        final Set<String> lacking = lackingParams(side);
+        settings.keySet().removeAll(lacking);
+        if (lacking.contains(Links.KEY)) {               // it is recorded like the runs of its time
+            settings.keySet().removeAll(
+                    Set.of(NetworkSetup.DATAGRAM_BYTES, NetworkSetup.DRIVER_THREADING));
         }
         folders[side] = RunFolder.create(RunRecorder.results(),
                 new RunPlan(sides.get(side).name(), commandLine, settings, plan.seed(),

@@ -8,18 +8,23 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.results.Environment;
 import io.quorate.results.RunFolder;
 import io.quorate.results.RunPlan;
+import io.quorate.server.BadInputException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
 
 class ComparedBuildTest {
     @TempDir
@@ -50,7 +55,8 @@ class ComparedBuildTest {
 
         public static void main(final String[] words) throws IOException {
             Files.writeString(Path.of(words[List.of(words).indexOf("-rff") + 1]), "[]");
-            System.out.println("<failure>\nmember 2 has died" + "\n\tat".repeat(100));
+            System.out.println("Iteration   1: <failure>\nmember 2 has died"
+                    + "\n\tat".repeat(100));
         }
     }
 
@@ -74,6 +80,26 @@ class ComparedBuildTest {
 
         assertTrue(message.contains("stays INCOMPLETE"), message);
         assertTrue(message.contains("\nmember 2 has died"), message);
+    }
+
+    @Test
+    void aParameterThatAnOlderBuildLacksMayOnlyHaveItsDefault() throws IOException {
+        final JmhStage usual = new JmhStage("commits", "DeployedCommits", Map.of(), 1, 0, 1, 1);
+        final Path jar = directory.resolve("old.jar");
+        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+            out.putNextEntry(new ZipEntry("META-INF/BenchmarkList"));
+            for (final BenchmarkListEntry entry : usual.chosen()) {
+                entry.getParams().get().remove("driver");
+                out.write((entry.toLine() + "\n").getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        final ComparedBuild old = ComparedBuild.of(jar.toString()).orElseThrow();
+
+        assertEquals(Set.of("driver"), old.lackingParams(usual));
+        assertEquals("old has no parameter driver, and would measure something else; leave it out",
+                assertThrows(BadInputException.class, () -> old.lackingParams(new JmhStage("own",
+                        "DeployedCommits", Map.of("driver", List.of("own-thread")), 1, 0, 1, 1)))
+                        .getMessage());
     }
 
     @ParameterizedTest

@@ -98,9 +98,10 @@ public enum QuorateVariant {
                 : RELEASE + " names no release; set it to what \".ci/released COMMIT\" prints";
     }
 
-    /** The folder of the release; {@code .ci/released} names it by its commit. */
+    /** The release's commit, by which {@code .ci/released} names its folder; else the path. */
     public static String release() {
-        return String.valueOf(releasedJars().normalize().getParent().getFileName());
+        return releasedJars().normalize().getParent().toString()
+                .replaceFirst(".*/([0-9a-f]{40})$", "$1");
     }
 
     private static Path releasedJars() {
