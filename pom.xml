@@ -70,6 +70,7 @@
       --add-opens=java.base/sun.nio.ch=ALL-UNNAMED
       --add-opens=java.base/java.lang.reflect=ALL-UNNAMED
       --add-opens=java.base/jdk.internal.ref=ALL-UNNAMED
+      --add-opens=java.base/jdk.internal.module=ALL-UNNAMED
       --enable-native-access=ALL-UNNAMED
       --sun-misc-unsafe-memory-access=allow
     </jvm.flags>

@@ -22,8 +22,9 @@ public final class CompilerThreads {
 
     /**
      * Lowers the priority of this JVM's compiler threads, and of threads that they start, below all
-     * others. Needs JDK 22 or newer on 64-bit Linux. Under a seccomp filter it does nothing, unless
-     * the system property {@code quorate.allowed-system-calls} names {@code setpriority}.
+     * others. Needs 64-bit Linux and all {@link JvmFlags}, and JDK 17, or 21 or newer. Under a
+     * seccomp filter it does nothing, unless the system property
+     * {@code quorate.allowed-system-calls} names {@code setpriority}.
      *
      * @return how many compiler threads yield now; 0 if host or JVM do not allow it
      */

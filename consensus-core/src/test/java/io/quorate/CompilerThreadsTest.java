@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledForJreRange;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.JRE;
@@ -23,7 +24,7 @@ class CompilerThreadsTest {
     private static final int NICE_FIELD = 16;            // after the name, in stat
 
     @Test
-    @EnabledForJreRange(min = JRE.JAVA_22)
+    @DisabledForJreRange(min = JRE.JAVA_18, max = JRE.JAVA_20)
     void theyYieldAndOtherThreadsDoNot() throws IOException {
         assumeTrue(SeccompCallCheck.allows("setpriority"), "a seccomp filter is set");
         assertTrue(CompilerThreads.yieldToOthers() > 0);
@@ -39,8 +40,8 @@ class CompilerThreadsTest {
     }
 
     @Test
-    @EnabledForJreRange(max = JRE.JAVA_21)
-    void anOlderJvmLeavesThemAsTheyAre() {
+    @EnabledForJreRange(min = JRE.JAVA_18, max = JRE.JAVA_20)
+    void aJvmWithoutNativeCallsLeavesThemAsTheyAre() {
         assertEquals(0, CompilerThreads.yieldToOthers());
     }
 

@@ -1,27 +1,22 @@
 package io.quorate.linux;
 
 import java.lang.invoke.MethodHandle;
-import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.nio.channels.Channel;
-import java.util.Optional;
 
 /**
- * Calls functions of Linux's C library, with their arguments and results. It uses
- * {@code java.lang.foreign}, which JDK 22 and newer have, by reflection, as this is compiled for
- * JDK 17.
+ * Calls functions of Linux's C library, with their arguments and results. {@link
+ * NativeLinker} tells what it needs of the JVM.
  *
  * <p>A pointer or an {@code int} is passed as a {@code long}, which is the same on 64-bit hosts.
  * System calls that the JVM itself never makes are left out where a {@link SeccompCallCheck} might
  * kill the process for them; their methods then return -1, as after any other failure.
  */
 public final class LinuxCalls {
-    private static final int JDK_MIN = 22;
     private static final long CLOSE_RANGE = 436;         // its system call, on every architecture
     private static final long CLOSE_RANGE_UNSHARE = 2;
     private static final long MSG_DONTWAIT = 0x40;
     private static final long MSG_NOSIGNAL = 0x4000;
-    private static final int ARGUMENTS = 5;              // a function ignores those beyond its own
     private static final int REHEARSALS = 200;           // a JVM generates code for the 127th call
 
     private final MethodHandle accept;
@@ -43,12 +38,7 @@ public final class LinuxCalls {
      * @throws UnsupportedOperationException if host or JVM lack what is needed, or forbid it
      */
     public LinuxCalls() throws ReflectiveOperationException {
-        require(Runtime.version().feature() >= JDK_MIN, "it needs JDK 22 or newer");
-        require(System.getProperty("os.name").equals("Linux")
-                && "64".equals(System.getProperty("sun.arch.data.model")), "it needs 64-bit Linux");
-        require((boolean) Module.class.getMethod("isNativeAccessEnabled")
-                .invoke(LinuxCalls.class.getModule()), "it needs --enable-native-access");
-        final Finder finder = new Finder();
+        final NativeLinker finder = NativeLinker.ofThisJvm();
         accept = finder.find("accept");
         close = finder.find("close");
         poll = finder.find("poll");
@@ -58,12 +48,6 @@ public final class LinuxCalls {
         setpriority = finder.find("setpriority");
         setsockopt = finder.find("setsockopt");
         syscall = finder.find("syscall");
-    }
-
-    private static void require(final boolean holds, final String otherwise) {
-        if (!holds) {
-            throw new UnsupportedOperationException(otherwise);
-        }
     }
 
     /**
@@ -154,40 +138,6 @@ public final class LinuxCalls {
             return (int) function.invokeExact(a, b, c, d, last);
         } catch (final Throwable e) {
             throw new IllegalStateException("a call of the C library failed", e);
-        }
-    }
-
-    /** Makes method handles of functions that take five numbers and return an {@code int}. */
-    private static final class Finder {
-        private final Class<?> linkerType = type("Linker");
-        private final Object linker = linkerType.getMethod("nativeLinker").invoke(null);
-        private final Object library = linkerType.getMethod("defaultLookup").invoke(linker);
-        private final Object noOptions = Array.newInstance(type("Linker$Option"), 0);
-        private final Object signature;
-
-        Finder() throws ReflectiveOperationException {
-            final Class<?> layout = type("MemoryLayout");
-            final Object number = type("ValueLayout").getField("JAVA_LONG").get(null);
-            final Object arguments = Array.newInstance(layout, ARGUMENTS);
-            for (int i = 0; i < ARGUMENTS; i++) {
-                Array.set(arguments, i, number);
-            }
-            signature = type("FunctionDescriptor").getMethod("of", layout, arguments.getClass())
-                    .invoke(null, type("ValueLayout").getField("JAVA_INT").get(null), arguments);
-        }
-
-        private static Class<?> type(final String name) throws ClassNotFoundException {
-            return Class.forName("java.lang.foreign." + name);
-        }
-
-        MethodHandle find(final String name) throws ReflectiveOperationException {
-            final Optional<?> address = (Optional<?>) type("SymbolLookup")
-                    .getMethod("find", String.class).invoke(library, name);
-            require(address.isPresent(), "the C library has no function " + name);
-            return (MethodHandle) linkerType
-                    .getMethod("downcallHandle", type("MemorySegment"), type("FunctionDescriptor"),
-                            noOptions.getClass())
-                    .invoke(linker, address.get(), signature, noOptions);
         }
     }
 }

@@ -9,9 +9,9 @@
  * second refusal withdraws the evidence until a connection is open again
  * ({@code PeerOutageTracker}). A hang, a core dump, a partition or a lost host gives no such
  * evidence and is left to the detector. A member's port closes only when the member ends, whatever
- * {@code accept} returns, and names are looked up on threads of their own. On JDK 22 and Linux 5.9
- * or newer the connections are held by a thread with its own file table, so they close before the
- * process frees its memory ({@code detector.link-unshare}).
+ * {@code accept} returns, and names are looked up on threads of their own. With native calls and
+ * Linux 5.9 or newer the connections are held by a thread with its own file table, so they
+ * close before the process frees its memory ({@code detector.link-unshare}).
  *
  * <p>All survivors notice at the same instant and would split the vote. So they start in order of
  * priority and id, one slot apart: a fifth of the shortest election timeout, 20 ms at most. A

@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.DisabledForJreRange;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.condition.OS;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Each server runs in its own process, so that no other test opens or closes files in it. */
 @EnabledOnOs(OS.LINUX)
-@EnabledForJreRange(min = JRE.JAVA_22)
+@DisabledForJreRange(min = JRE.JAVA_18, max = JRE.JAVA_20)
 class InboundLinkThreadTest {
     private static final int REFUSED = 3;
 
@@ -75,9 +75,9 @@ class InboundLinkThreadTest {
                     .configureBlocking(false);
             final SocketAddress address = listener.getLocalAddress();
             final Path directory = Path.of(args[0]);
-            final long pipes = count(COMMON, "pipe:");
-            final long sockets = count(COMMON, "socket:");
             try (FileChannel before = create(directory.resolve("before"))) {
+                final long pipes = count(COMMON, "pipe:");
+                final long sockets = count(COMMON, "socket:");   // JDK 17 opens one for any file
                 final InboundLinkThread server = InboundLinkThread.start(SELF, Keyring.OFF,
                         listener);
                 if (server == null) {

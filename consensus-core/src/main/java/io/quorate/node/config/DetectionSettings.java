@@ -30,7 +30,7 @@ public final class DetectionSettings {
             new Boolean[] {false, true}, String::valueOf, "true", "Whether a thread with a file"
                     + " descriptor table of its own serves the connections by which others watch"
                     + " this process: after a kill they end within a millisecond, not once the"
-                    + " process's memory is freed. Takes JDK 22 and Linux 5.9 or newer; elsewhere"
+                    + " process's memory is freed. Takes all JVM flags and Linux 5.9; elsewhere"
                     + " it changes nothing.");
     static final Setting<Long> CHECK_INTERVAL = Setting.duration("check.interval", "100us",
             "10min", "1s", "leader-check and rtt: from the end of one check to the next.");
