@@ -23,6 +23,7 @@ final class PeerOutageTracker {
     private long lastPoll = -1;                  // of the polling thread
     private volatile int reports;                // written by the polling thread
     private volatile boolean isDisproved;
+    private volatile boolean isStillHeard;
 
     /** Made while the connection is open, so that no class is loaded during a failover. */
     PeerOutageTracker(final int peer) {
@@ -46,7 +47,9 @@ final class PeerOutageTracker {
      * Records a refused connection; returns whether it proves that the peer's process has ended.
      */
     boolean onRefused(final String address) {
-        if (isDisproved && ++disprovedRefusals == REFUSALS_BEFORE_WARNING) {
+        if (isDisproved && ++disprovedRefusals == REFUSALS_BEFORE_WARNING / 2) {
+            isStillHeard = false;                // the messages so far may have been under way
+        } else if (disprovedRefusals == REFUSALS_BEFORE_WARNING && isStillHeard) {
             System.getLogger("io.quorate.node").log(Level.WARNING, "member " + peer + " is alive,"
                     + " but TCP connections to " + address + " are refused, so only a timeout will"
                     + " notice its end; let the firewall pass TCP at that port, and set"
@@ -75,6 +78,9 @@ final class PeerOutageTracker {
     boolean onHeard() {
         if (reports == REPORTS_BEFORE_DISPROOF && !isDisproved) {
             isDisproved = true;
+        }
+        if (!isStillHeard) {
+            isStillHeard = true;
         }
         return isDisproved;
     }

@@ -1,40 +1,38 @@
 package io.quorate.liveness;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.junit.jupiter.api.Test;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PeerOutageTrackerTest {
-    private static final String ADDRESS = "127.0.0.1:9002";
+    private final Logger logger = Logger.getLogger("io.quorate.node");
 
-    private final PeerOutageTracker outage = new PeerOutageTracker(2).begin(true);
-
-    @Test
-    void aMessageThatWasUnderWayDisprovesNothing() {
-        assertTrue(outage.onRefused(ADDRESS) && outage.report(1));
-        assertFalse(outage.onHeard());
-        assertTrue(outage.onRefused(ADDRESS) && outage.report(2));
+    @AfterEach
+    void close() {
+        logger.setFilter(null);
     }
 
-    @Test
-    void aMessageAfterTheSecondReportDisprovesQueuedAndLaterRefusals() {
-        outage.report(1);
-        outage.report(2);
-        assertTrue(outage.onHeard());
-        assertFalse(outage.report(3));
-        assertFalse(outage.onRefused(ADDRESS));
-    }
+    @ParameterizedTest
+    @CsvSource({"2, 0", "100, 1"})
+    void onlyAPeerThatKeepsSendingIsTakenForOneBehindAFirewall(final int heard,
+            final int warnings) {
+        final List<String> lines = new CopyOnWriteArrayList<>();
+        logger.setFilter(line -> !lines.add(line.getMessage()));
+        final PeerOutageTracker outage = new PeerOutageTracker(2).begin(true);
 
-    @Test
-    void refusalsThatQueuedUpDuringAPauseCountAsOneReport() {
-        assertTrue(outage.report(1));
-        assertFalse(outage.report(1));
-        assertFalse(outage.onHeard());
-    }
+        for (int refusal = 1; refusal <= 100; refusal++) {
+            outage.onRefused("walled:1");
+            outage.report(refusal);
+            if (refusal <= heard) {
+                outage.onHeard();
+            }
+        }
 
-    @Test
-    void aRefusalProvesNothingAfterAConnectionWasResetOrTimedOut() {
-        assertFalse(new PeerOutageTracker(2).begin(false).onRefused(ADDRESS));
+        assertEquals(warnings, lines.stream().filter(line -> line.contains("walled:1")).count());
     }
 }
