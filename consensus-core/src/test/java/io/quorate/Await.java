@@ -1,6 +1,9 @@
 package io.quorate;
 
+import io.quorate.node.NodeCounter;
+import io.quorate.node.RaftNode;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -42,5 +45,16 @@ public final class Await {
             return found.get() != null;
         });
         return found.get();
+    }
+
+    /**
+     * Waits until all members of a new cluster know its identity to be committed. A first write can
+     * come before that, and a member that is recovered without it founds another cluster.
+     */
+    public static void clusterIdentity(final List<RaftNode> nodes) {
+        until("the cluster's identity", () -> nodes.stream().allMatch(node -> {
+            final long index = node.counters().get(NodeCounter.CONFIGURATION_INDEX);
+            return index > 0 && node.counters().get(NodeCounter.COMMIT_INDEX) >= index;
+        }));
     }
 }

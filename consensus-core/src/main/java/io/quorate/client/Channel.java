@@ -29,6 +29,14 @@ public interface Channel extends Wakeable, AutoCloseable {
      */
     boolean send(int member, ClientRequest request, DirectBuffer body, int offset, int length);
 
+    /**
+     * Returns whether there is a connection to the member in both directions. If not, it begins or
+     * continues to open one, without waiting.
+     */
+    default boolean connect(final int member) {
+        return true;
+    }
+
     /** Sends accepted requests now, if that costs no more than sending them with the next poll. */
     default void flush() {
     }
@@ -50,8 +58,16 @@ public interface Channel extends Wakeable, AutoCloseable {
     }
 
     /**
-     * Tells the channel that the client has handled the member's restart, so {@link #isGone} need
-     * not report it.
+     * Returns true once when a new process of the member has answered. Requests to the former
+     * process are lost.
+     */
+    default boolean hasRestarted(final int member) {
+        return false;
+    }
+
+    /**
+     * Tells the channel that the client has handled the member's restart, so {@link #isGone} and
+     * {@link #hasRestarted} need not report it.
      */
     default void forgetRestart(final int member) {
         // nothing to forget

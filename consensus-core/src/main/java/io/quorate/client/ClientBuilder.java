@@ -141,7 +141,7 @@ public final class ClientBuilder {
     /**
      * Sets how long the client waits for a reply before it asks another member; 1 s by default. It
      * must exceed the network time of the longest command and reply, as only a complete reply
-     * counts.
+     * counts. A failover does not wait for it, because members tell their clients of a new leader.
      */
     public ClientBuilder responseTimeout(final Duration timeout) {
         responseTimeout = timeout;
@@ -151,7 +151,7 @@ public final class ClientBuilder {
     /**
      * Sets the delay before a retry while there is no leader or the leader is overloaded; 10 ms by
      * default. Without a leader, the first 16 retries wait only 1/16 of it, as most elections are
-     * short.
+     * short; that is not needed with members that tell of their new leader, which ends the delay.
      */
     public ClientBuilder pause(final Duration duration) {
         pause = duration;

@@ -73,6 +73,15 @@ final class ClientSession {
         awaitsReply = false;
     }
 
+    /** Whether a command, or the request for a session, waits to be sent. */
+    boolean hasDue(final Deque<Call> waiting) {
+        if (id == 0) {
+            return !awaitsReply && !waiting.isEmpty();
+        }
+        return !isEnded
+                && (window.nextDue() != 0 || !waiting.isEmpty() && window.size() < unansweredMax);
+    }
+
     /** Moves waiting commands into the window, and sends what is due; returns how much. */
     int sendDue(final Deque<Call> waiting, final int target, final long nowNs) {
         if (isEnded) {

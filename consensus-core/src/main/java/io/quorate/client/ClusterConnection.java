@@ -3,9 +3,12 @@ package io.quorate.client;
 import io.quorate.node.Outcome;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
+import io.quorate.wire.LeaderNotice;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 
 /**
  * Sends a client's calls to the leader and completes them. It finds the leader, keeps one session
@@ -19,7 +22,11 @@ import java.util.Map;
  * For one thread, which passes the time to {@link #doWork}.
  */
 final class ClusterConnection {
+    /** How long a member may take to connect before others are asked; far more than it needs. */
+    private static final long HEAD_START_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private final Channel channel;
+    private final IntPredicate isConnected;
     private final ClientSettings settings;
     private final LastAnswerByMember asked;
     private final SessionlessCalls sessionless;
@@ -32,6 +39,11 @@ final class ClusterConnection {
     private final ClientSession session;
     private Map<Integer, String> addresses;      // as the channel last had them
     private int target;
+    private boolean isAtFollower;        // the target answers reads, and does not lead
+    private boolean isConnecting;        // calls wait for a connection to it, since connectingNs
+    private long connectingNs;
+    private int announced;               // a new leader that is still to be followed; else 0
+    private long announcedTerm;
     private long nowNs;
     private long heardNs;                // the target's last reply, or when it was chosen
     private long targetRound = 1;        // the round in which the target was chosen
@@ -39,6 +51,7 @@ final class ClusterConnection {
     ClusterConnection(final Channel channel, final ClientSettings settings,
             final LastAnswerByMember asked, final long nowNs) {
         this.channel = channel;
+        isConnected = channel::connect;
         this.asked = asked;
         this.settings = settings;
         this.nowNs = nowNs;
@@ -86,11 +99,12 @@ final class ClusterConnection {
             expireCalls();
         }
         followMembers();
+        followNotice();
         checkTarget();
         if (session.isEnded && now - session.endedNs > settings.responseNs()) {
             leaveSession(true);
         }
-        if (retryDelay.isOver(now)) {
+        if (retryDelay.isOver(now) && awaitConnection()) {
             work += sessionless.sendDue(target, now) + session.sendDue(waiting, target, now);
         }
         channel.flush();
@@ -104,12 +118,18 @@ final class ClusterConnection {
         if (outcome == null) {
             return;
         }
+        if (reply.correlation() == LeaderNotice.CORRELATION) {
+            announced = reply.index() > announcedTerm ? reply.leaderId() : announced;
+            announcedTerm = Math.max(announcedTerm, reply.index());
+            return;
+        }
         asked.answered(nowNs);
         final long correlation = reply.correlation();
         heardNs = nowNs;
         if (SessionlessCalls.ownsCorrelation(correlation)) {
             if (sessionless.awaits(correlation)) {
                 members.answered(target);
+                isAtFollower = outcome == Outcome.ANSWERED && reply.leaderId() != target;
             }
             if (!sessionless.onReply(outcome, reply, nowNs)) {
                 retryAfter(outcome, reply);
@@ -133,9 +153,30 @@ final class ClusterConnection {
     private void followLeader(final int leader) {
         members.onLeader(leader, nowNs);
         if (isOtherMember(leader) && !members.isDead(leader, nowNs)
-                && sessionless.areAllQueries()) {
+                && sessionless.areAllQueries() && channel.connect(leader)) {
             switchTo(leader);
         }
+    }
+
+    /**
+     * Goes to a new leader at once, as the old one may be silent. A client that only reads stays
+     * with a follower that serves it. One that asks for a status or a backup means the member that
+     * it has, and stays too.
+     */
+    private void followNotice() {
+        final boolean isReader = session.id == 0 && waiting.isEmpty();
+        if (announced == 0 || !sessionless.areAllQueries() || isReader && sessionless.size() == 0) {
+            return;
+        }
+        isAtFollower &= announced != target;
+        if (members.isMember(announced) && !(isReader && isAtFollower)) {
+            members.answered(announced);
+            if (announced != target) {
+                switchTo(announced);
+            }
+            retryDelay.onLeader(nowNs);
+        }
+        announced = 0;
     }
 
     private boolean isOtherMember(final int id) {
@@ -220,11 +261,17 @@ final class ClusterConnection {
             switchTo(retryDelay.refusedForNs(nowNs) > longNs
                     ? members.nextAfterManyRefusals(target, nowNs, longNs)
                     : members.nextAfterRefusal(target, nowNs));
+            avoidUnconnected();
+            if (announcedTerm != 0) {
+                retryDelay.slowDown();           // a notice will end the delay
+            }
         }
         retryDelay.begin(nowNs, outcome);
     }
 
     private void switchTo(final int member) {
+        isAtFollower &= member == target;
+        isConnecting = false;
         target = member;
         channel.forgetRestart(member);
         resendCommands();
@@ -251,12 +298,13 @@ final class ClusterConnection {
     }
 
     /**
-     * Resends the unanswered calls after this client was paused, as their replies may be lost. Also
-     * restarts the member's reply timeout.
+     * Resends the unanswered calls after this client was paused or the target restarted, as their
+     * replies may be lost. Also restarts the member's reply timeout.
      */
     void resume(final long now) {
         nowNs = now;
         heardNs = now;
+        isConnecting = false;
         if (unanswered() > 0) {
             resendCommands();
             sessionless.resendRepeatable();
@@ -320,24 +368,60 @@ final class ClusterConnection {
      * requests of one kind only, those of the other were lost, and are resent.
      */
     private void checkTarget() {
+        if (channel.hasRestarted(target)) {
+            resume(nowNs);
+        }
         final long limitNs = settings.responseNs();
         final boolean isOverdue =
                 session.isOverdue(nowNs, limitNs) || sessionless.isOverdue(nowNs, limitNs);
         if (channel.isGone(target) && unanswered() > 0 || isOverdue && nowNs - heardNs > limitNs) {
-            asked.silent(target);
-            effort.rested();
-            if (session.isEnded) {
-                leaveSession(true);              // the replies are lost with that member
-            }
-            members.failed(target, nowNs);
-            switchTo(members.nextAfter(target, nowNs));
-            if (members.isDead(target, nowNs)) {         // so all are
-                retryDelay.begin(nowNs, Outcome.NOT_LEADER);
-            } else {
-                retryDelay.end(nowNs);
-            }
+            leaveTarget();
         } else if (isOverdue) {
             switchTo(target);
+        }
+    }
+
+    private void leaveTarget() {
+        asked.silent(target);
+        effort.rested();
+        if (session.isEnded) {
+            leaveSession(true);                  // the replies are lost with that member
+        }
+        members.failed(target, nowNs);
+        switchTo(members.nextAfter(target, nowNs));
+        avoidUnconnected();
+        if (members.isDead(target, nowNs)) {     // so all are
+            retryDelay.begin(nowNs, Outcome.NOT_LEADER);
+        } else {
+            retryDelay.end(nowNs);
+        }
+    }
+
+    /**
+     * Returns whether calls can be sent to the target. If it does not connect, they go to the first
+     * other member that does.
+     */
+    private boolean awaitConnection() {
+        if (!sessionless.hasDue() && !session.hasDue(waiting) || channel.connect(target)) {
+            isConnecting = false;
+            return true;
+        }
+        connectingNs = isConnecting ? connectingNs : nowNs;
+        isConnecting = true;
+        if (nowNs - connectingNs > settings.responseNs()) {
+            leaveTarget();
+        } else if (nowNs - connectingNs > HEAD_START_NS) {
+            asked.silent(target);
+            avoidUnconnected();
+        }
+        return false;
+    }
+
+    private void avoidUnconnected() {
+        final int next = channel.connect(target) ? target
+                : members.otherThat(isConnected, target, nowNs);
+        if (next != target) {
+            switchTo(next);
         }
     }
 

@@ -6,6 +6,7 @@ package io.quorate.client;
  */
 final class KnownMember {
     private static final int DOUBLINGS_MAX = 2;
+    private static final int POLLS_MAX = 6;
 
     final int id;
     final String given;                  // null if only the log names the member
@@ -15,6 +16,9 @@ final class KnownMember {
     private boolean isAsked;
     private long askedNs;
     private int failedTries;
+    private long polledNs;
+    private int polls;                   // without an answer
+    private int incarnation;             // of its process; 0 before its first answer
 
     KnownMember(final int id, final String given, final String inLog) {
         this.id = id;
@@ -40,7 +44,26 @@ final class KnownMember {
         }
     }
 
+    /** Records that a request for the members was sent to it. */
+    void onPolled(final long nowNs) {
+        polledNs = nowNs;
+        polls = Math.min(polls + 1, POLLS_MAX);
+    }
+
+    /** Whether to repeat an unanswered poll: after {@code firstNs}, and then ever more seldom. */
+    boolean isPollOverdue(final long nowNs, final long firstNs) {
+        return polls > 0 && nowNs - polledNs > firstNs << polls - 1;
+    }
+
+    /** Records the process that has answered; returns whether it replaces another. */
+    boolean onProcess(final int itsIncarnation) {
+        final boolean isOther = incarnation != 0 && incarnation != itsIncarnation;
+        incarnation = itsIncarnation;
+        return isOther;
+    }
+
     void onAnswer() {
+        polls = 0;
         isAsked = false;
         hasAnswered = true;
         failedTries = 0;
@@ -73,6 +96,14 @@ final class KnownMember {
 
     private boolean hasChoice() {
         return given != null && inLog != null && !inLog.isEmpty() && !given.equals(inLog);
+    }
+
+    boolean hasEverAnswered() {
+        return incarnation != 0;
+    }
+
+    boolean isAnswering() {
+        return hasAnswered;
     }
 
     /** Whether the member has two addresses and has not answered at the one in use. */

@@ -24,6 +24,8 @@ final class LocalChannel implements Channel {
     private final Int2ObjectHashMap<RaftNode> nodes = new Int2ObjectHashMap<>();
     private final Int2ObjectHashMap<Submitter> submitters = new Int2ObjectHashMap<>();
     private final Int2ObjectHashMap<Submitter> forQueries = new Int2ObjectHashMap<>();
+    private final LocalLeaderNotices notices = new LocalLeaderNotices();
+    private final int[] ids;
     private final int window;
     private final List<Submitter> all = new ArrayList<>();
     private final LongArrayList tooLarge = new LongArrayList();
@@ -35,6 +37,7 @@ final class LocalChannel implements Channel {
 
     LocalChannel(final Map<Integer, RaftNode> members, final int window) {
         this.window = window;
+        ids = members.keySet().stream().mapToInt(Integer::intValue).toArray();
         members.forEach((id, node) -> {
             final Submitter submitter = node.submitter(window);
             nodes.put(id.intValue(), node);
@@ -75,6 +78,9 @@ final class LocalChannel implements Channel {
         tooLarge.clear();
         for (int i = 0; i < all.size(); i++) {
             answers += all.get(i).poll(onAnswer, LIMIT);
+        }
+        for (final int id : ids) {
+            notices.poll(id, nodes.get(id).counters(), handler);
         }
         return answers;
     }

@@ -2,6 +2,7 @@ package io.quorate.client;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /**
  * Chooses the member that a client asks next, and avoids those that have failed. After its n-th
@@ -112,6 +113,20 @@ final class MemberChooser {
             }
         }
         return nextAfterRefusal(id, nowNs);
+    }
+
+    /**
+     * Returns the first other member after member {@code id} that is not dead and fits; {@code id}
+     * itself if there is none.
+     */
+    int otherThat(final IntPredicate fits, final int id, final long nowNs) {
+        for (int i = 1; i < members.size(); i++) {
+            final int other = members.get((indexOf(id) + i) % members.size()).id;
+            if (!isDead(other, nowNs) && fits.test(other)) {
+                return other;
+            }
+        }
+        return id;
     }
 
     /** The first of {@code count} members that is not dead, or the one with the oldest failure. */

@@ -3,6 +3,7 @@ package io.quorate.client;
 import io.quorate.port.ClientTransport;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
+import io.quorate.wire.LeaderNotice;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.IntHashSet;
@@ -13,7 +14,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Asks each member for the members, every {@value #PERIOD_MS} ms and soon after another leader was
  * named. That keeps {@link KnownMembers} up to date, and shows at which address a member answers.
  * It also keeps every connection open: transports connect when something is sent, which takes
- * longer than an election. For one thread.
+ * longer than an election. And it makes each member send {@linkplain LeaderNotice notices} of new
+ * leaders. For one thread.
  */
 final class MemberListPoller {
     private static final int PERIOD_MS = 2_000;
@@ -21,7 +23,6 @@ final class MemberListPoller {
     /** Short-lived clients, such as the command line, connect only to the members they need. */
     private static final long DELAY_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int POLLS_PER_LOOK = 16;        // at the clock
-    private static final long CORRELATION = Long.MIN_VALUE;      // no call has a number below 0
     private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
 
     private final ClientTransport transport;
@@ -32,6 +33,7 @@ final class MemberListPoller {
     private final IntHashSet due = new IntHashSet();     // members that are still to be asked
     private int polls;
     private boolean isBegun;
+    private boolean hasPolled;
     private boolean isRoundWanted = true;
     private long roundAtNs;
     private long lookedNs;
@@ -48,13 +50,18 @@ final class MemberListPoller {
         this.responseNs = responseNs;
         this.clock = clock;
         request.speaker(clusterId, 0, 0);
-        request.kind(ClientRequest.MEMBERS, 0).correlation(CORRELATION).session(0).seq(0, 0)
+        request.kind(ClientRequest.MEMBERS, 0).correlation(LeaderNotice.POLL).session(0).seq(0, 0)
                 .body(NOTHING, 0, 0);
     }
 
     /** Returns whether {@code reply} answers this poller's request for the member list. */
     static boolean isReply(final ClientReply reply) {
-        return reply.correlation() == CORRELATION;
+        return reply.correlation() == LeaderNotice.POLL;
+    }
+
+    /** Polls a member at once, as its new process knows nothing of this client. */
+    void askNow(final int member) {
+        due.add(member);
     }
 
     /** Schedules a poll of all members after a short delay, which leaves a failover undisturbed. */
@@ -63,8 +70,11 @@ final class MemberListPoller {
     }
 
     /**
-     * Sends the requests for the member list that are due. Call it after every poll, once the
-     * cluster is known.
+     * Sends the requests for the member list that are due. Call it after every poll, once a
+     * member has answered.
+     *
+     * @param cluster its identity; 0 while a new cluster has none, and then only members that have
+     *                answered are asked, as another cluster must not be the first to name its own
      */
     void tend(final long cluster) {
         if (++polls % POLLS_PER_LOOK != 0) {
@@ -74,9 +84,13 @@ final class MemberListPoller {
         final long pauseNs = isBegun && nowNs - lookedNs > responseNs / 2 ? nowNs - lookedNs : 0;
         lookedNs = nowNs;
         final boolean isRound = beginsRound(nowNs);
-        request.cluster(cluster, true);
+        request.cluster(cluster, cluster != 0);
         for (int i = 0; i < members.all.size(); i++) {
             final KnownMember member = members.all.get(i);
+            if (cluster == 0 && !member.hasEverAnswered()) {
+                due.add(member.id);
+                continue;
+            }
             member.onPause(pauseNs);
             final boolean hasMoved = member.tryOtherAddress(nowNs, responseNs);
             if (hasMoved) {
@@ -84,7 +98,10 @@ final class MemberListPoller {
             }
             if (hasMoved || isRound) {
                 due.add(member.id);              // at the next look, when the transport knows
-            } else if (due.contains(member.id)) {
+            } else if (hasPolled && !transport.connect(member.id)) {
+                member.onAsked(nowNs);
+                due.add(member.id);              // a new connection gets no notice without a poll
+            } else if (due.contains(member.id) || member.isPollOverdue(nowNs, DELAY_NS)) {
                 ask(member, nowNs);
             }
         }
@@ -100,6 +117,7 @@ final class MemberListPoller {
             return false;
         }
         roundAtNs = nowNs + PERIOD_NS;
+        hasPolled = true;
         return true;
     }
 
@@ -107,6 +125,7 @@ final class MemberListPoller {
         member.onAsked(nowNs);
         if (transport.send(member.id, request, NOTHING, 0, 0)) {
             due.remove(member.id);
+            member.onPolled(nowNs);
         }
     }
 }

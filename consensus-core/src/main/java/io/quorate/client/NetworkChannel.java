@@ -10,6 +10,7 @@ import io.quorate.security.Keyring;
 import io.quorate.wire.ClientReplies;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
+import io.quorate.wire.LeaderNotice;
 import io.quorate.wire.Message;
 import io.quorate.wire.MessageType;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ final class NetworkChannel implements Channel {
     private final Runnable endKeyWatch;
     private final Liveness.LostHandler onLost;
     private final IntHashSet lost = new IntHashSet();    // members whose process has ended
+    private final IntHashSet restarted = new IntHashSet();
     private final long clusterId;
     private final KnownMembers members;
     private final MemberListPoller standby;
@@ -43,6 +45,7 @@ final class NetworkChannel implements Channel {
     private ReplyHandler handler;
     private long cluster;                // its identity; 0 until a member has told it
     private int leader;                  // as the newest reply named it
+    private boolean hasAnswer;
     private int foreignMember;
     private boolean isForeignReported;
 
@@ -80,6 +83,11 @@ final class NetworkChannel implements Channel {
         return transport.send(member, request, body, offset, length);
     }
 
+    @Override
+    public boolean connect(final int member) {
+        return transport.connect(member);
+    }
+
     private static boolean isSentOnce(final int kind) {
         return kind == ClientRequest.CHANGE || kind == ClientRequest.TRANSFER
                 || kind == ClientRequest.SKIP;
@@ -90,7 +98,7 @@ final class NetworkChannel implements Channel {
         handler = replyHandler;
         final int work = transport.poll(onFrame, LIMIT) + links.poll(onLost);
         followMembers();
-        if (cluster != 0) {
+        if (hasAnswer) {
             standby.tend(cluster);
             followMembers();
         }
@@ -154,7 +162,13 @@ final class NetworkChannel implements Channel {
     }
 
     @Override
+    public boolean hasRestarted(final int member) {
+        return !restarted.isEmpty() && restarted.remove(member);
+    }
+
+    @Override
     public void forgetRestart(final int member) {
+        restarted.remove(member);
         if (lost.contains(member) && links.isWatching(member)) {
             lost.remove(member);
         }
@@ -172,7 +186,12 @@ final class NetworkChannel implements Channel {
             }
             final KnownMember sender = members.find(replies.from());
             if (sender != null) {
+                hasAnswer = true;
                 sender.onAnswer();
+                if (sender.onProcess(replies.incarnation())) {
+                    restarted.add(sender.id);
+                    standby.askNow(sender.id);
+                }
             }
             for (int at = replies.first(); replies.has(at); at = replies.next(at)) {
                 for (int nth = 0; nth < replies.count(at); nth++) {
@@ -192,10 +211,19 @@ final class NetworkChannel implements Channel {
             leader = reply.leaderId();
             standby.askSoon();
         }
+        if (reply.correlation() == LeaderNotice.CORRELATION && !isConnected(reply.leaderId())) {
+            reply.outcome(reply.outcome(), replies.from());      // which forwards, or refers to it
+        }
         if (reply.outcome() == Outcome.NOT_LEADER.code()) {
             members.onRefusal(reply);
         }
         handler.onReply(reply);
+    }
+
+    /** Whether that member has answered since it was last polled. */
+    private boolean isConnected(final int member) {
+        final KnownMember known = members.find(member);
+        return known != null && known.isAnswering();
     }
 
     /** Whether the reply comes from the right cluster: the first one that ever replied. */

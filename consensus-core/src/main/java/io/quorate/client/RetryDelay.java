@@ -52,6 +52,11 @@ final class RetryDelay {
                 || refusal == Outcome.STOPPED;
     }
 
+    /** Skips the short delays, which would take processor time from the election. */
+    void slowDown() {
+        halvings = 0;
+    }
+
     /** For how long all calls have been refused. */
     long refusedForNs(final long nowNs) {
         return refusals == 0 ? 0 : nowNs - firstRefusalNs;
@@ -62,6 +67,12 @@ final class RetryDelay {
         doublings = 0;
         halvings = HALVINGS_MAX;
         refusals = 0;
+    }
+
+    /** Ends the delay and makes the next ones short again, as a leader is known. */
+    void onLeader(final long nowNs) {
+        halvings = HALVINGS_MAX;
+        end(nowNs);
     }
 
     /** Ends the delay, as another member can be asked. */

@@ -52,6 +52,11 @@ final class SessionlessCalls {
         return due.size() + unanswered.size();
     }
 
+    /** Whether a call waits to be sent. */
+    boolean hasDue() {
+        return !due.isEmpty();
+    }
+
     /** Whether all unanswered calls are reads, which any member can answer. */
     boolean areAllQueries() {
         return size() == 0 || Stream.concat(due.stream(), unanswered.values().stream())

@@ -16,6 +16,14 @@ public interface ClientTransport extends Wakeable, AutoCloseable {
      */
     boolean send(int member, Message message, DirectBuffer body, int offset, int length);
 
+    /**
+     * Returns whether there is a connection to the member in both directions. If not, it begins or
+     * continues to open one, without waiting.
+     */
+    default boolean connect(final int member) {
+        return true;
+    }
+
     /** The longest message with its body that travels as one frame, in bytes. */
     int frameCapacity();
 

@@ -109,6 +109,13 @@ final class SharedClientTransport implements TransportFactory, Wakeable {
         }
 
         @Override
+        public boolean connect(final int member) {
+            final boolean isConnected = transport.connect(member);
+            isRefused |= !isConnected;
+            return isConnected;
+        }
+
+        @Override
         public boolean isSealing() {
             return transport.isSealing();
         }

@@ -20,6 +20,7 @@ import io.quorate.storage.memory.MemorySnapshotStore;
 import io.quorate.storage.memory.MemoryVoteStore;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
+import io.quorate.wire.LeaderNotice;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +49,7 @@ public final class ElectionWarmup {
     private final List<QueueTransport> network = new ArrayList<>();
     private final List<NodeAgent> members = new ArrayList<>();
     private final ClientRequest request = ClientRequest.allocated();
+    private final ClientRequest poll = ClientRequest.allocated();
     private final ClientReply reply = ClientReply.allocated();
     private NodeAgent leader;
     private NodeAgent lost;                                      // runs no cycles; null for none
@@ -73,6 +75,7 @@ public final class ElectionWarmup {
         runUntil(this::hasNewLeader);
         final long session = commit(request.kind(ClientRequest.OPEN_SESSION, 0), 0);
         for (int seq = 1; seq <= elections; seq++) {
+            poll();
             lost = leader;
             runUntil(this::hasNewLeader);
             lost = null;
@@ -121,6 +124,13 @@ public final class ElectionWarmup {
         return id == 1 ? votes : id == 2 ? new ForwardingVotes(votes) {
         } : new ForwardingVotes(votes) {
         };
+    }
+
+    /** Asks every member for notices of new leaders, as a remote client does. */
+    private void poll() {
+        poll.kind(ClientRequest.MEMBERS, 0).correlation(LeaderNotice.POLL).body(PUT, 0, 0)
+                .speaker(CLUSTER, 0, 0);
+        network.forEach(member -> member.addRequest(poll, PUT, 0));
     }
 
     /** Sends a request to the leader until it is committed, as a remote client does. */

@@ -34,14 +34,18 @@ final class QueueTransport implements Transport {
         requests.add(frame(request, body, 0, length));
     }
 
-    /** Reads the next reply to the client; false if there is none. */
+    /** Reads the next reply to a call, and drops those to polls; false if there is none. */
     boolean pollReply(final ClientReply reply) {
-        final DirectBuffer frame = replies.poll();
-        if (frame != null) {
+        for (DirectBuffer frame = replies.poll(); frame != null; frame = replies.poll()) {
             batch.wrap(frame, 0, frame.capacity());
-            batch.read(batch.first(), 0, reply);
+            for (int at = batch.first(); batch.has(at); at = batch.next(at)) {
+                batch.read(at, 0, reply);
+                if (reply.correlation() >= 0) {
+                    return true;
+                }
+            }
         }
-        return frame != null;
+        return false;
     }
 
     private static DirectBuffer frame(final Message message, final DirectBuffer body,

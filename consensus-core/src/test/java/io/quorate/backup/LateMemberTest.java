@@ -65,7 +65,7 @@ class LateMemberTest {
         final List<NodeConfig> majority = all.subList(0, 2);
         final NodeConfig late = all.get(2);
         clusters.launch(all).submit(KeyValue.put("owner", "nobody")).join();
-        awaitIdentity();
+        Await.clusterIdentity(clusters.nodes);
         clusters.close();
         for (final NodeConfig member : majority) {
             copy(member.disk().directory(), earlier(member));
@@ -96,7 +96,7 @@ class LateMemberTest {
         final List<NodeConfig> all = clusters.configs("member", clusters.id, 1, 1, 2, 3);
         final QuorateClient client = clusters.launch(all);
         awaitApplied(clusters.nodes.get(0), BackupClusters.fill(client, 1));
-        awaitIdentity();
+        Await.clusterIdentity(clusters.nodes);
         clusters.nodes.get(0).close();
         awaitApplied(clusters.nodes.get(2), BackupClusters.fill(client, 30));
         clusters.close();
@@ -111,12 +111,6 @@ class LateMemberTest {
 
         Await.until("the warning", () -> lines.stream().anyMatch(line -> line.matches(
                 "member 3 .* has dropped its entries \\d+ to " + last + ", .*")));
-    }
-
-    /** A first write may come before that entry; who is recovered without it is another cluster. */
-    private void awaitIdentity() {
-        Await.until("the cluster's identity in each log", () -> clusters.nodes.stream()
-                .allMatch(each -> each.counters().get(NodeCounter.CONFIGURATION_INDEX) > 0));
     }
 
     private static void awaitApplied(final RaftNode node, final long index) {

@@ -16,8 +16,12 @@ class MemberListPollerTest {
     private final List<Integer> asked = new ArrayList<>();
     private int connecting;              // the member that accepts no request yet
     private long nowNs;
-    private final MemberListPoller standby = new MemberListPoller(new Members(), 7,
-            new KnownMembers(List.of(new Peer(1, ""), new Peer(2, ""), new Peer(3, "")), true),
+    private int silent;
+    private int unconnected;
+    private long cluster = 11;
+    private final KnownMembers known =
+            new KnownMembers(List.of(new Peer(1, ""), new Peer(2, ""), new Peer(3, "")), true);
+    private final MemberListPoller standby = new MemberListPoller(new Members(), 7, known,
             TimeUnit.SECONDS.toNanos(1), () -> nowNs);
 
     /** Records which members get requests. */
@@ -26,6 +30,11 @@ class MemberListPollerTest {
         public boolean send(final int member, final Message message, final DirectBuffer body,
                 final int offset, final int length) {
             return member != connecting && asked.add(member);
+        }
+
+        @Override
+        public boolean connect(final int member) {
+            return member != unconnected;
         }
 
         @Override
@@ -47,7 +56,10 @@ class MemberListPollerTest {
     private void pass(final int milliseconds) {
         for (int ms = 0; ms < milliseconds; ms++) {
             nowNs += TimeUnit.MILLISECONDS.toNanos(1);
-            standby.tend(11);
+            final int before = asked.size();
+            standby.tend(cluster);
+            asked.stream().skip(before).filter(id -> id != silent)
+                    .forEach(id -> known.find(id).onAnswer());
         }
     }
 
@@ -69,6 +81,34 @@ class MemberListPollerTest {
         connecting = 0;
         pass(100);
         assertEquals(List.of(2, 3, 1), asked);
+    }
+
+    @Test
+    void aPollWithoutAnAnswerIsRepeatedEverMoreSeldom() {
+        silent = 2;
+        pass(1_000);
+        assertEquals(List.of(1, 2, 3, 2, 2, 2), asked);
+    }
+
+    @Test
+    void aMemberIsPolledAsSoonAsItIsConnectedAgain() {
+        pass(300);
+        unconnected = 3;
+        pass(100);
+        unconnected = 0;
+        pass(20);
+        assertEquals(List.of(1, 2, 3, 3), asked);
+    }
+
+    @Test
+    void untilTheClusterHasAnIdentityOnlyMembersThatHaveAnsweredAreAsked() {
+        cluster = 0;
+        known.find(2).onProcess(5);
+        pass(300);
+        assertEquals(List.of(2), asked);
+        cluster = 11;
+        pass(20);
+        assertEquals(List.of(2, 1, 3), asked);
     }
 
     @Test

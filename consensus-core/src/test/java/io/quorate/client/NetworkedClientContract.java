@@ -2,6 +2,7 @@ package io.quorate.client;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -20,6 +21,7 @@ import io.quorate.port.Durability;
 import io.quorate.port.StateMachine;
 import io.quorate.security.Keyring;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -36,6 +38,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests of clients of three members, for each network transport. */
 @Timeout(240)
@@ -159,6 +162,50 @@ public abstract class NetworkedClientContract {
             for (int i = 1; i <= COMMANDS; i++) {
                 assertEquals(Integer.toString(i), replies.get(i - 1).join().text());
             }
+        }
+    }
+
+    /** The client's timeout is an hour, so only a notice can make it leave the silent leader. */
+    @Test
+    void aNewLeaderTellsAClientThatWaitsForTheOldOne() {
+        nodes.forEach(RaftNode::close);
+        nodes.clear();
+        final CompletableFuture<Void> mayGoOn = new CompletableFuture<>();
+        launch("256MiB", "256KiB", "1KiB", id -> (index, command, offset, length, reply) -> {
+            if (length == 1 && command.getByte(offset) == id) {
+                mayGoOn.join();                          // this member hangs
+            }
+            return 0;
+        });
+        Await.clusterIdentity(nodes);
+        try (QuorateClient client = connect(Duration.ofHours(1))) {
+            final int leader = client.submit(new byte[2]).join().leaderId();
+
+            assertNotEquals(leader, client.submit(new byte[] {(byte) leader}).join().leaderId());
+        } finally {
+            mayGoOn.complete(null);
+        }
+    }
+
+    /** Nothing else tells this client that its requests have reached a process that is gone. */
+    @Test
+    void aRestartedMemberAnswersItsOldClients(@TempDir final Path directory) {
+        nodes.forEach(RaftNode::close);
+        nodes.clear();
+        members = Map.of(1, members().get(1));
+        final NodeConfig config = NodeConfig.builder().cluster(clusterId).self(1)
+                .member(1, members.get(1)).storage("mapped", Durability.PAGE_CACHE)
+                .directory(directory).transport(transport()).bootstrap(true)
+                .set("segment", "1MiB").set("max-command", "1KiB").security(keyringOf(1)).build();
+        nodes.add(RaftNode.launch(config, ECHO));
+        try (QuorateClient client = connect(Duration.ofHours(1))) {
+            client.submit(new byte[1]).join();
+            nodes.remove(0).close();
+            nodes.add(RaftNode.launch(config, ECHO));
+
+            assertArrayEquals(new byte[] {7}, client.submit(new byte[] {7}).join().bytes());
+        } finally {
+            nodes.forEach(RaftNode::close);
         }
     }
 

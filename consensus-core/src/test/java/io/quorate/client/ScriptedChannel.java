@@ -18,6 +18,8 @@ final class ScriptedChannel implements Channel {
     final Deque<UnsafeBuffer> replies = new ArrayDeque<>();
     final Set<Integer> gone = new HashSet<>();
     final Set<Integer> restarted = new HashSet<>();
+    final Set<Integer> unconnected = new HashSet<>();
+    final Set<Integer> answeringAnew = new HashSet<>();
     long refusedFrom = Long.MAX_VALUE;       // no room for commands of this number and above
 
     @Override
@@ -44,6 +46,16 @@ final class ScriptedChannel implements Channel {
             handler.onReply(reply);
         }
         return count;
+    }
+
+    @Override
+    public boolean connect(final int member) {
+        return !unconnected.contains(member);
+    }
+
+    @Override
+    public boolean hasRestarted(final int member) {
+        return answeringAnew.remove(member);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.quorate.locks;
 import io.quorate.client.Channel;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
+import io.quorate.wire.LeaderNotice;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -74,6 +75,9 @@ final class SimulatedWorld {
     }
 
     private void onReply(final ClientReply reply) {
+        if (reply.correlation() == LeaderNotice.CORRELATION) {
+            return;                                      // as if it were lost
+        }
         final Asker asker = askers.remove(reply.correlation());
         final UnsafeBuffer bytes = new UnsafeBuffer(new byte[reply.buffer().capacity()]);
         bytes.putBytes(0, reply.buffer(), 0, bytes.capacity());

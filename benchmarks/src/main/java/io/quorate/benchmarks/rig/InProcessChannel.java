@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.rig;
 
 import io.quorate.client.Channel;
+import io.quorate.client.LocalLeaderNotices;
 import io.quorate.client.LocalReply;
 import io.quorate.node.Answer;
 import io.quorate.node.AnswerHandler;
@@ -18,6 +19,7 @@ final class InProcessChannel implements Channel {
 
     private final ClusterRig rig;
     private final Submitter[] submitters;
+    private final LocalLeaderNotices notices = new LocalLeaderNotices();
     private final LocalReply reply = new LocalReply();
     private final AnswerHandler onAnswer = this::onAnswer;
     private ReplyHandler handler;
@@ -46,8 +48,10 @@ final class InProcessChannel implements Channel {
         handler = to;
         int answers = 0;
         for (int place = 0; place < submitters.length; place++) {
-            if (submitters[place] != null && rig.members().get(place).isAlive()) {
-                answers += submitters[place].poll(onAnswer, WINDOW);
+            final Member member = rig.members().get(place);
+            if (member.isAlive()) {
+                answers += submitters[place] == null ? 0 : submitters[place].poll(onAnswer, WINDOW);
+                notices.poll(place + 1, member.counters(), to);
             }
         }
         return answers;

@@ -263,4 +263,8 @@ public final class Member implements Agent {
         final NodeAgent alive = node;
         return alive == null ? null : alive.failure();
     }
+
+    NodeCounters counters() {
+        return counters;
+    }
 }

@@ -157,7 +157,7 @@ public final class ScenarioFileParser {
 
     private static LoadPlan load(final TomlTable table) {
         final LoadPlan load = new LoadPlan(table.number("rate", 1, RATE_MAX).orElse(200),
-                table.size("value").orElse(32), positive(table, "response-timeout", SECOND_NS / 4),
+                table.size("value").orElse(32), positive(table, "response-timeout", SECOND_NS),
                 positive(table, "call-timeout", 30 * SECOND_NS),
                 positive(table, "dead-timeout", SECOND_NS),
                 positive(table, "pause", SECOND_NS / 100));

@@ -57,7 +57,6 @@ public final class OpenLoopClient {
         this.ratePerSecond = ratePerSecond;
         this.command = new UnsafeBuffer(ByteBuffer.allocateDirect(rig.config().payload()));
         client = rig.client().window(WINDOW).callTimeout(GIVE_UP)
-                .responseTimeout(Duration.ofMillis(rig.config().electionTimeoutMinMs()))
                 .inline(this::onAnswer).connect();
         rig.closeFirst(client);
     }

@@ -80,8 +80,8 @@ public final class ThesisQuestionExperiments {
         final ElectionStatistics told = newcomer("a newcomer, told who leads", false);
         return sentence("Nine of ten clients whose leader crashed are answered within %s ms of the"
                 + " next one's election if they take 20 ms of silence for a sign, and within %s ms"
-                + " if they wait a second: their timeout decides; one that never asked before,"
-                + " and has to open a session, is answered in %s ms.", hasty.p90(),
+                + " if they wait a second: the members tell them of the new leader; one that never"
+                + " asked before, and has to open a session, is answered in %s ms.", hasty.p90(),
                 patient.p90(), told.median());
     }
 

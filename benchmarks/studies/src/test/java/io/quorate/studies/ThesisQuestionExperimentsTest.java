@@ -54,10 +54,10 @@ class ThesisQuestionExperimentsTest {
     }
 
     @Test
-    void aClientWithALongerTimeoutFindsTheNewLeaderLater() {
+    void aClientFindsTheNewLeaderWithinAMillisecondWhateverItsTimeout() {
         final List<PaperReproductions.Row> clients = rows(ThesisQuestion.CLIENTS);
 
-        assertTrue(median(clients, 0) < median(clients, 2), clients.toString());
+        assertTrue(median(clients, 0) < 1 && median(clients, 2) < 1, clients.toString());
     }
 
     @Test

@@ -122,6 +122,7 @@ public final class DutyCycle {
         work += pipeline.expireRequests(nowNs);                  // requests of unknown outcome
         work += pipeline.reads.answerReads(apply.applier.appliedIndex(),
                 !apply.snapshots.isRestoring(), READ_LIMIT);
+        pipeline.announceLeader(nowNs);
         pipeline.router.flush();                                 // replies to clients
         transport.flush();
         pipeline.updateBreakers(nowNs, apply.applier);           // bytes in use

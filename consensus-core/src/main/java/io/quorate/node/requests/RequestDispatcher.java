@@ -31,6 +31,7 @@ import org.agrona.collections.Long2LongHashMap;
 public final class RequestDispatcher implements ClientHandler {
     private final Raft raft;
     private final Proposer proposer;
+    private final LeaderAnnouncer announcer;
     private final PendingReads reads;
     private final ForwardedRequests forwarded;
     private final ResponseRouter router;
@@ -55,6 +56,7 @@ public final class RequestDispatcher implements ClientHandler {
         this.clusterId = clusterId;
         this.counters = counters;
         proposer = parts.proposer;
+        announcer = parts.announcer;
         reads = parts.reads;
         forwarded = parts.forwarded;
         router = parts.router;
@@ -170,6 +172,7 @@ public final class RequestDispatcher implements ClientHandler {
         } else if (request.entryType() != 0) {
             write(request);
         } else {
+            announcer.onAdminRequest(request);
             admin.accept(request);
         }
     }

@@ -60,6 +60,7 @@ public final class RequestPipeline {
     public final MessageReceiver receiver;
     public final LocalIngress ingress;
     final Proposer proposer;
+    final LeaderAnnouncer announcer;
     private final LogClock clock;
     private final Raft raft;
     private final Transport transport;
@@ -75,14 +76,16 @@ public final class RequestPipeline {
         time = new TimeAndTimerDispatcher(stateMachine, sessions);
         date = new ReplicatedClockCorrector(raft, config, clocks, clock, time, notices);
         timeEntries = new TimeEntryProposer(raft, clock, time, date);
+        final long nowNs = clocks.monotonic().nanoTime();
         submitters = new LocalSubmitters(limits);
         router = new ResponseRouter(raft, transport, counters, submitters,
                 sentBy(config, ClientReply.allocated()), sentBy(config, ClientReplies.allocated()),
                 limits.replyCapacity());
+        announcer = new LeaderAnnouncer(raft, router, nowNs);
         guard = new RequestAuthorizer(raft, sessions, router, transport);
         forwarded = new ForwardedRequests(raft, transport, counters, guard,
                 sentBy(config, ClientRequest.allocated()), router,
-                FORWARD_TIMEOUT * config.electionTimeoutNsMax(), clocks.monotonic().nanoTime());
+                FORWARD_TIMEOUT * config.electionTimeoutNsMax(), nowNs);
         pending = new PendingCommands(raft, router, config.maxUncommitted());
         reads = new PendingReads(raft, stateMachine, router, counters, clocks, limits,
                 config.electionTimeoutNsMin(), transport);
@@ -123,6 +126,11 @@ public final class RequestPipeline {
     public void updateBreakers(final long nowNs, final Applier applier) {
         admission.updateUsage(nowNs, raft.commitIndex(), applier.appliedIndex(),
                 applier.appliedBytes(), applier.restoredIndex());
+    }
+
+    /** Tells the clients of a new leader. */
+    public void announceLeader(final long nowNs) {
+        announcer.onCycle(nowNs);
     }
 
     /**

@@ -14,6 +14,7 @@ import org.agrona.DirectBuffer;
 abstract class SimulatedClientChannel implements Channel, SimulatedClientGroup {
     final SimulationContext sim;
     private final Deque<LocalReply> arrived = new ArrayDeque<>();
+    private long announcedTerm;
 
     SimulatedClientChannel(final SimulationContext sim) {
         this.sim = sim;
@@ -50,12 +51,24 @@ abstract class SimulatedClientChannel implements Channel, SimulatedClientGroup {
 
     @Override
     public final int poll(final ReplyHandler to) {
+        announce();
         int heard = 0;
         while (!arrived.isEmpty()) {
             arrived.remove().tell(to);
             heard++;
         }
         return heard;
+    }
+
+    /** Sends the notice that a new leader sends its clients on a network. */
+    private void announce() {
+        for (final SimulatedNode node : sim.nodes) {
+            if (node.isLeader() && !node.isPaused() && node.raft().term() > announcedTerm) {
+                announcedTerm = node.raft().term();
+                final LocalReply notice = new LocalReply().keepNotice(node.id(), announcedTerm);
+                sim.time.after(sim.conditions.network().delayNs(), () -> receive(notice));
+            }
+        }
     }
 
     @Override

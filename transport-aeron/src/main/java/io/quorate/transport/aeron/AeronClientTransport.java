@@ -54,6 +54,17 @@ final class AeronClientTransport implements ClientTransport {
     }
 
     @Override
+    public boolean connect(final int member) {
+        final ClientConnections open = reopener.current();
+        final boolean wasInterrupted = InterruptDeferral.suspend();
+        try {
+            return open != null && !isClosed && open.connect(member);
+        } finally {
+            InterruptDeferral.restore(wasInterrupted);
+        }
+    }
+
+    @Override
     public boolean isSealing() {
         return true;
     }

@@ -60,6 +60,8 @@ final class ClientConnection {
     private boolean isWaiting;       // the last message was refused or lost
     private boolean wasReached;      // whether requests arrived then, though no replies
     private boolean hasSent;
+    private boolean isQuiet;         // nothing has arrived since a request at quietSinceNs
+    private long quietSinceNs;
     private boolean isConnectSent;   // whether CONNECT was sent on this publication
     private boolean hasConnected;    // whether this publication ever was connected
     private long socket;             // its tag
@@ -114,6 +116,12 @@ final class ClientConnection {
         return publication != null && publication.isConnected();
     }
 
+    /** Whether requests can be sent, and their replies can arrive. */
+    boolean isReady() {
+        return isConnected()
+                && (sealing == null ? isConnectSent && replies.isConnected() : sealing.isReady());
+    }
+
     /** Closes the publication and the subscription. */
     void close() {
         if (registrationId != NO_REQUEST) {
@@ -131,7 +139,9 @@ final class ClientConnection {
         if (sealing != null && sealing.isUnderWay()) {
             tendKeys(System.nanoTime());
         }
-        return replies.poll(reader, limit);
+        final int frames = replies.poll(reader, limit);
+        isQuiet &= frames == 0;
+        return frames;
     }
 
     /**
@@ -223,7 +233,7 @@ final class ClientConnection {
     }
 
     /** Whether both directions are connected; if not, does the next step to connect them. */
-    private boolean ensureConnected(final long nowNs) {
+    boolean ensureConnected(final long nowNs) {
         if (registrationId != NO_REQUEST) {
             awaitDriver();
             retry.start(nowNs);
@@ -251,11 +261,18 @@ final class ClientConnection {
         return false;
     }
 
-    /** Whether the member has connected back for replies. Repeats the request until it has. */
+    /**
+     * Whether the member has connected back for replies. Repeats the request until it has, and also
+     * while it is quiet: the connection may be that of its former process, and the new one needs
+     * the address.
+     */
     private boolean ensureAnswered(final long nowNs) {
         final boolean isAnswered = sealing == null ? replies.isConnected() : sealing.isReady();
+        quietSinceNs = isQuiet ? quietSinceNs : nowNs;
+        isQuiet = true;
+        final boolean isInDoubt = !isAnswered || nowNs - quietSinceNs > CONNECT_RETRY_NS;
         if ((sealing == null || sealing.needsConnect())
-                && (!isConnectSent || !isAnswered && nowNs - connectSentNs > CONNECT_RETRY_NS)) {
+                && (!isConnectSent || isInDoubt && nowNs - connectSentNs > CONNECT_RETRY_NS)) {
             connectSentNs = nowNs;
             connect.seal(endpoint.capacity());
             isConnectSent |= publication.offer(connect.buffer(), 0, connect.fixedLength(), endpoint,

@@ -112,6 +112,13 @@ final class ClientConnections implements AeronResources {
         return invocations.sent(member, link.send(message, body, offset, length, nowNs));
     }
 
+    /** Implements {@link io.quorate.port.ClientTransport#connect}. */
+    boolean connect(final int member) {
+        final ClientConnection link = linkByMember.get(member);
+        return link != null && (link.isReady()
+                || invocations.sent(member, link.ensureConnected(System.nanoTime())));
+    }
+
     int frameCapacity() {
         return frameCapacity;
     }

@@ -1,5 +1,6 @@
 package io.quorate.peers.quorate;
 
+import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
 import io.quorate.peers.PeerConfig;
 import java.time.Duration;
@@ -11,9 +12,6 @@ import org.agrona.DirectBuffer;
  * command is executed once even if it has to be sent again.
  */
 public final class QuorateOverNetwork extends QuoratePeer {
-    /** Commits take a hundredth of it; on a busy machine less makes it turn away for nothing. */
-    private static final Duration SILENCE = Duration.ofMillis(20);
-
     private final QuorateClient client;
     private final PendingCommandCounter commands;
 
@@ -22,14 +20,10 @@ public final class QuorateOverNetwork extends QuoratePeer {
         super(config, "aeron-udp");
         rig.awaitLeader();
         commands = new PendingCommandCounter(config.window());
-        client = rig.client().inline(commands::onAnswer)
-                .window(commands.window())
-                .responseTimeout(config.keepsLog() ? SILENCE
-                        : Duration.ofMillis(config.electionTimeoutMs()))
-                .pause(Duration.ofMillis(config.keepsLog() ? 2 : 5))
-                .deadTimeout(Duration.ofMillis(config.electionTimeoutMs()),
-                        Duration.ofSeconds(5))
-                .connect();
+        final ClientBuilder builder =
+                rig.client().inline(commands::onAnswer).window(commands.window());
+        client = (config.keepsLog() ? builder
+                : builder.responseTimeout(Duration.ofMillis(config.electionTimeoutMs()))).connect();
     }
 
     @Override
