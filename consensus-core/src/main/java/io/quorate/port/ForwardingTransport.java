@@ -38,6 +38,11 @@ public abstract class ForwardingTransport implements Transport {
     }
 
     @Override
+    public long piecesFrom(final int memberId) {
+        return transport.piecesFrom(memberId);
+    }
+
+    @Override
     public void flush() {
         transport.flush();
     }

@@ -31,6 +31,15 @@ public interface Transport extends Outbound, Wakeable, AutoCloseable {
     int poll(FrameHandler handler, int limit);
 
     /**
+     * Returns a count that changes whenever a piece of a long message arrives from a member on the
+     * bulk stream, other than its last piece. It tells a slow link from one that drops long
+     * messages. Without it, a leader gives way if a single message takes eight election timeouts.
+     */
+    default long piecesFrom(final int memberId) {
+        return 0;
+    }
+
+    /**
      * Passes on frames from clients. A transport without clients has none.
      *
      * @param limit the maximum number of frames

@@ -204,7 +204,17 @@ final class BootstrapGuard {
         }
         if (message.isIdentityCommitted() && message.clusterIdentity() != ClusterIdentity.UNKNOWN) {
             remember(message.from());
-        } else if (state.logHolder() != VoteStore.NOBODY) {
+        } else {
+            forgetLog();
+        }
+    }
+
+    /**
+     * Forgets who has a log, as an operator has given it up. A member does so with its vote in an
+     * ordered election. Its first entry ends the order, and the veto would then hold for ever.
+     */
+    void forgetLog() {
+        if (state.logHolder() != VoteStore.NOBODY) {
             state.storeLogHolder(VoteStore.NOBODY);
         }
     }

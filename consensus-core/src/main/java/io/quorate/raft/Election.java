@@ -50,6 +50,9 @@ final class Election {
         final RaftConfig config = state.config;
         priorityDelayNs = config.electionTimeoutNsMax() - config.electionTimeoutNsMin()
                 + config.heartbeatNs();
+        if (state.membership.isVoter() && !ElectionPriority.hasOtherVoter(state)) {
+            timer.expire();                           // a sole voter has no leader to wait for
+        }
         lastResortNs = LAST_RESORT_TIMEOUTS * config.electionTimeoutNsMax();
     }
 
@@ -152,6 +155,8 @@ final class Election {
             becomeCandidate(Role.CANDIDATE);
         } else if (tally.isWon(timer.leaderlessNs())) {
             becomeLeader();
+        } else if (timer.isElectionDue() && !state.isHardStateDurable()) {
+            timer.startElectionRound();               // it has asked nobody yet
         } else if (timer.isElectionDue()) {
             timer.startElection();
             becomeCandidate(Role.PRE_CANDIDATE);
@@ -183,7 +188,12 @@ final class Election {
             yieldIfPreferred(request.from());
         } else if (refusal == VoteRefusal.NONE) {
             timer.restart();
-            state.voteFor(request.from());
+            if (state.votedFor() != request.from()) { // a write for each repetition would keep
+                state.voteFor(request.from());        // the answer of a slow disk back for ever
+            }
+            if (request.isOrdered()) {
+                bootstrap.forgetLog();
+            }
         }
         return refusal;
     }
@@ -266,6 +276,9 @@ final class Election {
         if (next == Role.CANDIDATE) {
             state.startTerm(state.term() + 1, state.id);
             state.upgrade.onElection();
+            if (bootstrap.isOrdered()) {
+                bootstrap.forgetLog();
+            }
         }
         tally.begin();
     }

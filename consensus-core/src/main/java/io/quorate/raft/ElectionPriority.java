@@ -65,7 +65,7 @@ final class ElectionPriority {
         return priority(configuration, id) > 0 || votersAbove(configuration, 0, id) == 0;
     }
 
-    private static boolean hasOtherVoter(final RaftState state) {
+    static boolean hasOtherVoter(final RaftState state) {
         return votersAbove(state.configuration(), -1, state.id) > 0;
     }
 

@@ -112,6 +112,11 @@ final class ElectionTimer {
         electionAtNs = state.nowNs() + schedule.roundNs();
     }
 
+    /** Makes an election due now. */
+    void expire() {
+        electionAtNs = state.nowNs();
+    }
+
     /** Sets the timeout of an election that this member starts. */
     void startElection() {
         schedule.stood();

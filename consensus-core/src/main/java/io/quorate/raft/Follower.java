@@ -4,6 +4,7 @@ import io.quorate.port.Outbound;
 import io.quorate.wire.AppendEntries;
 import io.quorate.wire.AppendReply;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntToLongFunction;
 
 /**
  * Accepts entries from the leader of this term (§5.3), and reports to it how far the logs agree and
@@ -12,6 +13,7 @@ import java.util.function.BooleanSupplier;
 final class Follower {
     private static final long NONE = -1;
 
+    final MajorityProbe majority;
     private final RaftState state;
     private final AppendReply reply;
     private final VoterWallClocks clocks;
@@ -27,11 +29,15 @@ final class Follower {
     private long rejectedPrev = NONE;
     private long hintTerm;
     private BooleanSupplier isRestoring = () -> false;
+    private IntToLongFunction piecesFrom = member -> 0;
+    private long pieces;             // from the leader, as of its last round
+    private boolean isReceiving;     // data that is not stored yet, since the last report
     private boolean wasRestoring;    // as last reported
 
     Follower(final RaftState state, final VoterWallClocks clocks) {
         this.clocks = clocks;
         this.state = state;
+        majority = new MajorityProbe(state);
         reply = state.fromSelf(AppendReply.allocated());
     }
 
@@ -46,6 +52,7 @@ final class Follower {
             agreedIndex = state.hasCommittedInTerm() ? state.commitIndex() : 0;
             leaderCommit = agreedIndex;
         }
+        majority.begin();
         round = 0;
         reportedRound = 0;
         clockRound = 0;
@@ -72,16 +79,37 @@ final class Follower {
         state.requireSameHistory(prevIndex, message.prevTerm());
         if (prevIndex > state.commitIndex()
                 && !state.log.holds(prevIndex, message.prevTerm())) {
-            rejectedPrev = prevIndex;
-            hintTerm = message.prevTerm();
+            reject(prevIndex, message.prevTerm());
             return;
         }
         if (!appendMissing()) {
+            onHeldUp();
             return;                              // no room: the leader sends them again
         }
         isReplyDue |= received.lastIndex() <= agreedIndex;
         agreedIndex = Math.max(agreedIndex, received.lastIndex());
         onLeaderCommit(message.commitIndex());
+    }
+
+    /**
+     * Queues a rejection. Of several in one cycle the lowest is sent: only its hint is sure to move
+     * the leader's probe back.
+     */
+    private void reject(final long prevIndex, final long prevTerm) {
+        if (rejectedPrev == NONE || prevIndex <= rejectedPrev) {
+            rejectedPrev = prevIndex;
+            hintTerm = prevTerm;
+        }
+    }
+
+    /** Records that the leader's data arrives, and waits for this member's disk. */
+    void onHeldUp() {
+        isReceiving = true;
+    }
+
+    /** Sets what counts the pieces of unfinished messages from a member. */
+    void watchPieces(final IntToLongFunction counter) {
+        piecesFrom = counter;
     }
 
     /** Commits up to the leader's commit index, as far as the logs are known to agree. */
@@ -138,9 +166,15 @@ final class Follower {
         if (!isDue || state.leaderId() == 0) {
             return 0;
         }
+        if (round > reportedRound) {
+            final long before = pieces;
+            pieces = piecesFrom.applyAsLong(state.leaderId());
+            isReceiving |= pieces != before;
+        }
         reply.term(state.term()).match(match, agreedIndex).round(round)
-                .identity(state.identity())
-                .unfit(state.fitness() != Fitness.FIT).restoring(isRestoring.getAsBoolean())
+                .identity(state.identity()).receiving(isReceiving)
+                .unfit(state.fitness() != Fitness.FIT || majority.isMissing())
+                .restoring(isRestoring.getAsBoolean())
                 .accepted().stateLimit(state.stateLimits.own());
         if (rejectedPrev != NONE) {
             final long hint = state.log.newestAtMost(rejectedPrev, hintTerm);
@@ -156,6 +190,7 @@ final class Follower {
         reportedMatch = match;
         wasRestoring = reply.isRestoring();
         isReplyDue = false;
+        isReceiving = false;
         rejectedPrev = NONE;
         return 1;
     }

@@ -23,6 +23,7 @@ final class Leader {
     final ProgressTracker tracker;
     final Reconfiguration reconfiguration;
     final VoterWallClocks clocks;
+    final StalledLeadership stall;
     private final RaftState state;
     private final LeaderLease lease;
     private final Reads reads;
@@ -45,6 +46,7 @@ final class Leader {
         transfer = new LeadershipTransfer(state, lease);
         snapshots = new SnapshotSender(state, store);
         clocks = new VoterWallClocks(state);
+        stall = new StalledLeadership(state);
         tracker = new ProgressTracker(state, message);
         entries = new EntrySender(state, message, lease, tracker, snapshots);
         preferredLeader = new PreferredLeaderPolicy(state, transfer);
@@ -115,6 +117,9 @@ final class Leader {
         reconfiguration.onIdentity(peer.updateIdentity(reply.identity()));
         peer.isUnhealthy(reply.isUnfit());
         peer.onRestoring(reply.isRestoring(), reply.agreedIndex());
+        if (reply.isReceiving()) {
+            peer.delivery.onReceiving();
+        }
         acknowledge(peer, reply.round());
         if (reply.hasWallClock() && lease.rounds.isRemembered(reply.round())) {
             clocks.onReading(slot, reply.wallClockMs(), lease.rounds.sentNs(reply.round()));
@@ -217,7 +222,7 @@ final class Leader {
      * Starts the heartbeat rounds that are due and counts the acknowledged ones.
      *
      * @return false if this leader must step down, as it has lost its quorum, is no longer a voter,
-     *     or has an uncommitted entry that is damaged
+     *     has an uncommitted entry that is damaged, or gets no entries to a quorum
      */
     boolean onTime(final long nowNs) {
         if (nowNs - quorumContactNs(nowNs) > state.config.electionTimeoutNsMin()
@@ -230,6 +235,9 @@ final class Leader {
         final boolean isNewRound = nowNs - heartbeatDueNs >= 0;
         if (isNewRound) {
             beginRound(nowNs);
+            if (stall.givesWay(tracker.peers(), nowNs)) {
+                return false;
+            }
         } else if (lease.isRoundDue(nowNs)) {
             lease.rounds.begin(nowNs);
             requestHeartbeats();

@@ -86,16 +86,24 @@ final class MessageRouter {
     }
 
     private void onAppendEntries(final AppendEntries message) {
-        if (isFromLeader(message, message.promiseNs()) && state.upgrade.mayStore(message)) {
+        if (isFromLeader(message, message.promiseNs()) && mayStore(message)) {
             raft.troubles().onAppendEntries(message);
             raft.follower.onAppendEntries(message);
         }
     }
 
     private void onInstallSnapshot(final InstallSnapshot message) {
-        if (isFromLeader(message, message.promiseNs()) && state.upgrade.mayStore(message)) {
+        if (isFromLeader(message, message.promiseNs()) && mayStore(message)) {
             raft.compaction.receiver.onInstallSnapshot(message);
         }
+    }
+
+    private boolean mayStore(final Message message) {
+        final boolean isMarked = state.upgrade.mayStore(message);
+        if (!isMarked) {
+            raft.follower.onHeldUp();
+        }
+        return isMarked;
     }
 
     /**
@@ -157,8 +165,15 @@ final class MessageRouter {
 
     private void onTimeoutNow(final TimeoutNow message) {
         if (slotInTerm(message, message.from()) >= 0 && state.leaderId() == message.from()
-                && state.role() == Role.FOLLOWER && election.mayLead()
                 && state.lastIndex() >= message.lastIndex()) {
+            raft.follower.majority.onAskedToLead();
+            takeOverIfDue();
+        }
+    }
+
+    private void takeOverIfDue() {
+        if (state.role() == Role.FOLLOWER && election.mayLead()
+                && raft.follower.majority.isTransferDue()) {
             election.startForTransfer();
         }
     }
@@ -176,7 +191,10 @@ final class MessageRouter {
 
     private void onCheckReply(final CheckReply reply) {
         final int slot = slotInTerm(reply, 0);
-        if (slot >= 0) {
+        if (slot >= 0 && MajorityProbe.isAnswer(reply)) {
+            raft.follower.majority.onAnswer(slot);
+            takeOverIfDue();
+        } else if (slot >= 0) {
             raft.checks.onCheckReply(reply, slot);
         }
     }

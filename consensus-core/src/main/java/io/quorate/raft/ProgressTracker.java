@@ -103,8 +103,9 @@ final class ProgressTracker {
     }
 
     /**
-     * Checks whether a voter has been silent for the shortest election timeout, or lacks entries
-     * that were committed that long ago. Called at the start of a heartbeat round.
+     * Checks whether a voter has been silent or has received no entries for the shortest election
+     * timeout, or lacks entries that were committed that long ago. Called at the start of a
+     * heartbeat round.
      */
     void updateDegraded(final long nowNs) {
         final long spanNs = state.config.electionTimeoutNsMin();
@@ -116,7 +117,9 @@ final class ProgressTracker {
         isDegraded = false;
         for (final ReplicationProgress peer : peers) {
             final boolean isVoter = state.membership.quorum().includes(peer.slot);
-            troubles[peer.slot] = trouble(peer, isVoter, nowNs - peer.contactNs() > spanNs);
+            final boolean isSilent = nowNs - peer.contactNs() > spanNs;
+            peer.delivery.update(peer, state.lastIndex(), isSilent, nowNs);
+            troubles[peer.slot] = trouble(peer, isVoter, isSilent);
             isDegraded |= isVoter && troubles[peer.slot] != MemberProblem.NONE;
         }
         nameNextTroubled();
@@ -129,6 +132,9 @@ final class ProgressTracker {
         }
         if (isVoter && isSilent) {
             return MemberProblem.SILENT;
+        }
+        if (peer.delivery.starvedNs(state.nowNs()) > state.config.electionTimeoutNsMin()) {
+            return MemberProblem.STARVED;
         }
         return isVoter && peer.matchIndex() < earlierCommit ? MemberProblem.BEHIND
                 : MemberProblem.NONE;

@@ -4,6 +4,7 @@ import io.quorate.Internal;
 import io.quorate.port.Outbound;
 import io.quorate.port.Storage;
 import io.quorate.wire.Message;
+import java.util.function.IntToLongFunction;
 import org.agrona.DirectBuffer;
 
 /**
@@ -160,6 +161,16 @@ public final class Raft {
         return troubles;
     }
 
+    /** Returns whether this member has given way, because no quorum received its entries. */
+    public StalledLeadership stall() {
+        return leader.stall;
+    }
+
+    /** Sets what counts a member's pieces; see {@link io.quorate.port.Transport#piecesFrom}. */
+    public void watchPieces(final IntToLongFunction piecesFrom) {
+        follower.watchPieces(piecesFrom);
+    }
+
     /** Returns the damage that this member has found in its own log and snapshots. */
     public StoredDamage storedDamage() {
         return state.damage;
@@ -250,8 +261,8 @@ public final class Raft {
         final int ofRole = switch (state.role()) {
             case LEADER -> leader.emit(outbound);
             case PRE_CANDIDATE, CANDIDATE -> election.tally.emit(outbound);
-            case FOLLOWER -> follower.emit(outbound) + compaction.receiver.emit(outbound)
-                    + reads.requester.emit(outbound);
+            case FOLLOWER -> follower.majority.emit(outbound) + follower.emit(outbound)
+                    + compaction.receiver.emit(outbound) + reads.requester.emit(outbound);
         };
         return ofRole + election.replies.emit(outbound) + router.emitToStaleLeaders(outbound)
                 + checks.emit(outbound) + election.bootstrap.emit(outbound);

@@ -28,6 +28,7 @@ final class ReplicationProgress {
     final int slot;
     /** The transfer of a snapshot to the peer; idle except in {@link State#SNAPSHOT}. */
     final SnapshotSendProgress snapshotTransfer = new SnapshotSendProgress();
+    final Delivery delivery = new Delivery();
     private final InflightWindow window;
     private State state = State.PROBE;
     private long matchIndex;          // the peer's last entry on disk
@@ -71,6 +72,7 @@ final class ReplicationProgress {
         isUnhealthy = false;
         isRestoring = false;
         isHeartbeatDue = false;
+        delivery.begin();
         becomeProbe(nextIndex);
     }
 
@@ -192,6 +194,7 @@ final class ReplicationProgress {
         incarnation = its;
         if (isReopened) {
             firstRound = nextRound;
+            delivery.begin();
             final long probeAt = matchIndex + 1;
             matchIndex = 0;
             agreedIndex = 0;

@@ -114,6 +114,9 @@ final class SnapshotReceiver {
         if (writer == null) {
             return 0;
         }
+        if (accepted == length || accepted > writer.written()) {
+            follower.onHeldUp();
+        }
         final State writerState = writer.state();
         if (writerState == State.DURABLE) {
             final Snapshot snapshot = store.newest();

@@ -317,6 +317,11 @@ final class SharedTransport implements TransportFactory, Wakeable {
         }
 
         @Override
+        public long piecesFrom(final int memberId) {
+            return shared.piecesFrom(memberId);
+        }
+
+        @Override
         public int frameCapacity() {
             return shared.frameCapacity();
         }

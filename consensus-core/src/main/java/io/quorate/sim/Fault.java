@@ -136,7 +136,17 @@ public enum Fault {
      * Acknowledged writes were lost, and an operator recovered members or restored a backup. It
      * happens after the run, in a second cluster with the simulator's own state machine.
      */
-    ACCEPTED_LOSS(0.3);
+    ACCEPTED_LOSS(0.3),
+    /** A member's links carried heartbeats, and dropped all messages with entries. */
+    LONG_MESSAGES_LOST(0.15),
+    /** A member's duty cycles were further apart than heartbeats. */
+    SLOW_CYCLES(0.15),
+    /** The links to a member held its messages back, and delivered them in bursts. */
+    BURSTS(0.15),
+    /** Some members reached each other only through a third one, for a long time. */
+    PARTIAL_PARTITION(0.15),
+    /** A founder that was ordered to give up a lost log ended before it had sent its own. */
+    FAILED_FOUNDER(0.1);
 
     private final double share;
     private final boolean hasSwitch;

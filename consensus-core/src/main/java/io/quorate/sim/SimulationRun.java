@@ -19,11 +19,14 @@ import io.quorate.sim.faults.AddressChanges;
 import io.quorate.sim.faults.BootstrapFaults;
 import io.quorate.sim.faults.DiskReplacements;
 import io.quorate.sim.faults.DiskRollbacks;
+import io.quorate.sim.faults.FailedFounder;
 import io.quorate.sim.faults.JointConfigFaultTrigger;
 import io.quorate.sim.faults.MembershipChurn;
 import io.quorate.sim.faults.Nemesis;
+import io.quorate.sim.faults.PartialLinks;
 import io.quorate.sim.faults.ProcessPauses;
 import io.quorate.sim.faults.RollingUpgrade;
+import io.quorate.sim.faults.SlowMembers;
 import io.quorate.sim.faults.WallClockSteps;
 import io.quorate.sim.network.SimulatedLiveness;
 import io.quorate.sim.recovery.RecoveryRun;
@@ -134,6 +137,7 @@ final class SimulationRun {
         final RollingUpgrade upgrade = new RollingUpgrade(sim);
         final AddressChanges moves = new AddressChanges(sim);
 
+        new FailedFounder(sim).begin();
         sim.nodes.forEach(SimulatedNode::start);
         nemesis.begin();
         beginAmbushes(nemesis);
@@ -145,6 +149,8 @@ final class SimulationRun {
         new WallClockSteps(sim).begin();
         sim.outages.begin();
         new BootstrapFaults(sim).begin();
+        new SlowMembers(sim).begin();
+        new PartialLinks(sim).begin();
         losses.begin();
         new DiskRollbacks(sim, losses).begin();
         moves.begin();

@@ -22,6 +22,7 @@ public final class AppendEntries extends Message {
 
     static final int LENGTH_FIXED = 88;
     private static final int DEGRADED = 1;
+    private static final int STARVED = 2;                // older builds read it as BEHIND
     private static final int TROUBLE_SHIFT = 6;          // two flags
     private static final int TAG_SHIFT = 8;              // the flags' higher byte
     private static final int PREV_INDEX = 48;
@@ -74,7 +75,8 @@ public final class AppendEntries extends Message {
 
     /** What is wrong with the member that has the {@link #troubledTag}. */
     public MemberProblem trouble() {
-        return MemberProblem.of(flags() >>> TROUBLE_SHIFT & 3);
+        return flag(STARVED) ? MemberProblem.STARVED
+                : MemberProblem.of(flags() >>> TROUBLE_SHIFT & 3);
     }
 
     /** Returns the low byte of the id of the member that {@link #trouble} is about. */
@@ -89,8 +91,11 @@ public final class AppendEntries extends Message {
 
     /** Sets {@link #trouble} and {@link #troubledTag}. */
     public AppendEntries trouble(final int memberId, final MemberProblem trouble) {
-        putFlags(flags() & (1 << TROUBLE_SHIFT) - 1 | trouble.code() << TROUBLE_SHIFT
+        final boolean isStarved = trouble == MemberProblem.STARVED;
+        putFlags(flags() & (1 << TROUBLE_SHIFT) - 1
+                | (isStarved ? MemberProblem.BEHIND : trouble).code() << TROUBLE_SHIFT
                 | tagOf(memberId) << TAG_SHIFT);
+        putFlag(STARVED, isStarved);
         return this;
     }
 

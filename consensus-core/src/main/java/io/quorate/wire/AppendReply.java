@@ -25,6 +25,7 @@ public final class AppendReply extends Message {
     private static final int UNFIT = 2;
     private static final int RESTORING = 0x100;
     private static final int HAS_WALL_CLOCK = 0x200;
+    private static final int RECEIVING = 0x400;
     private static final int MATCH_INDEX = 48;
     private static final int AGREED_INDEX = 56;
     private static final int ROUND = 64;
@@ -50,7 +51,7 @@ public final class AppendReply extends Message {
         return flag(REJECTED);
     }
 
-    /** Whether the follower is not healthy enough to lead. */
+    /** Whether the follower is not healthy enough to lead, or reaches no majority. */
     public boolean isUnfit() {
         return flag(UNFIT);
     }
@@ -61,6 +62,14 @@ public final class AppendReply extends Message {
      */
     public boolean isRestoring() {
         return flag(RESTORING);
+    }
+
+    /**
+     * Whether data of the leader arrives that is not stored yet, as a long message is under way or
+     * the follower's disk is busy. Older builds never set this flag.
+     */
+    public boolean isReceiving() {
+        return flag(RECEIVING);
     }
 
     /** The last entry known, in this term, to agree with the leader's log and to be durable. */
@@ -147,6 +156,12 @@ public final class AppendReply extends Message {
     /** Sets {@link #isRestoring}. */
     public AppendReply restoring(final boolean restoring) {
         putFlag(RESTORING, restoring);
+        return this;
+    }
+
+    /** Sets {@link #isReceiving}. */
+    public AppendReply receiving(final boolean receiving) {
+        putFlag(RECEIVING, receiving);
         return this;
     }
 

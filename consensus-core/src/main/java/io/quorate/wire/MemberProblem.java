@@ -2,7 +2,7 @@ package io.quorate.wire;
 
 import io.quorate.Internal;
 
-/** Why a leader cannot count on a member. It has two bits in {@link AppendEntries}. */
+/** Why a leader cannot count on a member. It has three bits in {@link AppendEntries}. */
 @Internal
 public enum MemberProblem {
     /** Nothing is wrong. */
@@ -12,7 +12,9 @@ public enum MemberProblem {
     /** A voter lacks entries that were committed that long ago. */
     BEHIND,
     /** A member answers with another storage than the one that the log names. */
-    DISPLACED;
+    DISPLACED,
+    /** A member answers heartbeats, and has received none of the entries that it lacks so long. */
+    STARVED;
 
     private static final MemberProblem[] ALL = values();
 

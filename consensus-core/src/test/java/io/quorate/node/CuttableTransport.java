@@ -19,6 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class CuttableTransport extends ForwardingTransport {
     private Runnable duringPoll = () -> {};
     private boolean isCut;
+    private boolean losesBodies;
     private boolean losesRequests;
     private boolean hearsTwice;
     private BiConsumer<Long, ClientReply> onReply = (client, message) -> {};
@@ -36,6 +37,11 @@ final class CuttableTransport extends ForwardingTransport {
 
     void cut(final boolean cut) {
         isCut = cut;
+    }
+
+    /** Whether messages with a body are lost, as on a path that drops long datagrams. */
+    void loseBodies(final boolean on) {
+        losesBodies = on;
     }
 
     /** Flips a bit in each of the next so many bodies that are sent to members. */
@@ -163,6 +169,7 @@ final class CuttableTransport extends ForwardingTransport {
             damaged[Math.min(length - 1, Integer.BYTES)] ^= (byte) 1;
             return transport.send(to, message, new UnsafeBuffer(damaged), 0, length);
         }
-        return isCut || transport.send(to, message, body, offset, length);
+        return isCut || losesBodies && length > 0
+                || transport.send(to, message, body, offset, length);
     }
 }

@@ -53,6 +53,32 @@ class ClusterFoundingTest {
     }
 
     @Test
+    void aSoleVoterLeadsAtOnceAtItsFirstStartAndAfterARestart() {
+        final TestMember sole = new TestMember(1, 1);
+        assertEquals(Role.LEADER, sole.cycle().cycle().raft().role());
+        sole.restart();
+        assertEquals(Role.LEADER, sole.cycle().cycle().raft().role());
+    }
+
+    @Test
+    void aFounderThatEndsBeforeItHasSentItsFirstEntryDoesNotWaitForTheLostLog() {
+        final TestCluster cluster = standaloneBesideTwoEmpty().run(LONG);
+        cluster.isolate(1);
+        cluster.run(LONG);
+        final TestMember founder = cluster.member(2);
+        assertEquals(1, founder.raft().founding().logHolder());
+        founder.raft().founding().order();
+        while (founder.raft().role() != Role.LEADER) {
+            cluster.deliver();
+            cluster.members.forEach(member -> member.cycle(MS));
+        }
+        founder.cycle().restart();
+
+        cluster.runUntil("commit", () -> cluster.member(3).raft().commitIndex() > 0);
+        assertEquals(Role.LEADER, founder.raft().role());
+    }
+
+    @Test
     void twoOfThreeWaitForTheThirdAndFoundTheClusterAsSoonAsItAnswers() {
         final TestCluster cluster = TestCluster.of(3);
         cluster.isolate(1);

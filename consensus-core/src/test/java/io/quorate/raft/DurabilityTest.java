@@ -20,6 +20,27 @@ class DurabilityTest {
         assertEquals(List.of("to 2 vote granted term=3"), member.cycle().sent());
     }
 
+    /** Found by seeds 93 and 197: a slow voter never answered, as each request began a write. */
+    @Test
+    void aRepeatedRequestDoesNotWriteTheVoteAgain() {
+        final TestMember member = new TestMember(1, 3);
+        member.onRequestVote(2, 3, 0, 0);
+        final int writes = member.votes.writes;
+
+        assertEquals(List.of("to 2 vote granted term=3"), member.onRequestVote(2, 3, 0, 0));
+        assertEquals(writes, member.votes.writes);
+    }
+
+    @Test
+    void aCandidateWaitsForItsOwnSlowDiskInsteadOfBeginningAnotherTerm() {
+        final TestMember sole = new TestMember(1, 1);
+        sole.votes.stallDisk(true);
+        sole.cycle().cycle().cycle(2 * TestMember.TIMEOUT_MAX).votes.stallDisk(false);
+
+        assertEquals(Role.LEADER, sole.cycle().cycle().raft().role());
+        assertEquals(1, sole.raft().term());
+    }
+
     @Test
     void aVoteLostInACrashWasNeverSentAndCanBeGivenAgain() {
         final TestMember member = new TestMember(1, 3);

@@ -136,7 +136,7 @@ class ElectionPriorityTest {
         assertEquals(List.of(2), cluster.leaders());
     }
 
-    /** The leader receives its messages, but the voters that it needs do not. */
+    /** Only the leader receives its messages, and like older builds it does not find that out. */
     @Test
     void transfersToAPreferredMemberThatCannotWinBecomeRarer() {
         final TestCluster cluster = with(9, 7, 5, 3, 1);
@@ -151,7 +151,10 @@ class ElectionPriorityTest {
         int handOvers = 0;
         long term = cluster.member(2).raft().term();
         for (int i = 0; i < 60; i++) {
-            cluster.run(HOLD);
+            for (long passed = 0; passed < HOLD; passed += MS) {
+                PlantedRaft.takesOverBlindly(cluster.member(1).raft());
+                cluster.run(MS);
+            }
             handOvers += cluster.member(2).raft().term() > term ? 1 : 0;
             term = cluster.member(2).raft().term();
         }

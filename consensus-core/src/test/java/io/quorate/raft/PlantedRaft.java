@@ -1,6 +1,7 @@
 package io.quorate.raft;
 
 import io.quorate.sim.PlantedFields;
+import io.quorate.wire.AppendEntries;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
@@ -85,7 +86,7 @@ public final class PlantedRaft {
             @SuppressWarnings("unchecked")
             final Deque<Object> entries = (Deque<Object>) PlantedFields.get(membership, "entries");
             entries.addLast(PlantedFields.make(entries.getFirst(), -1L,
-                    Configuration.ofVoters(List.of(raft.state.id))));
+                    Configuration.ofVoters(List.of(raft.state.id)), false));
         }
     }
 
@@ -101,6 +102,34 @@ public final class PlantedRaft {
                 raft.membership().asOf(raft.configurationIndex() - 1),
                 raft.state.id) == 0) {
             raft.election.timer.waitForLeader();
+        }
+    }
+
+    /** A leader takes answered heartbeats for progress. */
+    public static void neverGivesWay(final Raft raft) {
+        PlantedFields.set(raft.leader.stall, "stallNs", Long.MAX_VALUE);
+    }
+
+    /** A member takes over without having asked whether it reaches a majority. */
+    public static void takesOverBlindly(final Raft raft) {
+        for (int slot = 0; slot < MemberSlots.CAPACITY; slot++) {
+            raft.follower.majority.onAnswer(slot);
+        }
+    }
+
+    /** Of the rejections of one cycle the last is sent. Call it before each append. */
+    public static void rejectsOnlyTheLast(final Raft raft, final AppendEntries next) {
+        if (next.prevIndex() > raft.commitIndex()
+                && !raft.state.log.holds(next.prevIndex(), next.prevTerm())) {
+            PlantedFields.set(raft.follower, "rejectedPrev", -1L);
+        }
+    }
+
+    /** A founder goes on waiting for the log that the operator has given up. */
+    public static void remembersTheLostLog(final Raft raft) {
+        if (raft.role() == Role.LEADER && raft.configurationIndex() == 0
+                && raft.state.logHolder() == 0) {
+            raft.state.storeLogHolder(raft.state.id % raft.configuration().members().size() + 1);
         }
     }
 

@@ -5,6 +5,8 @@ import io.quorate.port.VoteStore;
 /** A vote store in memory, whose disk writes when the test allows it. */
 final class TestVotes implements VoteStore {
     private final long identity;
+    /** How often term and vote were stored. */
+    int writes;
     private int incarnation = 1;
     private long term;
     private int votedFor;
@@ -92,6 +94,7 @@ final class TestVotes implements VoteStore {
 
     @Override
     public void store(final long newTerm, final int newVotedFor, final long newPromiseNs) {
+        writes++;
         term = newTerm;
         votedFor = newVotedFor;
         promiseNs = newPromiseNs;

@@ -19,7 +19,8 @@ class LeaseTest {
     void beyondTheBoundAStaleReadByLeaseIsFound() {
         for (long seed = 1; seed <= 300; seed++) {
             try {
-                Simulation.of(seed).minutes(1).leases(BEYOND_PPM).run();
+                Simulation.of(seed).minutes(1).leases(BEYOND_PPM)    // such clocks break dates too
+                        .without(Fault.LONG_OUTAGE, Fault.QUIET_HOURS).run();
             } catch (final SimulationFailure failure) {
                 assertTrue(failure.sentence().startsWith("I11 reads: a LEASE read"),
                         failure.sentence());

@@ -3,6 +3,7 @@ package io.quorate.sim;
 import io.quorate.raft.PlantedRaft;
 import io.quorate.sim.cluster.PlantedBug;
 import io.quorate.sim.cluster.SimulatedNode;
+import io.quorate.wire.VoteRefusal;
 import io.quorate.wire.VoteReply;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
@@ -21,11 +22,14 @@ class PlantedElectionTest {
             @Override
             boolean forge(final SimulatedNode node, final VoteReply reply) {
                 reply.hasLog(false);
+                if (reply.refusal() == VoteRefusal.HEARS_LEADER) {
+                    reply.refusal(VoteRefusal.LOG_BEHIND).remainingNs(0);
+                }
                 return true;
             }
         };
         new BugHunt(test).assertFound("I4 .*", seed -> Simulation.of(seed).minutes(1).nodes(3)
-                .with(Fault.LATE_FOUNDER, Fault.REPLACED_DISK).plant(plant));
+                .with(Fault.EMPTY_BESIDE_OLD).plant(plant));
     }
 
     @Test

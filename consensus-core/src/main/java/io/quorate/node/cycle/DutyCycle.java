@@ -56,6 +56,7 @@ public final class DutyCycle {
         this.clocks = clocks;
         nowNs = clocks.monotonic().nanoTime();
         raft = new Raft(config, storage, nowNs);
+        raft.watchPieces(transport::piecesFrom);
         pipeline = new RequestPipeline(raft, config, limits, storage, transport, stateMachine,
                 clocks, counters.values());
         peerAddresses = new PeerAddresses(config, raft, storage.votes().identity(), transport,

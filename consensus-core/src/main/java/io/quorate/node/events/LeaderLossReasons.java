@@ -27,6 +27,7 @@ final class LeaderLossReasons implements LeadershipChangeLogger.Reasons {
             return raft.transferOutcome() == TransferOutcome.UNDER_WAY ? TRANSFERRED
                     : isNewerTerm ? SUPERSEDED
                     : raft.storedDamage().isLogDamaged() ? "its log was found damaged"
+                    : raft.stall().term() == raft.term() ? "no majority received its entries"
                     : "it had no contact with a majority";
         }
         final long heardNs = raft.status().leaderHeardNs();

@@ -29,6 +29,7 @@ final class MemberProblemLogger {
     private final Raft raft;
     private final LazyLogSink log;
     private final Int2ObjectHashMap<Watched> watched = new Int2ObjectHashMap<>();
+    private long stalledTerm;
     private boolean wasTroubled;         // at the report before
 
     MemberProblemLogger(final int self, final Raft raft, final LazyLogSink log) {
@@ -39,6 +40,12 @@ final class MemberProblemLogger {
 
     /** Logs the members' problems that have lasted long enough to report. */
     void report(final long nowNs) {
+        if (raft.stall().term() != stalledTerm) {
+            stalledTerm = raft.stall().term();
+            log.log(Level.WARNING, "has given up leading term ", stalledTerm,
+                    ", as a majority answered its heartbeats but received none of its entries. ",
+                    TroubledMembersReport.LONG_DATAGRAMS);
+        }
         wasTroubled = !watched.isEmpty();
         final boolean isDisplaced = raft.troubles().of(self) == MemberProblem.DISPLACED;
         watch(self, isDisplaced ? MemberProblem.DISPLACED : MemberProblem.NONE, nowNs);
@@ -60,7 +67,8 @@ final class MemberProblemLogger {
         final Watched member = watched.computeIfAbsent(id, any -> new Watched());
         if (member.trouble != trouble) {
             member.trouble = trouble;
-            member.isDue = wasTroubled || trouble == MemberProblem.DISPLACED;
+            member.isDue = wasTroubled || trouble == MemberProblem.DISPLACED
+                    || trouble == MemberProblem.STARVED;
             member.dueNs = nowNs + DELAY_NS;
         } else if (member.isDue && nowNs - member.dueNs >= 0) {
             member.isDue = trouble == MemberProblem.DISPLACED;

@@ -14,7 +14,8 @@ import io.quorate.raft.Role;
  * member can take over; otherwise it goes on leading. An unhealthy follower starts no election
  * until there has been no leader for several election timeouts, so that two unhealthy voters still
  * form a cluster. It votes like any other member, and reports its health to the leader. A member
- * with damage on its disk counts as unhealthy, whatever the limits.
+ * with damage on its disk counts as unhealthy, whatever the limits, and so does one whose entries
+ * lately reached no quorum.
  */
 public final class HealthyLeaderPolicy {
     private static final int ANYBODY = 0;
@@ -64,7 +65,7 @@ public final class HealthyLeaderPolicy {
         monitor.onProbe(probe.waitedNs());
         final boolean isHealthy = monitor.judge(raft.lastIndex(), raft.durableIndex(),
                 raft.commitIndex(), appliedIndex) == Health.HEALTHY
-                && !raft.storedDamage().forbidsLeading();
+                && !raft.storedDamage().forbidsLeading() && !raft.stall().forbidsLeading();
         leaderSeenNs = raft.leaderId() == 0 ? leaderSeenNs : nowNs;
         raft.onFitness(isHealthy ? Fitness.FIT
                 : nowNs - leaderSeenNs < electAfterNs ? Fitness.UNFIT : Fitness.NEEDED);

@@ -10,6 +10,11 @@ import java.util.Map;
 
 /** Names the members that the leader cannot count on, each with the reason. */
 public final class TroubledMembersReport {
+    /** The likely cause when heartbeats pass and entries do not. */
+    public static final String LONG_DATAGRAMS = "The path probably drops long datagrams: see that"
+            + " every link and switch port carries transport.aeron.mtu and 28 bytes more, or lower"
+            + " that setting";
+
     private TroubledMembersReport() {
     }
 
@@ -41,6 +46,7 @@ public final class TroubledMembersReport {
             case NONE -> "is up to date";
             case SILENT -> "does not answer the leader";
             case BEHIND -> "lacks entries that are committed";
+            case STARVED -> "answers heartbeats, but receives no entries. " + LONG_DATAGRAMS;
             case DISPLACED -> "has lost its disk: the cluster knows it by another storage, so it"
                     + " has no vote and gets no entries. Bring its own directory back, or let it"
                     + " rejoin: \"members remove " + id + "\", start it with an empty directory and"

@@ -9,6 +9,7 @@ import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.faults.AddressChanges;
 import io.quorate.sim.faults.DiskReplacements;
 import io.quorate.sim.faults.MajorityLoss;
+import io.quorate.sim.faults.SlowMembers;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
 import java.util.ArrayList;
@@ -28,6 +29,9 @@ public final class LivenessChecker {
     static final int GRACE_TIMEOUTS = 100;
     /** More often no log has to grow for that. */
     private static final int GROWTHS_MAX = 100_000;
+    /** For a leader to give way, and for an election that unfit members wait out. */
+    private static final int COMMIT_TIMEOUTS = 3 * TIMEOUTS;
+    private static final int DIVERGING_TIMEOUTS_MAX = 6 * TIMEOUTS;
     private static final int ATTEMPTS = 10;
 
     private final SimulationContext sim;
@@ -50,14 +54,24 @@ public final class LivenessChecker {
 
     public void run(final AddressChanges moves) {
         sim.isHealed = true;
-        final boolean isMajorityFirst = random.chance(0.5) || sim.has(Fault.HALF_MENDED);
+        final SlowMembers slow = new SlowMembers(sim);
+        final boolean isMajorityFirst =
+                random.chance(0.5) || sim.has(Fault.HALF_MENDED) || slow.isBearable();
         if (isMajorityFirst && !sim.churn.isOn() && losses.isNobodyAway()) {
+            if (slow.isBearable()) {
+                letLogsDiverge();
+            }
             final List<SimulatedNode> core = someMajority();
             heal(core);
             sim.nodes.stream().filter(node -> !core.contains(node))
                     .forEach(other -> leaveOut(other, core));
+            if (slow.isBearable()) {
+                awaitCommit(core);
+            }
+            slow.end();
             goesOn(core);
         }
+        slow.end();
         losses.end();
         heal(sim.nodes);
         if (!losses.hasEnded()) {
@@ -80,6 +94,7 @@ public final class LivenessChecker {
             await("a session for a new client", TIMEOUTS + (int) (2 * RunParameters.MILLIS
                     * SessionClients.LIMITS.timeoutMs() / timeoutNs), sessions::isNewServed);
         }
+        new PartialLinksChecker(sim, this).run();
         new SlowRestoreChecker(sim, this).run();
         sim.checks.dates.run(this);
         final MajorityLoss loss = new MajorityLoss(sim);
@@ -90,10 +105,23 @@ public final class LivenessChecker {
     }
 
     /**
+     * Lets one leader after the other append entries that reach nobody. The logs then conflict as
+     * in figure 8 of the Raft paper, which is the hardest case for their repair.
+     */
+    private void letLogsDiverge() {
+        heal(sim.nodes);
+        sim.nodes.forEach(node -> sim.network.loseLong(node.id(), true));
+        for (int left = random.below(DIVERGING_TIMEOUTS_MAX); left > 0; left--) {
+            sim.leaders().toList().forEach(load::submit);
+            sim.time.runFor(timeoutNs);
+        }
+    }
+
+    /**
      * Picks a random majority of the nodes. Runs with partly healed partitions leave out the leader
      * and its likeliest successor.
      */
-    private List<SimulatedNode> someMajority() {
+    List<SimulatedNode> someMajority() {
         final List<SimulatedNode> core = new ArrayList<>(sim.nodes);
         final int majority = core.size() / 2 + 1;
         if (sim.has(Fault.HALF_MENDED) && core.size() > majority + 1) {
@@ -141,6 +169,30 @@ public final class LivenessChecker {
             read(members);
         }
         awaitCatchUp("the same log and state", TIMEOUTS, () -> isLevel(members));
+    }
+
+    /**
+     * Requires what a client sees: it gives a command to each leader among these members, once in
+     * an election timeout, and one of those commands is committed. The time counts from when the
+     * shortest log last grew.
+     */
+    void awaitCommit(final List<SimulatedNode> members) {
+        final List<Integer> commands = new ArrayList<>();
+        long held = 0;
+        for (int waited = 0; waited < COMMIT_TIMEOUTS; waited++) {
+            members.stream().filter(SimulatedNode::isLeader)
+                    .forEach(leader -> commands.add(load.submit(leader)));
+            sim.time.runFor(timeoutNs);
+            if (commands.stream().anyMatch(command -> sim.replies.appliedAt(command) != 0)) {
+                return;
+            }
+            final long least = members.stream().mapToLong(node -> node.raft().lastIndex()).min()
+                    .orElseThrow();
+            waited = least > held ? 0 : waited;
+            held = Math.max(held, least);
+        }
+        throw new RuleViolation("I13 liveness: a majority reaches each other, and {} election"
+                + " timeouts have not brought a commit: {}", COMMIT_TIMEOUTS, sim.describe());
     }
 
     /** Reads at a random member, and retries refusals, as the leader may still change. */

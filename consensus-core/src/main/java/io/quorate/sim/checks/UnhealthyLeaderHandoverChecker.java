@@ -6,8 +6,8 @@ import io.quorate.sim.Event;
 import io.quorate.sim.cluster.SimulatedNode;
 
 /**
- * A leader hands over for the sake of its health only while it is unhealthy, and not again before
- * the quiet time has passed by its own clock.
+ * A leader hands over for the sake of its health only while it is unhealthy or has lately given
+ * way, and not again before the quiet time has passed by its own clock.
  */
 final class UnhealthyLeaderHandoverChecker {
     private long counted;                                // hand-overs so far
@@ -20,7 +20,7 @@ final class UnhealthyLeaderHandoverChecker {
         }
         final Health health = node.counters().health();
         node.sim().note(Event.HAND_OVER, node, health.name(), 0);
-        if (health == Health.HEALTHY) {
+        if (health == Health.HEALTHY && !node.raft().stall().forbidsLeading()) {
             throw new RuleViolation("health gate: node {} hands over and is healthy", node.id());
         }
         final long quietNs = node.sim().health.quietNs();

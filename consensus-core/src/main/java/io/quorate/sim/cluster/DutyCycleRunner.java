@@ -23,6 +23,7 @@ public final class DutyCycleRunner {
     private final SimulatedClock clock;
     private final SeededRandom random;
     private long slownessNs;
+    private long periodNs;                               // between its events; 0 for any time
     private long idleNs = IDLE_NS_MIN;
     private Runnable interruption;                       // after the next message; null for none
     private long sentBefore;
@@ -40,6 +41,11 @@ public final class DutyCycleRunner {
         slownessNs = byNs;
     }
 
+    /** Lets the member run only once in that period, as on a starved host; 0 ends that. */
+    public void runOnlyEvery(final long everyNs) {
+        periodNs = everyNs;
+    }
+
     /** Runs an action as soon as a duty cycle has sent something, if the node still leads. */
     public void afterSending(final Runnable action) {
         interruption = action;
@@ -49,6 +55,8 @@ public final class DutyCycleRunner {
     private void onWake() {
         if (node.crashPoints().isInCycle) {              // of a life that has ended as it stood
             alarm.after(RunParameters.MILLIS);
+        } else if (periodNs > 0 && sim.time.nowNs() % periodNs != 0) {
+            alarm.after(periodNs - sim.time.nowNs() % periodNs);
         } else if (sim.exact != null) {
             runBusy(node.wire());
             sim.exact.onWorked(node);

@@ -33,6 +33,8 @@ public final class SimulatedNetwork {
     private final int[][] cuts;
     private final long[][] refusesUntilNs;
     private final double[][] losses;                     // beyond those of the weather
+    private final int[] losesLong;                       // by sender; like cuts
+    private final long[] burstNs;                        // by receiver; 0 for none
     private final long[][][] newestNs;                   // from, to, lane: the newest arrival
     private final byte[][][] keptAppends;                // by receiver: to be sent once more
     private final byte[][][] keptVotes;
@@ -49,6 +51,8 @@ public final class SimulatedNetwork {
         addresses = new SimulatedAddresses(sim.faults, ids - 1);
         cuts = new int[ids][ids];
         refusesUntilNs = new long[ids][ids];
+        losesLong = new int[ids];
+        burstNs = new long[ids];
         losses = new double[ids][ids];
         newestNs = new long[ids][ids][2];
         keptAppends = new byte[ids][KEPT][];
@@ -74,6 +78,16 @@ public final class SimulatedNetwork {
         losses[from][to] = share;
     }
 
+    /** Begins or ends the loss of a member's messages with entries or parts of a snapshot. */
+    public void loseLong(final int from, final boolean isLost) {
+        losesLong[from] = Math.max(0, losesLong[from] + (isLost ? 1 : -1));
+    }
+
+    /** Delivers to a member only once in that period; 0 ends that, which {@link #heal} does not. */
+    public void deliverInBursts(final int to, final long periodNs) {
+        burstNs[to] = periodNs;
+    }
+
     boolean isCut(final int from, final int to) {
         return cuts[from][to] > 0;
     }
@@ -89,6 +103,7 @@ public final class SimulatedNetwork {
     public void heal() {
         final long blockedAfterNs = sim.time.nowNs() + sim.cluster.electionNsMax();
         isCalm(true);
+        Arrays.fill(losesLong, 0);
         for (int from = 0; from < cuts.length; from++) {
             Arrays.fill(cuts[from], 0);
             Arrays.fill(refusesUntilNs[from], 0);
@@ -119,6 +134,11 @@ public final class SimulatedNetwork {
             newestReplies[from.id()] = frame;
         }
         if (cuts[from.id()][to] > 0) {
+            lose(from, to);
+            return;
+        }
+        if (losesLong[from.id()] > 0 && isBulk
+                && frame.length > SimulatedTransport.FRAME_OFFSET + message.fixedLength()) {
             lose(from, to);
             return;
         }
@@ -217,6 +237,9 @@ public final class SimulatedNetwork {
         }
         final int lane = isBulk ? 1 : 0;
         long arrivalNs = sim.time.nowNs() + delayNs;
+        if (burstNs[to] > 0) {
+            arrivalNs += burstNs[to] - arrivalNs % burstNs[to];
+        }
         if (arrivalNs <= newestNs[from][to][lane]) {
             if (now.isOrdered()) {
                 arrivalNs = newestNs[from][to][lane] + 1;

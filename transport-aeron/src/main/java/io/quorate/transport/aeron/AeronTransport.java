@@ -59,6 +59,11 @@ public final class AeronTransport implements Transport {
     }
 
     @Override
+    public long piecesFrom(final int memberId) {
+        return connections == null ? 0 : connections.piecesFrom(memberId);
+    }
+
+    @Override
     public void flush() {
         if (connections != null && !isClosed) {
             connections.flush();

@@ -158,6 +158,12 @@ final class MemberConnections implements AeronResources {
         isConnecting = true;
     }
 
+    /** Implements {@link io.quorate.port.Transport#piecesFrom}. */
+    long piecesFrom(final int member) {
+        final PeerConnection link = linkByPeer.get(member);
+        return link == null ? 0 : link.bulkPieces();
+    }
+
     /** Implements {@link io.quorate.port.Transport#memberKey}. */
     TrustedKey keyOf(final int member) {
         final PeerConnection link = linkByPeer.get(member);

@@ -123,6 +123,10 @@ final class PeerConnection {
         return bulk.poll(limit);
     }
 
+    long bulkPieces() {
+        return bulk.pieces();
+    }
+
     /** Whether the peer has connected since the last {@link #tend}. */
     boolean isPeerNew() {
         return isPeerNew;

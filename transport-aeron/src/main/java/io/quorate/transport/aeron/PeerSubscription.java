@@ -5,6 +5,7 @@ import io.aeron.FragmentAssembler;
 import io.aeron.Image;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
+import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
 import org.agrona.DirectBuffer;
 
@@ -26,6 +27,7 @@ final class PeerSubscription {
     private final Subscription subscription;
     private Image image;
     private int sessionId;
+    private long pieces;
     private boolean isDraining;                  // what an older process has left is dropped
 
     /**
@@ -40,7 +42,7 @@ final class PeerSubscription {
         this.assembler = new FragmentAssembler(frames);
         this.onNewest = onNewest;
         this.sealed = sealed;
-        reader = sealed == null ? this::onFragment : sealed;
+        reader = this::onFragment;
         if (sealed != null) {
             sealed.attach(this);
         }
@@ -87,9 +89,17 @@ final class PeerSubscription {
 
     private void onFragment(final DirectBuffer buffer, final int offset, final int length,
             final Header header) {
-        if (isPassedOn(header.sessionId())) {
+        pieces += (header.flags() & FrameDescriptor.END_FRAG_FLAG) == 0 ? 1 : 0;
+        if (sealed != null) {
+            sealed.onFragment(buffer, offset, length, header);
+        } else if (isPassedOn(header.sessionId())) {
             assembler.onFragment(buffer, offset, length, header);
         }
+    }
+
+    /** How many fragments have arrived that do not end their frame. */
+    long pieces() {
+        return pieces;
     }
 
     /** Whether the frames of a session are passed on. */

@@ -52,6 +52,18 @@ class SealedMembersTest {
     }
 
     @Test
+    void thePiecesOfALongMessageAreCountedAndHeartbeatsAreNot() {
+        net.member(1, KEYS.ofMember(1, REQUIRED));
+        final Transport two = net.member(2, KEYS.ofMember(2, REQUIRED));
+        net.awaitExchange();
+        assertEquals(0, two.piecesFrom(1));
+
+        net.await("room", () -> net.send(1, 1, "long".repeat(16_384)));
+
+        net.await("a piece", () -> two.piecesFrom(1) > 0);
+    }
+
+    @Test
     void clearTextIsDroppedAndLoggedWhereKeysAreRequired() {
         net.member(1, Keyring.OFF);
         final Transport two = net.member(2, KEYS.ofMember(2, REQUIRED));

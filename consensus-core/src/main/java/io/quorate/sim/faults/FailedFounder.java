@@ -1,0 +1,46 @@
+package io.quorate.sim.faults;
+
+import io.quorate.sim.Fault;
+import io.quorate.sim.cluster.SimulatedNode;
+import io.quorate.sim.cluster.SimulationContext;
+
+/**
+ * Starts the run where an operator is needed: the members have heard of a log that is lost for
+ * good. The first one that founds the cluster on the operator's order ends before its first entry
+ * has reached anybody, and starts again.
+ */
+public final class FailedFounder extends OptionalFaultInjector {
+    public FailedFounder(final SimulationContext sim) {
+        super(sim, Fault.FAILED_FOUNDER);
+    }
+
+    /** Call it before the members start. */
+    public void begin() {
+        if (!isOn() || sim.churn.isOn() || sim.nodes.size() == 1 || !sim.cluster.canRestart()) {
+            return;
+        }
+        final int lost = sim.anyNode(random).id();
+        for (final SimulatedNode node : sim.nodes) {
+            sim.network.loseLong(node.id(), true);
+            if (node.id() != lost) {
+                node.disk().whileStopped(storage -> storage.votes().storeLogHolder(lost));
+            }
+        }
+        awaitFounder();
+    }
+
+    private void awaitFounder() {
+        final SimulatedNode founder = sim.leader();
+        if (sim.isHealed) {
+            return;
+        }
+        if (founder == null || founder.raft().durableIndex() == 0) {
+            sim.time.after(sim.cluster.heartbeatNs(), this::awaitFounder);
+            return;
+        }
+        struck(founder, "ends before it has sent its first entry", 0);
+        founder.crash(false);
+        sim.nodes.forEach(node -> sim.network.loseLong(node.id(), false));
+        sim.time.after(random.exponential(sim.cluster.electionNsMax()), founder::startIfDown);
+    }
+}

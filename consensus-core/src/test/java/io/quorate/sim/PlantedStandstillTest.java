@@ -1,0 +1,54 @@
+package io.quorate.sim;
+
+import io.quorate.raft.PlantedRaft;
+import io.quorate.raft.Raft;
+import io.quorate.sim.cluster.PlantedBug;
+import io.quorate.sim.cluster.SimulatedNode;
+import io.quorate.wire.AppendEntries;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+
+/** Bugs that stop the commits although a majority is alive. */
+class PlantedStandstillTest {
+    private static PlantedBug inEachCycle(final Consumer<Raft> bug) {
+        return new MessageForger() {
+            @Override
+            void onCycle(final SimulatedNode node) {
+                bug.accept(node.raft());
+            }
+        };
+    }
+
+    @Test
+    void aLeaderThatTakesHeartbeatsForProgressIsFound(final TestInfo test) {
+        new BugHunt(test).assertFound("I13 .*", inEachCycle(PlantedRaft::neverGivesWay));
+    }
+
+    @Test
+    void aPreferredMemberThatTakesOverWithoutAMajorityIsFound(final TestInfo test) {
+        new BugHunt(test).assertFound("no needless term.*",
+                seed -> Simulation.of(seed).minutes(1).nodes(5)
+                        .with(Fault.PRIORITIES, Fault.PARTIAL_PARTITION)
+                        .plant(inEachCycle(PlantedRaft::takesOverBlindly)));
+    }
+
+    @Test
+    void aFounderThatWaitsForTheLogItHasReplacedIsFound(final TestInfo test) {
+        new BugHunt(test).assertFound("I13 .*", seed -> Simulation.of(seed).minutes(1)
+                .with(Fault.FAILED_FOUNDER).plant(inEachCycle(PlantedRaft::remembersTheLostLog)));
+    }
+
+    @Test
+    void aSlowFollowerThatSendsOnlyItsLastRejectionIsFound(final TestInfo test) {
+        new BugHunt(test).assertFound("I13 .*", seed -> Simulation.of(seed).minutes(1)
+                .with(Fault.SLOW_CYCLES).without(Fault.BURSTS, Fault.MIXED_SETTINGS)
+                .plant(new MessageForger() {
+                    @Override
+                    boolean forge(final SimulatedNode node, final AppendEntries message) {
+                        PlantedRaft.rejectsOnlyTheLast(node.raft(), message);
+                        return true;
+                    }
+                }));
+    }
+}
