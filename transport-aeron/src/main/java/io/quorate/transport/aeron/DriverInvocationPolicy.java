@@ -18,6 +18,8 @@ import org.agrona.concurrent.AgentInvoker;
 final class DriverInvocationPolicy {
     private static final int NEWS_MAX = 100;
     private static final int POLLS_PER_CHECK = 4;         // between two checks of the driver's news
+    private static final long SLOW_NS = 10_000_000;       // between two checks without a wait
+    private static final int SLOW_RUNS_MAX = 32;
 
     private final AeronDriver driver;
     private final DriverRunner runner;
@@ -25,7 +27,10 @@ final class DriverInvocationPolicy {
     private final int receiver;
     private long seenRuns;
     private boolean isFresh;
-    private int polls;
+    private int polls;                                    // since the last check
+    private boolean isCheckDue;
+    private boolean hasAwaited;                           // since the last check
+    private long checkedNs;
     private boolean isRefused;        // the newest message was refused: it will be resent soon
 
     /** For the transport of that member, or of a client (0). */
@@ -41,16 +46,37 @@ final class DriverInvocationPolicy {
      * Runs the driver before a poll, if it has not run lately or data waits; returns the work done.
      */
     int beforePoll() {
-        polls++;
+        polls = (polls + 1) % POLLS_PER_CHECK;
+        isCheckDue = polls == 0;
         final boolean isDue = runner.runs() == seenRuns && !isFresh || runner.isBusy()
                 || runner.pending(receiver) > 1;
         final int work = isDue ? runDriver() : skip();
-        return work + (isCheckDue() ? runClient() : 0);
+        return work + (isCheckDue ? catchUpIfSlow() + runClient() : 0);
+    }
+
+    /**
+     * Lets a thread that polls seldom do all that waits, and check again in its next poll. A run of
+     * the driver takes one command, so they would queue up for longer than an attempt to connect
+     * lasts, and each new attempt would add more.
+     */
+    private int catchUpIfSlow() {
+        final long nowNs = System.nanoTime();
+        final boolean isSlow = !hasAwaited && nowNs - checkedNs > SLOW_NS;
+        checkedNs = nowNs;
+        hasAwaited = false;
+        int runs = 0;
+        if (isSlow) {
+            polls = POLLS_PER_CHECK - 1;
+            while (runs < SLOW_RUNS_MAX && runDriver() > 0) {
+                runs++;
+            }
+        }
+        return runs;
     }
 
     /** Whether this poll should also run the occasional checks of state that seldom changes. */
     boolean isCheckDue() {
-        return polls % POLLS_PER_CHECK == 0;
+        return isCheckDue;
     }
 
     /**
@@ -105,6 +131,7 @@ final class DriverInvocationPolicy {
         isFresh = false;
         seenRuns = runner.runs();
         polls = POLLS_PER_CHECK - 1;
+        hasAwaited = true;
         return hasWaited;
     }
 

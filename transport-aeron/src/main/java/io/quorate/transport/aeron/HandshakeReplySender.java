@@ -19,6 +19,7 @@ final class HandshakeReplySender {
     private static final int OPEN_MAX = 8;
     private static final int MTU = 256;
     private static final long LIFE_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final int LIFE_TENDS = 24;            // as well, or slow cycles never connect it
     private static final long CONNECTING_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final DriverConnection connection;
@@ -33,6 +34,7 @@ final class HandshakeReplySender {
         private final long requestedNs;
         private DirectBuffer frame;              // null once it is sent, or cannot be
         private ExclusivePublication publication;
+        private int tends;
 
         Sending(final long registrationId, final DirectBuffer frame, final long nowNs) {
             this.registrationId = registrationId;
@@ -85,7 +87,7 @@ final class HandshakeReplySender {
         boolean isUnderWay = false;
         for (int i = open.size() - 1; i >= 0; i--) {
             final Sending sending = open.get(i);
-            if (nowNs - sending.requestedNs > LIFE_NS) {
+            if (++sending.tends > LIFE_TENDS && nowNs - sending.requestedNs > LIFE_NS) {
                 close(open.remove(i));
             } else if (sending.frame != null) {
                 offer(sending);

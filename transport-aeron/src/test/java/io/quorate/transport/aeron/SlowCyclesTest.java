@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Members with keys whose duty cycles, and so their drivers, run seldom, as on a starved host. */
 class SlowCyclesTest {
-    private static final Duration PAUSE = Duration.ofMillis(60);
+    private static final Duration PAUSE = Duration.ofMillis(150);
 
     private final ClusterKeys keys = new ClusterKeys();
     private final List<Peer> members = FreePorts.members(3);
