@@ -216,7 +216,7 @@ final class CompareCommand extends Verb {
                 builds, plan, typedAtFirst())).orElse(asTyped);
         for (int side = 0; side < builds.size(); side++) {
             if (run.lackingParams(side).contains(Links.KEY)
-                    && TestHostLauncher.needHosts(asTyped.params())) {
+                    && run.hasProcesses()) {
                 words().println("note: the benchmarks of " + builds.get(side).name()
                         + " do not notice a member that ends during a fork");
             }

@@ -40,8 +40,10 @@ record ComparedBuild(String name, Path home, Path jar, Git git) {
     static Optional<ComparedBuild> of(final String word) {
         final Path path = Path.of(word);
         if (word.endsWith(".jar") && Files.isRegularFile(path)) {
-            return Optional.of(new ComparedBuild(named(path.getFileName().toString()
-                    .replace(".jar", "")), null, path.toAbsolutePath(), Git.ofBuild(path)));
+            final Path jar = path.toAbsolutePath().normalize();
+            final String name = jar.toString().replace("/" + JAR, "").replaceFirst(".*/", "");
+            return Optional.of(new ComparedBuild(named(name.replace(".jar", "")), null, jar,
+                    Git.ofBuild(path)));
         }
         if (Files.isRegularFile(path.resolve("quorate"))
                 && Files.isRegularFile(path.resolve("pom.xml"))) {

@@ -75,6 +75,13 @@ final class InterleavedRun {
                 .collect(Collectors.toSet());
     }
 
+    /** Whether a benchmark runs its members as processes, on whatever links. */
+    boolean hasProcesses() {
+        return TestHostLauncher.needHosts(stages.stream().flatMap(List::stream)
+                .flatMap(stage -> stage.chosen().stream()).map(BenchmarkCatalogue::defaults)
+                .toList());
+    }
+
     /** Estimates how many seconds the run takes, unless its time budget ends it early. */
     int seconds() {
         return plan.forks() * stages.stream().flatMap(List::stream)

@@ -40,6 +40,13 @@ class ComparedBuildTest {
     }
 
     @Test
+    void theJarOfACheckoutHasItsName() throws IOException {
+        final Path target = Files.createDirectories(directory.resolve("before/benchmarks/target"));
+        final Path jar = Files.createFile(target.resolve("benchmarks.jar"));
+        assertEquals("before", ComparedBuild.of(jar.toString()).orElseThrow().name());
+    }
+
+    @Test
     void aCheckoutIsBuiltWhereItIs() throws IOException {
         Files.createFile(directory.resolve("quorate"));
         Files.createFile(directory.resolve("pom.xml"));
