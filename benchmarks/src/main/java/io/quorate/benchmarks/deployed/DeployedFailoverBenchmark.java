@@ -31,8 +31,8 @@ import org.openjdk.jmh.infra.IterationParams;
  * the settings of {@code examples/}. The time runs from {@code kill -9} until a client over the
  * network has the answer to a command that it sent after that. The killed member then starts again.
  *
- * <p>Expect some milliseconds with any heap; on JDK 18 to 20 the time in which
- * the kernel frees the {@code touchedMib} of heap comes on top.
+ * <p>Expect some milliseconds with any heap; on JDK 18 to 20 the time in which the kernel frees the
+ * {@code touchedMib} of heap comes on top.
  */
 @BenchmarkQuestion("How long are writes impossible when the leader's process is killed?")
 @State(Scope.Benchmark)

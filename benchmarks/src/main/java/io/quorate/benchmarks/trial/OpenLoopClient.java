@@ -17,8 +17,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Runs an {@link OpenLoop} against a rig through the {@link QuorateClient} that users have, and
  * tells when an outage ends. What the client needs to find the new leader is part of the time.
  *
- * <p>The client waits for an answer for the shortest election timeout before it asks another
- * member. One thread calls everything; the client is closed with its rig.
+ * <p>The client looks for its leader with the default settings. One thread calls everything; the
+ * client is closed with its rig.
  */
 public final class OpenLoopClient {
     private static final int WINDOW = 1024;                  // of a session, at most
