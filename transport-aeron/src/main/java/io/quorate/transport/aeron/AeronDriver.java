@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.NoOpLock;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
@@ -44,6 +45,7 @@ public final class AeronDriver implements AutoCloseable {
     private final LogBufferAllocator streamMemory;       // null if external
     private final SendSocketChooser sendSockets = new SendSocketChooser();
     private final Set<String> members = ConcurrentHashMap.newKeySet();
+    private NanoClock pollClock = System::nanoTime;
     private volatile boolean isClosed;
 
     /** Which threads run an embedded driver. */
@@ -137,6 +139,13 @@ public final class AeronDriver implements AutoCloseable {
      */
     static AeronDriver invoked(final long silenceNs) {
         return start(Threading.INVOKED, null, silenceNs, true);
+    }
+
+    /** Starts an invoked driver whose transports tell by that clock how often they are polled. */
+    static AeronDriver invoked(final NanoClock pollClock) {
+        final AeronDriver driver = invoked();
+        driver.pollClock = pollClock;
+        return driver;
     }
 
     /**
@@ -266,6 +275,10 @@ public final class AeronDriver implements AutoCloseable {
                 .driverAgentInvoker(
                         runner.guardedInvoker(mediaDriver.context().errorHandler(), directory))
                 .driverTimeoutMs(TimeUnit.NANOSECONDS.toMillis(DriverSettings.EMBEDDED_TIMEOUT_NS));
+    }
+
+    NanoClock pollClock() {
+        return pollClock;
     }
 
     /** Returns what runs an embedded driver. For an external one it does nothing. */

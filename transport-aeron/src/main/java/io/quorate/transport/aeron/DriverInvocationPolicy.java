@@ -60,7 +60,7 @@ final class DriverInvocationPolicy {
      * lasts, and each new attempt would add more.
      */
     private int catchUpIfSlow() {
-        final long nowNs = System.nanoTime();
+        final long nowNs = driver.pollClock().nanoTime();
         final boolean isSlow = !hasAwaited && nowNs - checkedNs > SLOW_NS;
         checkedNs = nowNs;
         hasAwaited = false;

@@ -12,6 +12,8 @@ import io.quorate.wire.AppendEntries;
 import io.quorate.wire.AppendReply;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.CachedNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,7 +26,9 @@ class DriverInvocationPolicyTest {
     private static final Transport.FrameHandler DEAF = (buffer, offset, length) -> {};
     private static final int LIMIT = 10;
 
-    private final AeronDriver driver = AeronDriver.invoked();
+    // It stands still, so that a busy machine does not make the loop a slow one.
+    private final CachedNanoClock clock = new CachedNanoClock();
+    private final AeronDriver driver = AeronDriver.invoked(clock);
     private final List<Peer> members = FreePorts.members(2);
     private final Transport one = open(1);
     private final Transport two = open(2);
@@ -81,6 +85,19 @@ class DriverInvocationPolicyTest {
             two.poll(DEAF, LIMIT);
         }
         assertEquals(rounds / 2, driver.runner().runs() - before);
+    }
+
+    @Test
+    void aLoopWithLongRoundsRunsItsDriverInEachPoll() {
+        final int rounds = 100;
+        final long before = driver.runner().runs();
+        for (int round = 0; round < rounds; round++) {
+            clock.advance(TimeUnit.MILLISECONDS.toNanos(150));
+            one.poll(DEAF, LIMIT);
+            two.poll(DEAF, LIMIT);
+        }
+        final long runs = driver.runner().runs() - before;
+        assertTrue(runs >= 2 * rounds - LIMIT, runs + " runs for " + rounds + " rounds");
     }
 
     @Test
