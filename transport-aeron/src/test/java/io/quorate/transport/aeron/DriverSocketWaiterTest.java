@@ -11,6 +11,7 @@ import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
 import io.quorate.wire.AppendEntries;
 import io.quorate.wire.AppendReply;
+import io.quorate.wire.Message;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -107,17 +108,20 @@ class DriverSocketWaiterTest {
     void theFirstMessageOfATermIsFlushedToo() {
         meet();
         final AppendReply word = AppendReply.allocated();
-        final int[] received = new int[1];
+        // The messages are numbered, because some of the meeting may still be under way.
+        final long[] newest = new long[1];
         for (int sent = 1; sent <= MESSAGES_OF_TWO_TERMS; sent++) {
             final int expected = sent;
+            word.speaker(sent, 1, 1);
             Await.until("the stream to have room", () -> {
                 one.poll(DEAF, 10);              // status messages
                 return one.send(2, word);
             });
             one.flush();
             Await.until("message " + sent + " to arrive", () -> {
-                two.poll((buffer, offset, length) -> received[0]++, 10);
-                return received[0] == expected;
+                two.poll((buffer, offset, length) -> newest[0] = Message.clusterIdOf(buffer,
+                        offset), 10);
+                return newest[0] == expected;
             });
         }
     }
