@@ -62,6 +62,12 @@ class ChurnTest {
         Simulation.of(265).run();
     }
 
+    /** The operator removed one of three voters 11 ms after another had lost its disk for good. */
+    @Test
+    void noChangeReliesOnADiskThatWasJustLost() {
+        Simulation.of(1271).run();
+    }
+
     /** An earlier step of a clock was undone after healing, so two of four clocks were wrong. */
     @Test
     void oneClockAloneIsWrongWhileTheDateIsChecked() {

@@ -75,12 +75,30 @@ public final class MembershipChurn {
     private void ask(final SimulatedNode leader) {
         final MembershipView view = leader.agent().membership();
         final MembershipChange change = new MembershipChange(view.index(), wanted());
+        if (reliesOnUnnoticedLoss(leader, change)) {
+            return;
+        }
         sim.announce(leader.id(), "is to change members", view.index());
         asked.add(leader.change(change));
         if (transfers.chance(0.3)) {
             sim.time.after(transfers.logUniform(RunParameters.MICROS,
                     sim.cluster.electionNsMin()), () -> handOver(leader, change));
         }
+    }
+
+    /**
+     * Whether the wanted voters are a majority only with one that has just lost its disk. No leader
+     * can refuse that before it misses the member, and no cluster survives it.
+     */
+    private boolean reliesOnUnnoticedLoss(final SimulatedNode leader,
+            final MembershipChange change) {
+        final List<Integer> wanted = change.members().stream()
+                .filter(member -> member.role() == MemberRole.VOTER)
+                .map(MembershipChange.Wanted::id).toList();
+        final long away = wanted.stream().filter(id -> sim.node(id).isAway()).count();
+        return 2 * away >= wanted.size() && leader.raft().status().standing().peers().stream()
+                .anyMatch(peer -> wanted.contains(peer.id()) && sim.node(peer.id()).isAway()
+                        && peer.silentNs() <= leader.config().electionTimeoutNsMin());
     }
 
     /** Transfers leadership, in the middle of a change, to a voter that is being removed. */
