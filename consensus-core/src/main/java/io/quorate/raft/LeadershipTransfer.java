@@ -151,7 +151,7 @@ final class LeadershipTransfer {
             sendDueNs = nowNs;
         }
         if (isStillLeading()) {
-            replaceSilentTarget(nowNs);
+            replaceUnfitTarget(nowNs);
             final boolean isOver = nowNs - endsNs >= 0 || !remainsVoter(target);
             outcome = isOver ? TransferOutcome.ABORTED : outcome;
         } else {
@@ -160,12 +160,12 @@ final class LeadershipTransfer {
     }
 
     /**
-     * Chooses another target if this one is silent. The timeout runs on, as clients are waiting.
+     * Chooses another target if this one is silent or cannot lead. The timeout runs on, as clients
+     * are waiting.
      */
-    private void replaceSilentTarget(final long nowNs) {
-        final ReplicationProgress other = isSilent(target) || !remainsVoter(target)
-                ? bestTarget(candidates)
-                : null;
+    private void replaceUnfitTarget(final long nowNs) {
+        final boolean isUnfit = isSilent(target) || target.isUnhealthy() || !remainsVoter(target);
+        final ReplicationProgress other = isUnfit ? bestTarget(candidates) : null;
         if (other != null && !isSilent(other)) {
             target = other;
             sendDueNs = nowNs;

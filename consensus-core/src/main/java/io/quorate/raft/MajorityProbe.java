@@ -12,7 +12,8 @@ import java.util.Arrays;
  * <p>With up to three voters the leader and this member are a majority, and nothing is sent.
  * Otherwise the member sends health checks to the other voters, which every build answers. It does
  * so while its priority is above the leader's, and from the leader's request to take over until it
- * has the answers. Meanwhile it reports itself as unfit, so that the leader chooses another.
+ * has the answers. While those are overdue it reports itself as unfit, so that the leader chooses
+ * another.
  */
 final class MajorityProbe {
     private static final long NUMBER = Long.MAX_VALUE;       // no detector counts so far
@@ -27,6 +28,7 @@ final class MajorityProbe {
     private boolean isAskedToLead;
     private long askedNs;
     private long dueNs;
+    private boolean isAsking;            // since the last heartbeat
     private boolean isMissing;
 
     MajorityProbe(final RaftState state) {
@@ -42,6 +44,7 @@ final class MajorityProbe {
     void begin() {
         Arrays.fill(hasAnswered, false);
         isAskedToLead = false;
+        isAsking = false;
         isMissing = false;
         dueNs = state.nowNs();
     }
@@ -96,8 +99,8 @@ final class MajorityProbe {
         }
         dueNs = state.nowNs() + state.config.heartbeatNs();
         final boolean isWanted = isAskedToLead || isPreferredToLeader();
-        isMissing = isWanted && !reachesMajority();
-        final boolean isAsking = isWanted && !isAnsweredWithin(0);
+        isMissing = (isAsking || isPreferredToLeader()) && isWanted && !reachesMajority();
+        isAsking = isWanted && !isAnsweredWithin(0);
         int sent = 0;
         for (int slot = 0; isAsking && slot < state.membership.slots.limit(); slot++) {
             if (isOther(slot) && state.membership.quorum().includes(slot) && outbound

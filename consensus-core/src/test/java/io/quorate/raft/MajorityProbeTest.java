@@ -54,6 +54,21 @@ class MajorityProbeTest {
     }
 
     @Test
+    void aHandoverPassesOverAMemberThatFindsNoMajority() {
+        cluster.heal();
+        for (final int other : List.of(1, 4, 5)) {
+            cluster.cut(3, other);
+            cluster.cut(other, 3);
+            cluster.cut(1, other);
+        }
+        cluster.run(2 * TIMEOUT_MIN);
+
+        hub.transfer(0);
+
+        assertEquals(List.of(4), cluster.run(TIMEOUT_MIN).leaders());
+    }
+
+    @Test
     void aTransferToAMemberWithoutAMajorityIsAbortedAndCostsNoTerm() {
         cluster.run(TIMEOUT_MAX);
         hub.transfer(3);
