@@ -119,7 +119,7 @@ final class ClusterConnection {
             return;
         }
         if (reply.correlation() == LeaderNotice.CORRELATION) {
-            announced = reply.index() > announcedTerm ? reply.leaderId() : announced;
+            announced = reply.index() >= announcedTerm ? reply.leaderId() : announced;
             announcedTerm = Math.max(announcedTerm, reply.index());
             return;
         }

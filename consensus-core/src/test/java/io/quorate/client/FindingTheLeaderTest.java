@@ -47,6 +47,17 @@ class FindingTheLeaderTest extends ScriptedClient {
         assertEquals(List.of(), said());
     }
 
+    /** A follower's notice names that follower while the client has no connection to the leader. */
+    @Test
+    void theLeadersOwnNoticeCorrectsOneThatLedToAFollower() {
+        open(2);
+        announce(1, 5);
+        said();
+        announce(3, 5);
+
+        assertEquals(List.of("3: 1/1 of 17"), said());
+    }
+
     @Test
     void aReaderLeavesTheOldLeaderAndStaysWithAFollower() {
         call(CallKind.READ);
