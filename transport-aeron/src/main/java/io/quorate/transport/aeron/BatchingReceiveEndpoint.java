@@ -134,7 +134,9 @@ abstract class BatchingReceiveEndpoint extends ReceiveChannelEndpoint {
         final int type = FrameDescriptor.frameType(frame, 0);
         if (type == HeaderFlyweight.HDR_TYPE_DATA || type == HeaderFlyweight.HDR_TYPE_PAD) {
             data.wrap(frame);
-            onDataPacket(data, frame, length, from, 0);
+            if (streams.takes(data.sessionId(), data.streamId(), length, from, clock.nanoTime())) {
+                onDataPacket(data, frame, length, from, 0);
+            }
             return length > DataHeaderFlyweight.HEADER_LENGTH
                     && (byte) data.flags() == FrameDescriptor.UNFRAGMENTED;
         }
