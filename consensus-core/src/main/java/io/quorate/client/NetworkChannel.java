@@ -45,6 +45,7 @@ final class NetworkChannel implements Channel {
     private ReplyHandler handler;
     private long cluster;                // its identity; 0 until a member has told it
     private int leader;                  // as the newest reply named it
+    private long change = LeaderNotice.POLL;     // the correlation of the newest change of members
     private boolean hasAnswer;
     private int foreignMember;
     private boolean isForeignReported;
@@ -78,6 +79,9 @@ final class NetworkChannel implements Channel {
             final int offset, final int length) {
         if (isSentOnce(request.kind()) && members.find(member).isInDoubt()) {
             return false;
+        }
+        if (request.kind() == ClientRequest.CHANGE) {
+            change = request.correlation();
         }
         request.cluster(cluster, cluster != 0);
         return transport.send(member, request, body, offset, length);
@@ -206,6 +210,9 @@ final class NetworkChannel implements Channel {
         if (MemberListPoller.isReply(reply)) {
             members.onMembers(replies.from(), reply);
             return;
+        }
+        if (reply.correlation() == change) {
+            standby.askNow(replies.from());      // it may be stopped next, as the only one known
         }
         if (reply.leaderId() != leader && reply.leaderId() != 0) {
             leader = reply.leaderId();

@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,18 +11,21 @@ import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.security.Keyring;
 import io.quorate.wire.ClientReplies;
+import io.quorate.wire.ClientRequest;
 import io.quorate.wire.Message;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** How the network channel reports members whose process has ended. */
+/** How the network channel reports members whose process has ended, and learns of new ones. */
 class NetworkChannelTest {
     private final Deque<Integer> losses = new ArrayDeque<>();
     private final Deque<DirectBuffer> frames = new ArrayDeque<>();
+    private final List<Integer> sentKinds = new ArrayList<>();
     private boolean isBack;
     private boolean isLossDisproved;
     private final NetworkChannel channel = new NetworkChannel(new Replies(), new Links(),
@@ -68,6 +72,20 @@ class NetworkChannelTest {
         isLossDisproved = true;
         receiveReplyOf(2);
         assertFalse(channel.isGone(2));
+    }
+
+    @Test
+    void theMemberThatAnswersAChangeIsAskedForTheNewMembersAtOnce() {
+        final ClientRequest change = ClientRequest.allocated();
+        change.kind(ClientRequest.CHANGE, 0).correlation(1);
+        channel.send(2, change, new UnsafeBuffer(), 0, 0);
+
+        receiveReplyOf(2);
+        for (int poll = 0; poll < 100; poll++) {
+            channel.poll(reply -> {});
+        }
+
+        assertEquals(List.of(ClientRequest.CHANGE, ClientRequest.MEMBERS), sentKinds);
     }
 
     private void receiveReplyOf(final int member) {
@@ -120,7 +138,7 @@ class NetworkChannelTest {
         @Override
         public boolean send(final int member, final Message request,
                 final DirectBuffer body, final int offset, final int length) {
-            return true;
+            return sentKinds.add(((ClientRequest) request).kind());
         }
 
         @Override
