@@ -3,10 +3,14 @@ package io.quorate;
 import io.quorate.linux.JitThreadDetector;
 import io.quorate.linux.LinuxCalls;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * The JVM's compiler threads. They wake when code becomes hot, as a member's does that takes over
@@ -16,6 +20,8 @@ import java.nio.file.Path;
 public final class CompilerThreads {
     private static final Path THREADS = Path.of("/proc/self/task");
     private static final int NICE = 5;
+    private static final long LOOK_MS = 2_000;
+    private static final long RESTING_NS = TimeUnit.MILLISECONDS.toNanos(LOOK_MS) / 10;
 
     private CompilerThreads() {
     }
@@ -40,6 +46,46 @@ public final class CompilerThreads {
             // they keep their priority
         }
         return yielding;
+    }
+
+    /**
+     * Waits until the compiler threads have taken less than a tenth of a processor for two seconds,
+     * and then calls {@link #yieldToOthers}. Threads that yield from the start make a JVM on busy
+     * processors take longer to reach its full speed.
+     *
+     * @throws InterruptedException if the wait is interrupted; they then keep their priority
+     */
+    public static int yieldOnceAtRest() throws InterruptedException {
+        awaitRest(CompilerThreads::cpuNs, LOOK_MS);
+        return yieldToOthers();
+    }
+
+    /** Returns once the time grows by little between two looks. It falls when a thread ends. */
+    static void awaitRest(final LongSupplier cpuNs, final long lookMs) throws InterruptedException {
+        long beforeNs;
+        long afterNs = cpuNs.getAsLong();
+        do {
+            beforeNs = afterNs;
+            Thread.sleep(lookMs);
+            afterNs = cpuNs.getAsLong();
+        } while (afterNs < beforeNs || afterNs - beforeNs >= RESTING_NS);
+    }
+
+    /** The processor time of the compiler threads that are alive; 0 if the host does not tell. */
+    static long cpuNs() {
+        try (Stream<Path> threads = Files.list(THREADS)) {
+            return threads.mapToLong(CompilerThreads::cpuNsIfCompiler).sum();
+        } catch (final IOException | UncheckedIOException unknown) {
+            return 0;
+        }
+    }
+
+    private static long cpuNsIfCompiler(final Path thread) {
+        try {
+            return JitThreadDetector.isCompiler(thread) ? JitThreadDetector.cpuNs(thread) : 0;
+        } catch (final IOException hasEnded) {
+            return 0;
+        }
     }
 
     private static boolean yields(final Path thread, final LinuxCalls linux) {

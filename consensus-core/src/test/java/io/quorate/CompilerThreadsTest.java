@@ -10,7 +10,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledForJreRange;
@@ -43,6 +46,21 @@ class CompilerThreadsTest {
     @EnabledForJreRange(min = JRE.JAVA_18, max = JRE.JAVA_20)
     void aJvmWithoutNativeCallsLeavesThemAsTheyAre() {
         assertEquals(0, CompilerThreads.yieldToOthers());
+    }
+
+    @Test
+    void theyAreAtRestOnlyWhenTheirTimeGrowsByLittleAndNoneHasEnded() throws InterruptedException {
+        final Deque<Long> ms = new ArrayDeque<>(List.of(0L, 900L, 1_100L, 700L, 899L, 900L));
+
+        CompilerThreads.awaitRest(() -> TimeUnit.MILLISECONDS.toNanos(ms.remove()), 0);
+
+        assertEquals(List.of(900L), List.copyOf(ms));
+    }
+
+    @Test
+    void theirTimeIsKnown() {
+        assumeTrue(Files.exists(Path.of("/proc/self/schedstat")), "the kernel does not count it");
+        assertTrue(CompilerThreads.cpuNs() > 0);
     }
 
     private static int nice(final Path stat) {

@@ -19,4 +19,13 @@ public final class JitThreadDetector {
         final String name = Files.readString(thread.resolve("comm"));
         return name.startsWith("C1 Compiler") || name.startsWith("C2 Compiler");
     }
+
+    /**
+     * Returns the processor time that a thread has taken, in nanoseconds.
+     *
+     * @throws IOException if it has ended
+     */
+    public static long cpuNs(final Path thread) throws IOException {
+        return Long.parseLong(Files.readString(thread.resolve("schedstat")).split(" ", 2)[0]);
+    }
 }

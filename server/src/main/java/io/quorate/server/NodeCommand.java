@@ -176,9 +176,13 @@ public final class NodeCommand extends Verb {
     private void warmUp() {
         isWarmedUp = true;
         final Thread warmup = new Thread(() -> {
-            CompilerThreads.yieldToOthers();             // now that what a start needs is compiled
             LinkRehearsal.run(WARMUP_LOSSES);
             ElectionWarmup.run(ElectionWarmup.ELECTIONS);
+            try {
+                CompilerThreads.yieldOnceAtRest();
+            } catch (final InterruptedException ending) {
+                Thread.currentThread().interrupt();
+            }
         }, "quorate-warmup");
         warmup.setDaemon(true);
         warmup.start();
