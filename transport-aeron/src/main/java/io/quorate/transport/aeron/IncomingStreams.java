@@ -27,7 +27,7 @@ final class IncomingStreams {
     private final List<Stream> held = new ArrayList<>();         // by a gap, for a while already
     private ClientFlowControl clients;
     private ErrorHandler errors;
-    private long ignoredNs;                      // how long a stream that was given up gets no frame
+    private long ignoredNs;                      // for a stream that was given up
     private volatile Stream[] streams = {};
 
     /** One Aeron image. */
