@@ -37,7 +37,7 @@ final class IncomingStreams {
         private final int mtu;
         private final AdaptiveReceiverWindow window;
         private final NakTiming repairs = new NakTiming();
-        private final LastingGap gap = new LastingGap();
+        private final LastingGap gap;
         private boolean isHeld;
         private boolean isGivenUp;
         private long givenUpNs;
@@ -47,7 +47,18 @@ final class IncomingStreams {
             this.sessionId = sessionId;
             this.streamId = streamId;
             this.mtu = mtu;
+            gap = new LastingGap(mtu);
             window = new AdaptiveReceiverWindow(limit, mtu, this::remove);
+        }
+
+        private boolean isRepairDue(final int termId, final int offset, final int length,
+                final long nowNs) {
+            hold(gap.onGap(termId, offset, nowNs));
+            final boolean isDue = repairs.isDue(termId, offset, length, window.rttNs(), nowNs);
+            if (isDue) {
+                gap.onRequest();
+            }
+            return isDue;
         }
 
         private void hold(final boolean isHeldNow) {
@@ -123,9 +134,7 @@ final class IncomingStreams {
         for (int i = streams.length - 1; i >= 0; i--) {   // an older one of that id has ended
             final Stream stream = streams[i];
             if (stream.sessionId == sessionId && stream.streamId == streamId) {
-                stream.hold(stream.isGivenUp || stream.gap.onGap(termId, offset, nowNs));
-                return !stream.isGivenUp && stream.repairs.isDue(termId, offset, length,
-                        stream.window.rttNs(), nowNs);
+                return !stream.isGivenUp && stream.isRepairDue(termId, offset, length, nowNs);
             }
         }
         return true;

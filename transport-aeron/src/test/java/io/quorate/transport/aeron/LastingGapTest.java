@@ -22,13 +22,14 @@ class LastingGapTest {
     private static final int HEARTBEAT = 32;
     private static final int NEVER = -1;
 
-    private final LastingGap gap = new LastingGap();
+    private final LastingGap gap = new LastingGap(1408);
     private long nowNs;
 
     /** Lets frames arrive for a minute at most; returns how many it took to give up. */
     private int framesUntilGivenUp(final int length, final long everyMs, final long rttMs) {
         for (int frames = 1; frames <= 60_000 / everyMs; frames++) {
             nowNs += everyMs * MS;
+            gap.onRequest();
             if (gap.onFrame(length, rttMs * MS, nowNs)) {
                 return frames;
             }
@@ -45,7 +46,21 @@ class LastingGapTest {
     @Test
     void longFramesThatQueueOnASlowLinkDoNotCount() {
         gap.onGap(1, 0, nowNs);
-        assertEquals(NEVER, framesUntilGivenUp(1408, 100, 0));
+        assertEquals(NEVER, framesUntilGivenUp(1024, 100, 0));
+    }
+
+    @Test
+    void aFrameOfFullLengthBeginsTheWaitAnew() {
+        gap.onGap(1, 0, nowNs);
+        framesUntilGivenUp(HEARTBEAT, 100, 0);
+        gap.onFrame(1408, 0, nowNs);
+        assertEquals(31, framesUntilGivenUp(HEARTBEAT, 100, 0));
+    }
+
+    @Test
+    void aRepairThatIsSeldomAskedForGetsTwentyRequests() {
+        gap.onGap(1, 0, nowNs);
+        assertEquals(20, framesUntilGivenUp(HEARTBEAT, 500, 0));
     }
 
     @Test
