@@ -224,6 +224,11 @@ final class ElectionTimer {
         return isLeaderGone ? rankDelayNs : 0;
     }
 
+    /** The leader of this term whom the detector judges, also during a pre-vote; 0 for none. */
+    int watchedLeader() {
+        return watchedTerm == state.term() ? watchedId : 0;
+    }
+
     /** Whether the process of the newest leader is known to have ended. */
     boolean isLeaderGone() {
         return isLeaderGone;
@@ -254,7 +259,6 @@ final class ElectionTimer {
 
     /** The number of the check to send to the leader, or {@link FailureDetector#NO_CHECK}. */
     long dueCheck() {
-        return isWatchingLeader && state.leaderId() != 0 ? detector.dueCheck()
-                : FailureDetector.NO_CHECK;
+        return watchedLeader() != 0 ? detector.dueCheck() : FailureDetector.NO_CHECK;
     }
 }

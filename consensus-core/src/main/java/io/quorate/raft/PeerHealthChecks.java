@@ -51,12 +51,13 @@ final class PeerHealthChecks {
 
     /**
      * Passes the reply to a health check on: to that follower's check on a leader, or to the
-     * failure detector on a follower.
+     * failure detector on a follower. Checks go on during a pre-vote: a member that starts one
+     * within a round trip of each heartbeat would otherwise suspect its leader for ever.
      */
     void onCheckReply(final CheckReply message, final int slot) {
         if (message.isOfFollower() && state.role() == Role.LEADER && ids[slot] == message.from()) {
             report(checks[slot], message);
-        } else if (!message.isOfFollower() && state.leaderId() == message.from()) {
+        } else if (!message.isOfFollower() && electionTimer.watchedLeader() == message.from()) {
             report(electionTimer.detector, message);
         }
     }
@@ -76,14 +77,14 @@ final class PeerHealthChecks {
     int emit(final Outbound outbound) {
         return switch (state.role()) {
             case LEADER -> checkFollowers(outbound) + sendReplies(outbound);
-            case FOLLOWER -> sendCheck(outbound) + sendReplies(outbound);
-            case PRE_CANDIDATE, CANDIDATE -> sendReplies(outbound);
+            case FOLLOWER, PRE_CANDIDATE -> sendCheck(outbound) + sendReplies(outbound);
+            case CANDIDATE -> sendReplies(outbound);
         };
     }
 
     private int sendCheck(final Outbound outbound) {
         final long number = electionTimer.dueCheck();
-        if (number == FailureDetector.NO_CHECK || !outbound.send(state.leaderId(),
+        if (number == FailureDetector.NO_CHECK || !outbound.send(electionTimer.watchedLeader(),
                 check.term(state.term()).number(number).ofFollower(false))) {
             return 0;
         }

@@ -74,6 +74,32 @@ class DetectionTest {
         assertEquals(1, cluster.member(1).raft().term());
     }
 
+    /** With equal timeouts the pre-vote begins in the cycle of the heartbeat. */
+    @ParameterizedTest
+    @ValueSource(longs = {TIMEOUT_MIN, TIMEOUT_MAX})
+    void aLeaderIsTrustedAgainThoughItsAnswersArriveOnlyDuringPreVotes(final long timeoutMax) {
+        final TestMember member = new TestMember(1, RaftConfig.of(TestMember.CLUSTER, 1,
+                List.of(1, 2, 3), HEARTBEAT, TIMEOUT_MIN, timeoutMax, 1)
+                .with(detection("leader-check")));
+        final CheckReply answer = CheckReply.allocated();
+        answer.speaker(TestMember.CLUSTER, 2, 1);
+        boolean hasStood = false;
+        do {
+            assertTrue(member.nowNs() < 100 * TIMEOUT_MAX, "the leader is suspected for ever");
+            member.receiveAppendEntries(2, 1, 0, 0, 0, 0);
+            member.cycle(MS);
+            member.outbox.take().stream().filter(letter -> letter.type() == MessageType.CHECK)
+                    .forEach(letter -> answer.to(letter.read(new Check()).number(), false));
+            if (member.raft().role() == Role.PRE_CANDIDATE) {
+                hasStood = true;
+                final Outbox wire = new Outbox();
+                wire.send(1, answer.term(1).good(true));
+                member.receive(wire.take().get(0));
+            }
+        } while (!hasStood || member.raft().role() != Role.FOLLOWER
+                || member.raft().election.timer.isLeaderSuspected());
+    }
+
     @Test
     void aLeaderThatReportsBadHealthIsReplacedBeforeItsChecksCouldFail() {
         final TestCluster cluster = cluster(3, "leader-check").elect(1).run(10 * TIMEOUT_MAX);
