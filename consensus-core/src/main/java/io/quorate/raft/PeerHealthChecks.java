@@ -19,6 +19,7 @@ final class PeerHealthChecks {
     private final RaftState state;
     private final ElectionTimer electionTimer;
     private final ProgressTracker tracker;
+    private final StalledLeadership stall;
     private final DetectorSettings settings;
     private final Check check;
     private final CheckReply reply;
@@ -32,10 +33,11 @@ final class PeerHealthChecks {
     private int inactive;
 
     PeerHealthChecks(final RaftState state, final ElectionTimer electionTimer,
-            final ProgressTracker tracker) {
+            final Leader leader) {
         this.state = state;
         this.electionTimer = electionTimer;
-        this.tracker = tracker;
+        tracker = leader.tracker;
+        stall = leader.stall;
         settings = state.config.detection().detector();
         check = state.fromSelf(Check.allocated());
         reply = state.fromSelf(CheckReply.allocated());
@@ -98,7 +100,7 @@ final class PeerHealthChecks {
         for (int slot = 0; slot < limit; slot++) {
             if (replyTo[slot] != NOBODY) {
                 reply.term(state.term()).to(numbers[slot], isOfFollower[slot]).good(isGood(slot))
-                        .unhealthy(state.fitness() == Fitness.UNFIT);
+                        .unhealthy(isUnhealthy());
                 if (outbound.send(replyTo[slot], reply)) {
                     replyTo[slot] = NOBODY;
                     sent++;
@@ -106,6 +108,14 @@ final class PeerHealthChecks {
             }
         }
         return sent;
+    }
+
+    /**
+     * A member that has given way leads again only if no other can, and hands over by itself. To
+     * suspect it meanwhile would only keep its followers from serving reads.
+     */
+    private boolean isUnhealthy() {
+        return state.fitness() == Fitness.UNFIT && !stall.forbidsLeading();
     }
 
     /**

@@ -50,7 +50,7 @@ public final class Raft {
         follower = new Follower(state, leader.clocks);
         compaction = new Compaction(state, disk.snapshots(), follower, leader.tracker);
         election = new Election(state, reads, follower, leader, compaction.receiver);
-        checks = new PeerHealthChecks(state, election.timer, leader.tracker);
+        checks = new PeerHealthChecks(state, election.timer, leader);
         troubles = new UnhealthyMemberTracker(state, leader.tracker);
         founding = new ClusterFounding(state, election);
         status = new RaftStatusView(this);

@@ -148,7 +148,7 @@ class DetectionTest {
     }
 
     /** The member's reply to check 7. */
-    private static CheckReply checked(final TestMember member, final int from, final long term,
+    static CheckReply checked(final TestMember member, final int from, final long term,
             final boolean ofFollower) {
         member.outbox.take();
         final Check check = Check.allocated();

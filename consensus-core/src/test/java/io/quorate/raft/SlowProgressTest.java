@@ -4,6 +4,7 @@ import static io.quorate.raft.TestMember.HEARTBEAT;
 import static io.quorate.raft.TestMember.MS;
 import static io.quorate.raft.TestMember.TIMEOUT_MAX;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.wire.MemberProblem;
@@ -63,6 +64,17 @@ class SlowProgressTest {
         run(10 * TestMember.TIMEOUT_MIN, LONG);
 
         assertEquals(term, leader.raft().stall().term());
+    }
+
+    /** Seed 356: it had to lead again, and its follower refused reads for half a minute. */
+    @Test
+    void aMemberThatHasGivenWayDoesNotFailHealthChecksForIt() {
+        leader.becomeLeader();
+        run(10 * TestMember.TIMEOUT_MIN, LONG);
+        leader.raft().onFitness(Fitness.UNFIT);
+
+        assertFalse(DetectionTest.checked(leader, follower.id, leader.raft().term(), false)
+                .isUnhealthy());
     }
 
     @Test
