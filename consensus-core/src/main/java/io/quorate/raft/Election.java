@@ -106,8 +106,18 @@ final class Election {
 
     /** Whether this member's log, priority and health allow it to start an election now. */
     private boolean isWilling() {
-        return !bootstrap.waitsForLog()
+        return !bootstrap.waitsForLog() && !letsAllOthersTry()
                 && ElectionPriority.isWilling(state, timer.leaderlessNs() >= lastResortNs);
+    }
+
+    /**
+     * Whether this member has given way as leader, and others may not have tried yet. One of
+     * priority 0 misses the leader, waits as the last resort, and then for its round and its turn.
+     */
+    private boolean letsAllOthersTry() {
+        return leader.stall.forbidsLeading() && ElectionPriority.hasOtherVoter(state)
+                && timer.leaderlessNs() < 2 * lastResortNs
+                        + state.configuration().members().size() * priorityDelayNs;
     }
 
     // ---- a candidate asks for votes -------------------------------------------------------------

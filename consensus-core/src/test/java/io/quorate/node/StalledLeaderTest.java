@@ -72,6 +72,18 @@ class StalledLeaderTest {
         assertTrue(next.raft().transfer(0) > 0);
     }
 
+    /** Seed 1721: it won each election before the members of lower priority had begun theirs. */
+    @Test
+    void itStandsAgainOnlyAfterMembersOfPriorityZeroWouldHave() {
+        final long term = stalled.raft().term();
+        cluster.transportOf(cluster.aFollower()).cut(true);
+        cluster.runUntil(() -> stalled.raft().stall().term() == term);
+
+        cluster.run(6 * TIMEOUT_MAX);
+
+        assertEquals(term, stalled.raft().term());
+    }
+
     @Test
     void itLeadsAgainIfNobodyElseCan() {
         cluster.transportOf(cluster.aFollower()).cut(true);
