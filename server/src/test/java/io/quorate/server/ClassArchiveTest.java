@@ -34,12 +34,13 @@ class ClassArchiveTest {
             Files.copy(Path.of("src/dist", file), home.resolve(file));
         }
         Files.writeString(home.resolve("lib/quorate-server.jar"), "one build");
+        Files.writeString(home.resolve("loaded"), "Main\n");
         assertTrue(Files.writeString(home.resolve("bin/java"), """
                 #!/bin/sh
                 case "$*" in
                     -version) echo 'version "17"' ;;
-                    *-Xshare:dump*) all=$*; echo classes > "${all##*=}" ;;
-                    *DumpLoadedClassList*) all=$*; echo Main > "${all##* }/classes" ;;
+                    *-Xshare:dump*) all=$*; to=${all##*=}; cp "${to%/*}/list" "$to" ;;
+                    *DumpLoadedClassList*) all=$*; cp "$JAVA_HOME/loaded" "${all##* }/classes" ;;
                     *) printf '%s\\n' "$@" ;;
                 esac
                 """).toFile().setExecutable(true));
@@ -50,7 +51,7 @@ class ClassArchiveTest {
         assertEquals(Optional.empty(), option(USED, ""));
         launch("", "--prepare");
         final Path first = Path.of(option(USED, "").orElseThrow());
-        assertEquals("classes\n", Files.readString(first));
+        assertEquals("Main\n", Files.readString(first));
 
         Files.writeString(home.resolve("lib/quorate-server.jar"), "new build");
         assertEquals(Optional.empty(), option(USED, ""));
@@ -58,6 +59,18 @@ class ClassArchiveTest {
 
         assertTrue(option(USED, "").isPresent());
         assertFalse(Files.exists(first));
+    }
+
+    @Test
+    void generatedClassesAreLeftOutBecauseAFlightRecordingWouldCrashOverThem() throws IOException {
+        Files.writeString(home.resolve("loaded"), """
+                Main
+                java/lang/invoke/BoundMethodHandle$Species_LLJ
+                @lambda-form-invoker [SPECIES_RESOLVE] java.lang.invoke.BoundMethodHandle$Species_LI
+                """);
+        launch("", "--prepare");
+
+        assertEquals("Main\n", Files.readString(Path.of(option(USED, "").orElseThrow())));
     }
 
     @Test
