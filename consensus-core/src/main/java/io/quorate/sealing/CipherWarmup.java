@@ -1,6 +1,7 @@
 package io.quorate.sealing;
 
 import java.security.GeneralSecurityException;
+import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -8,6 +9,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Seals and opens frames in the background until the cipher is compiled, once in a JVM. Only fully
  * compiled code uses the processor's instructions for AES and GCM; before that a long frame takes
  * fifty times as long. The JIT counts calls and not bytes, so long frames alone get there late.
+ *
+ * <p>The JDK takes other paths for frames above 64 KiB, 600 KiB and 1 MiB. The first frame on each
+ * path makes the JVM discard compiled code, so the warm-up goes on until all of them are fast.
  */
 final class CipherWarmup {
     /** A frame of that many bytes takes its sender a noticeable time while the cipher is slow. */
@@ -16,14 +20,16 @@ final class CipherWarmup {
     private static final int ROUNDS_MAX = 100;           // a JVM may never compile it
     private static final int FRAMES_PER_ROUND = 1_000;
     private static final int LENGTH_MIN = 100;           // newer JDKs have another path from 512 on
-    private static final long COMPILED_NS = 25_000;      // to seal and open a long frame, at most
+    private static final int LONGEST_FRAME = 1_100 << 10;
+    private static final int[] TIMED = {LONG_FRAME, 80 << 10, LONGEST_FRAME, LONG_FRAME};
+    private static final long COMPILED_NS_PER_BYTE = 3;  // to seal and open, at most
     private static final AtomicBoolean HAS_BEGUN = new AtomicBoolean();
 
     private final FrameCipher sender = new FrameCipher(0, new byte[NoiseHandshake.KEY_LENGTH]);
     private final FrameCipher receiver = new FrameCipher(0, new byte[NoiseHandshake.KEY_LENGTH]);
     private final FrameCipher.Buffers sealing = new FrameCipher.Buffers();
     private final FrameCipher.Buffers opening = new FrameCipher.Buffers();
-    private final UnsafeBuffer zeros = new UnsafeBuffer(new byte[LONG_FRAME]);
+    private final UnsafeBuffer zeros = new UnsafeBuffer(new byte[LONGEST_FRAME]);
 
     private CipherWarmup() throws GeneralSecurityException {
     }
@@ -48,11 +54,15 @@ final class CipherWarmup {
         }
     }
 
-    /** Whether the JIT has compiled the cipher, judging by the time that a long frame takes. */
+    /** Whether the JIT has compiled the cipher, judging by the time that long frames take. */
     private boolean isCompiled() {
+        return Arrays.stream(TIMED).allMatch(this::isFast);
+    }
+
+    private boolean isFast(final int length) {
         final long startNs = System.nanoTime();
-        sealAndOpen(LONG_FRAME);
-        return System.nanoTime() - startNs < COMPILED_NS;
+        sealAndOpen(length);
+        return System.nanoTime() - startNs < COMPILED_NS_PER_BYTE * length;
     }
 
     private void sealAndOpen(final int length) {
