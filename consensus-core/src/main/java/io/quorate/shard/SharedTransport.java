@@ -4,7 +4,9 @@ import io.quorate.port.ClientHandler;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory;
 import io.quorate.port.Wakeable;
+import io.quorate.wire.AppendEntries;
 import io.quorate.wire.Message;
+import io.quorate.wire.MessageType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +17,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.LangUtil;
+import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 
@@ -34,6 +37,8 @@ import org.agrona.concurrent.NanoClock;
 final class SharedTransport implements TransportFactory, Wakeable {
     private static final int MEMBER_FRAMES = 1024;       // in one round
     private static final int CLIENT_FRAMES = 4096;
+    private static final int PIECE = 8 << 10;            // more than passes on a path that blocks
+    private static final long UNASKED = -1;
 
     private final TransportFactory source;
     private final long clusterId;
@@ -42,7 +47,9 @@ final class SharedTransport implements TransportFactory, Wakeable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Long2ObjectHashMap<Group> groupById = new Long2ObjectHashMap<>();
     private final List<Group> groups = new ArrayList<>();        // open, in the order of opening
+    private final Long2LongHashMap entryBytesByMember = new Long2LongHashMap(UNASKED);
     private final Transport.FrameHandler onMember = (frame, offset, length) -> {
+        countEntries(frame, offset, length);
         final Group group = groupOf(frame, offset, length);
         if (group.isOpen && !group.frames.add(0, frame, offset, length)) {
             group.dropped.incrementAndGet();
@@ -145,6 +152,17 @@ final class SharedTransport implements TransportFactory, Wakeable {
             return 1;
         } finally {
             lock.unlock();
+        }
+    }
+
+    private void countEntries(final DirectBuffer frame, final int offset, final int length) {
+        if (length > AppendEntries.LENGTH_FIXED
+                && Message.typeOf(frame, offset) == MessageType.APPEND_ENTRIES) {
+            final int sender = Message.senderOf(frame, offset);
+            final long before = entryBytesByMember.get(sender);
+            if (before != UNASKED) {
+                entryBytesByMember.put(sender, before + length);
+            }
         }
     }
 
@@ -316,9 +334,16 @@ final class SharedTransport implements TransportFactory, Wakeable {
             }
         }
 
+        /** The entries of all groups count, as those of one may wait behind those of the others. */
         @Override
         public long piecesFrom(final int memberId) {
-            return shared.piecesFrom(memberId);
+            lock.lock();
+            try {
+                return shared.piecesFrom(memberId)
+                        + entryBytesByMember.computeIfAbsent(memberId, (long first) -> 0) / PIECE;
+            } finally {
+                lock.unlock();
+            }
         }
 
         @Override

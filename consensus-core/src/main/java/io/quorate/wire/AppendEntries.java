@@ -20,7 +20,8 @@ public final class AppendEntries extends Message {
     /** How many different values {@link #tagOf} has. */
     public static final int TAGS = 256;
 
-    static final int LENGTH_FIXED = 88;
+    /** The length of the message without entries, in bytes. */
+    public static final int LENGTH_FIXED = 88;
     private static final int DEGRADED = 1;
     private static final int STARVED = 2;                // older builds read it as BEHIND
     private static final int TROUBLE_SHIFT = 6;          // two flags

@@ -11,6 +11,7 @@ import io.quorate.port.Transport;
 import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory;
+import io.quorate.wire.AppendEntries;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.Message;
 import java.util.ArrayDeque;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Queue;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.CachedNanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** How the groups of a node share one transport. */
@@ -52,6 +54,29 @@ class SharedTransportTest {
         assertEquals(List.of(FIRST), groupsOf(first));
         assertEquals(List.of(SECOND, SECOND), groupsOf(second));
         assertEquals(1, network.opened, "transports");
+    }
+
+    @Test
+    void aGroupLearnsThatEntriesOfOtherGroupsArriveFromItsLeader() {
+        final long before = first.piecesFrom(2);
+        final AppendEntries message = AppendEntries.allocated();
+        message.speaker(SECOND, 2, 0);
+        final UnsafeBuffer frame = new UnsafeBuffer(new byte[1_000]);
+        frame.putBytes(0, message.buffer(), 0, message.fixedLength());
+
+        receive(frame, message.fixedLength(), 1_000);
+        assertEquals(before, first.piecesFrom(2), "after heartbeats");
+        receive(frame, frame.capacity(), 9);
+        assertEquals(before + 1, first.piecesFrom(2), "after entries");
+        assertEquals(0, first.piecesFrom(3));
+    }
+
+    private void receive(final DirectBuffer frame, final int length, final int times) {
+        for (int i = 0; i < times; i++) {
+            network.frames.add(new UnsafeBuffer(frame, 0, length));
+            shared.receive();
+            groupsOf(second);
+        }
     }
 
     @Test
@@ -191,7 +216,7 @@ class SharedTransportTest {
 
     /** A transport that delivers what the test lets arrive. */
     private static final class Network implements TransportFactory, Transport {
-        private final Queue<Message> arrived = new ArrayDeque<>();
+        private final Queue<DirectBuffer> frames = new ArrayDeque<>();
         private List<Peer> peers = List.of();
         private RuntimeException failure;
         private int opened;
@@ -203,7 +228,7 @@ class SharedTransportTest {
             for (final long group : groups) {
                 final ClientRequest message = ClientRequest.allocated();
                 message.speaker(group, 2, 0);
-                arrived.add(message);
+                frames.add(new UnsafeBuffer(message.buffer(), 0, message.fixedLength()));
             }
         }
 
@@ -222,10 +247,10 @@ class SharedTransportTest {
         @Override
         public int poll(final FrameHandler handler, final int limit) {
             failIfBroken();
-            final int count = arrived.size();
-            while (!arrived.isEmpty()) {
-                final Message message = arrived.remove();
-                handler.onFrame(message.buffer(), 0, message.fixedLength());
+            final int count = frames.size();
+            while (!frames.isEmpty()) {
+                final DirectBuffer frame = frames.remove();
+                handler.onFrame(frame, 0, frame.capacity());
             }
             return count;
         }
