@@ -18,7 +18,9 @@ import java.util.concurrent.TimeUnit;
  */
 final class AdaptiveReceiverWindow implements CongestionControl {
     static final int FIRST = 64 << 10;
-    static final int SHORTEST = 16 << 10;
+    /** Losses alone leave it this long, as a link may lose datagrams without being full. */
+    private static final int SHORTEST_AFTER_LOSS = 16 << 10;
+    private static final int SHORTEST = 4 << 10;
     private static final long RECHECK_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int LONG_DATAGRAM = 1 << 10;
 
@@ -71,6 +73,8 @@ final class AdaptiveReceiverWindow implements CongestionControl {
         } else if (isTimeToMeasure(nowNs)) {
             isMeasurementDue = true;
             mayGrow = consumed >= lossEnd;
+        } else if (hasGap && roundTrip.unansweredNs(nowNs) > 0 && !roundTrip.isUnderWay(nowNs)) {
+            isMeasurementDue = true;
         }
         final long allowed = limit.onTrackRebuild(nowNs, newConsumptionPosition, lastSmPosition,
                 hwmPosition, startingRebuildPosition, endingRebuildPosition, lossOccurred);
@@ -87,7 +91,7 @@ final class AdaptiveReceiverWindow implements CongestionControl {
     /** Shrinks the window after a loss, at most once for each window of data. */
     private void onLoss(final long grantedFrom, final long nowNs) {
         lossEnd = Math.max(grantedFrom + window, highest);
-        resize(window * 7L / 10);
+        resize(Math.max(window * 7L / 10, Math.min(window, SHORTEST_AFTER_LOSS)));
         doublesUpTo = window;
         isMeasurementDue = !roundTrip.isUnderWay(nowNs);
         mayGrow = false;
@@ -134,6 +138,14 @@ final class AdaptiveReceiverWindow implements CongestionControl {
 
     private void resize(final long bytes) {
         window = (int) Math.max(shortest, Math.min(longest, bytes));
+    }
+
+    /**
+     * The round trip to expect, in nanoseconds. It grows while measurements get no reply, because a
+     * full queue drops or delays those too. Requests for repairs would else keep it full.
+     */
+    long expectedRttNs(final long nowNs) {
+        return Math.max(roundTrip.newestNs(), roundTrip.unansweredNs(nowNs) / 2);
     }
 
     /** The newest round trip in nanoseconds; 0 before the first. */

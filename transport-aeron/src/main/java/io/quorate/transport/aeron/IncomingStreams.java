@@ -54,7 +54,8 @@ final class IncomingStreams {
         private boolean isRepairDue(final int termId, final int offset, final int length,
                 final long nowNs) {
             hold(gap.onGap(termId, offset, nowNs));
-            final boolean isDue = repairs.isDue(termId, offset, length, window.rttNs(), nowNs);
+            final boolean isDue =
+                    repairs.isDue(termId, offset, length, window.expectedRttNs(nowNs), nowNs);
             if (isDue) {
                 gap.onRequest();
             }

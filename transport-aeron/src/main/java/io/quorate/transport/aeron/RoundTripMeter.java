@@ -25,6 +25,7 @@ final class RoundTripMeter {
     private long newestNs;
     private boolean isUnderWay;
     private long askedNs;
+    private long firstAskedNs;            // of the requests without a reply
     private long arrivedNs;               // of the newest datagram
     private long busyNs;                  // since the request
     private long bytes;                   // likewise
@@ -52,9 +53,14 @@ final class RoundTripMeter {
         return shorterNs;
     }
 
+    /** Records a request. One that is repeated goes on counting: the reply may only be late. */
     void onRequest(final long nowNs) {
-        isUnderWay = true;
         askedNs = nowNs;
+        if (isUnderWay) {
+            return;
+        }
+        isUnderWay = true;
+        firstAskedNs = nowNs;
         arrivedNs = nowNs;
         Arrays.fill(longestSilencesNs, 0);
         busyNs = 0;
@@ -76,6 +82,11 @@ final class RoundTripMeter {
     /** Whether a reply is awaited, and does not count as lost yet. */
     boolean isUnderWay(final long nowNs) {
         return isUnderWay && nowNs - askedNs <= REPLY_TIMEOUT_NS + 2 * newestNs;
+    }
+
+    /** For how long requests have had no reply; 0 if none is awaited. */
+    long unansweredNs(final long nowNs) {
+        return isUnderWay ? nowNs - firstAskedNs : 0;
     }
 
     /** When the newest request was sent. */

@@ -32,6 +32,18 @@ class AdaptiveReceiverWindowTest {
         assertTrue(link.longestWaitMs() < 75 + delayMs, link::toString);
     }
 
+    @ParameterizedTest(name = "{0} Mbit/s, a queue of {1} KB")
+    @CsvSource({"0.3, 30", "0.3, 1000", "1, 30"})
+    void aVerySlowLinkRecoversFromTheFirstWindowAndLetsHeartbeatsPass(final double mbits,
+            final int queueKb) {
+        final VirtualLink link = new VirtualLink(mbits, queueKb, 1).run(4_000);
+        link.resetFigures().run(6_000);
+
+        assertTrue(link.utilization() > 0.9, link::toString);
+        assertTrue(link.copies() < 0.05, link::toString);
+        assertTrue(link.longestWaitMs() < 250, link::toString);
+    }
+
     @Test
     void aFastLinkGetsTheLongestWindowWithinMilliseconds() {
         assertEquals(VirtualLink.LONGEST, new VirtualLink(10_000, 10_000, 0).run(20).window());

@@ -39,7 +39,7 @@ final class VirtualLink {
     private double lossRate;
     private boolean keepsRuns;
     private int datagram = MTU;
-    private int mbits;
+    private double mbits;
     private long nowNs;
     private long order;
     private long freeAtNs;                                // when the link's queue is empty
@@ -57,14 +57,14 @@ final class VirtualLink {
     private int measurements;
     private long longestWaitNs;
 
-    VirtualLink(final int mbits, final int queueKb, final int delayMs) {
+    VirtualLink(final double mbits, final int queueKb, final int delayMs) {
         this.mbits = mbits;
         queueBytes = queueKb * 1000L;
         delayNs = delayMs * MS + STACK_NS;
         tick();
     }
 
-    VirtualLink rate(final int nextMbits) {
+    VirtualLink rate(final double nextMbits) {
         mbits = nextMbits;
         return this;
     }
@@ -125,7 +125,7 @@ final class VirtualLink {
             return;
         }
         longestWaitNs = Math.max(longestWaitNs, waitNs);
-        freeAtNs = nowNs + waitNs + bytes * 8_000L / mbits;
+        freeAtNs = nowNs + waitNs + (long) (bytes * 8_000L / mbits);
         at(freeAtNs + delayNs, true, onArrival);
     }
 
@@ -139,8 +139,8 @@ final class VirtualLink {
 
     /** Sends what the receiver has granted, and later a heartbeat that reveals a lost tail. */
     private void onStatus(final long limit, final int granted) {
-        final int run = !keepsRuns ? 1 : Math.min(SegmentingSender.RUN_BYTES_MAX,
-                granted / BatchingSendEndpoint.RUNS_PER_WINDOW) / datagram;
+        final int run = !keepsRuns ? 1 : Math.max(1, Math.min(SegmentingSender.RUN_BYTES_MAX,
+                granted / BatchingSendEndpoint.RUNS_PER_WINDOW) / datagram);
         while ((sent + 1L) * datagram <= limit) {
             final int count = (int) Math.min(run, limit / datagram - sent);
             send(sent, count);
@@ -178,7 +178,7 @@ final class VirtualLink {
     }
 
     private void askFor(final int from, final int to) {
-        if (repairs.isDue(0, from, to - from, window.rttNs(), nowNs)) {
+        if (repairs.isDue(0, from, to - from, window.expectedRttNs(nowNs), nowNs)) {
             at(nowNs + delayNs, false, () -> {
                 for (int number = from; number < to; number++) {
                     send(number, 1);
