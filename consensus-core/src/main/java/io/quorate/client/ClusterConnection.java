@@ -3,6 +3,7 @@ package io.quorate.client;
 import io.quorate.node.Outcome;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
+import io.quorate.wire.CommandRun;
 import io.quorate.wire.LeaderNotice;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -211,6 +212,7 @@ final class ClusterConnection {
         final boolean isNewest = call.round == round;
         if (outcome == Outcome.COMMITTED || outcome == Outcome.ANSWER_TOO_LONG) {
             retryDelay.reset();
+            window.batchLimit.onAcknowledged(CommandRun.lengthOf(call.length));
             call.done(outcome, reply);
             window.removeAnswered();
             if (round >= targetRound) {

@@ -79,7 +79,8 @@ final class CommandSender {
     int send(final int target, final long session, final long nowNs) {
         int sent = 0;
         for (long seq = window.nextDue(); seq != 0; seq = window.nextDue()) {
-            final int count = sendFrom(seq, target, session);
+            final int count =
+                    sendFrom(seq, window.batchLimit.bytes(capacity, nowNs), target, session);
             if (count == 0) {
                 break;
             }
@@ -93,11 +94,11 @@ final class CommandSender {
     }
 
     /**
-     * Sends command {@code seq} and those after it that fit one message; returns 0 if the channel
-     * accepted none.
+     * Sends command {@code seq} and those after it that fit {@code room} bytes; returns 0 if the
+     * channel accepted none.
      */
-    private int sendFrom(final long seq, final int target, final long session) {
-        final int count = countFrom(seq);
+    private int sendFrom(final long seq, final int room, final int target, final long session) {
+        final int count = countFrom(seq, room);
         final long correlation = correlation(window.round(), seq);
         if (count != builtCount || correlation != request.correlation()
                 || session != request.session()) {
@@ -111,13 +112,13 @@ final class CommandSender {
         return isTaken ? count : 0;
     }
 
-    /** Returns how many commands from {@code seq} on fit into one message; at least 1. */
-    private int countFrom(final long seq) {
+    /** Returns how many commands from {@code seq} on fit into that many bytes; at least 1. */
+    private int countFrom(final long seq, final int room) {
         int count = 0;
         int length = 0;
         while (window.isDue(seq + count) && (count == 0 || (seq + count & SEQ_MASK) != 0)
                 && length(seq + count) <= JOINED_BYTES_MAX
-                && length + CommandRun.lengthOf(length(seq + count)) <= capacity) {
+                && length + CommandRun.lengthOf(length(seq + count)) <= room) {
             length += CommandRun.lengthOf(length(seq + count));
             count++;
         }

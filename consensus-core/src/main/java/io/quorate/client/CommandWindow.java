@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.node.Outcome;
+import io.quorate.wire.BatchLimit;
 import java.util.function.ObjLongConsumer;
 import org.agrona.BitUtil;
 
@@ -16,6 +17,7 @@ import org.agrona.BitUtil;
  * was sent last.
  */
 final class CommandWindow {
+    final BatchLimit batchLimit = new BatchLimit();
     private final Call[] calls;          // by number, modulo a power of two
     private long first = 1;
     private long next = 1;

@@ -140,7 +140,7 @@ final class EntrySender {
         final RaftLog log = state.log;
         final long last;
         try {
-            last = log.read(peer.nextIndex(), room);
+            last = log.read(peer.nextIndex(), peer.batchLimit.bytes(room, state.nowNs()));
         } catch (final IllegalArgumentException | IndexOutOfBoundsException e) {
             if (scan.findsDamage(peer.nextIndex(), log.lastIndex())) {
                 return -1;

@@ -39,10 +39,13 @@ final class InflightWindow {
         bytes += size;
     }
 
-    void free(final long agreedIndex) {
+    /** Removes the messages that the peer has; returns their bytes. */
+    int free(final long agreedIndex) {
+        final int before = bytes;
         while (head != tail && lastIndexes[(int) head & lastIndexes.length - 1] <= agreedIndex) {
             bytes -= sizes[(int) head++ & lastIndexes.length - 1];
         }
+        return before - bytes;
     }
 
     void clear() {

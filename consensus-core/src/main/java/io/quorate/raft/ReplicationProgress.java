@@ -1,6 +1,7 @@
 package io.quorate.raft;
 
 import io.quorate.port.Snapshot;
+import io.quorate.wire.BatchLimit;
 
 /**
  * What a leader knows of one peer's log, and how it sends to that peer:
@@ -29,6 +30,7 @@ final class ReplicationProgress {
     /** The transfer of a snapshot to the peer; idle except in {@link State#SNAPSHOT}. */
     final SnapshotSendProgress snapshotTransfer = new SnapshotSendProgress();
     final Delivery delivery = new Delivery();
+    final BatchLimit batchLimit = new BatchLimit();
     private final InflightWindow window;
     private State state = State.PROBE;
     private long matchIndex;          // the peer's last entry on disk
@@ -170,7 +172,7 @@ final class ReplicationProgress {
         }
         agreedIndex = Math.max(agreedIndex, agreed);
         matchIndex = Math.max(matchIndex, match);
-        window.free(agreedIndex);
+        batchLimit.onAcknowledged(window.free(agreedIndex));
         nextIndex = Math.max(nextIndex, agreedIndex + 1);
         if (state == State.SNAPSHOT && agreedIndex >= snapshotTransfer.snapshot().lastIndex()) {
             becomeReplicate();                 // by this snapshot, another one or entries

@@ -21,6 +21,12 @@ final class ScriptedChannel implements Channel {
     final Set<Integer> unconnected = new HashSet<>();
     final Set<Integer> answeringAnew = new HashSet<>();
     long refusedFrom = Long.MAX_VALUE;       // no room for commands of this number and above
+    int runCapacity;
+
+    @Override
+    public int runCapacity() {
+        return runCapacity;
+    }
 
     @Override
     public boolean send(final int member, final ClientRequest request,

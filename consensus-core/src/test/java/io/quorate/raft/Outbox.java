@@ -22,9 +22,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Keeps the messages that a member sends, for a test to read or deliver. */
 final class Outbox implements Outbound {
-    private static final int FRAME_CAPACITY = 512;
     private static final int NEWEST_VERSION_AT = 8;
 
+    int frameCapacity = 512;
     private final List<SentMessage> letters = new ArrayList<>();
     private boolean isBlocked;
     private byte newestVersion = Message.NEWEST_VERSION;
@@ -170,6 +170,6 @@ final class Outbox implements Outbound {
 
     @Override
     public int frameCapacity() {
-        return FRAME_CAPACITY;
+        return frameCapacity;
     }
 }

@@ -5,6 +5,7 @@ import static io.quorate.raft.TestMember.MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.wire.BatchLimit;
 import io.quorate.wire.EntryFrame;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** A link that takes five heartbeats for each message with a body carries data, not copies. */
 class SlowLinkTest {
     private static final long MESSAGE_NS = 5 * HEARTBEAT;
-    private static final int ENTRIES = 400;
+    private static final int ENTRIES = 600;
     private static final long[] LOG = LongStream.generate(() -> 1).limit(ENTRIES).toArray();
 
     private final TestMember leader = new TestMember(1, 3, LOG);
@@ -24,6 +25,7 @@ class SlowLinkTest {
     private final List<TestMember> members = List.of(leader, near, far);
     private final Queue<Outbox.SentMessage> link = new ArrayDeque<>();
     private long carried;                                 // bytes of bodies
+    private int longest;
     private int messages;
     private int lostMessage = -1;
 
@@ -34,10 +36,18 @@ class SlowLinkTest {
     }
 
     @Test
+    void batchesAreShortAlthoughTheTransportTakesLongOnes() {
+        leader.outbox.frameCapacity = 64 << 10;
+        catchUp();
+        assertTrue(entryBytes() > BatchLimit.SHORTEST && longest <= BatchLimit.SHORTEST,
+                longest + " bytes in one message, of " + entryBytes());
+    }
+
+    @Test
     void aLostMessageCostsOneWindowOfCopies() {
         lostMessage = 8;
         catchUp();
-        assertTrue(carried < 1.6 * entryBytes(), carried + " bytes for " + entryBytes());
+        assertTrue(carried < 1.4 * entryBytes(), carried + " bytes for " + entryBytes());
     }
 
     @Test
@@ -80,6 +90,7 @@ class SlowLinkTest {
             final Outbox.SentMessage message = link.remove();
             length = message.read().bodyLength();
             carried += length;
+            longest = Math.max(longest, length);
             if (length == 0 || ++messages != lostMessage) {
                 far.receive(message);
             }
