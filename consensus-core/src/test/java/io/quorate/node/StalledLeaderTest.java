@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.raft.Refusal;
+import io.quorate.raft.Role;
 import io.quorate.wire.EntryType;
 import io.quorate.wire.MemberProblem;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -82,6 +83,22 @@ class StalledLeaderTest {
         cluster.run(6 * TIMEOUT_MAX);
 
         assertEquals(term, stalled.raft().term());
+    }
+
+    /** Seed 1660: all had given way, and the one whose link was still faulty won each election. */
+    @Test
+    void itStandsAgainOnlyAfterThoseThatGaveWayBeforeIt() {
+        cluster.run(9 * TIMEOUT_MIN);
+        final NodeAgent next = cluster.lead();
+        cluster.transportOf(next).loseBodies(true);
+        next.raft().propose(EntryType.COMMAND, new UnsafeBuffer(new byte[8]), 0, 8);
+        cluster.runUntil(() -> next.raft().stall().term() > 0);
+        cluster.nodes.forEach(node -> cluster.transportOf(node).cut(true));
+
+        cluster.run(10 * TIMEOUT_MAX);
+
+        assertEquals(Role.PRE_CANDIDATE, stalled.raft().role());
+        assertEquals(Role.FOLLOWER, next.raft().role());
     }
 
     @Test
