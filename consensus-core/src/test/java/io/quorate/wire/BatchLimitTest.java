@@ -41,7 +41,7 @@ class BatchLimitTest {
     private int carry(final long kbits, final int batches) {
         for (int i = 0; i < batches; i++) {
             final int bytes = limit.bytes(CAPACITY, nowNs);
-            nowNs += bytes * 8 * MS / kbits;
+            nowNs += bytes * 8L * MS / kbits;
             limit.onAcknowledged(bytes);
         }
         return limit.bytes(CAPACITY, nowNs);

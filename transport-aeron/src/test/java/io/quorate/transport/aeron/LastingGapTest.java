@@ -12,7 +12,6 @@ import io.quorate.wire.AppendEntries;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -91,21 +90,21 @@ class LastingGapTest {
             final AppendEntries entries = AppendEntries.allocated();
             final UnsafeBuffer body = new UnsafeBuffer(new byte[4_000]);
             final boolean[] hasReceived = new boolean[1];
-            final BooleanSupplier pass = () -> {
+            final Runnable pass = () -> {
                 sender.poll((buffer, offset, length) -> {}, 10);
                 relay.pass();
                 receiver.poll((buffer, offset, length) -> hasReceived[0] = true, 10);
-                return hasReceived[0];
             };
 
             Await.until("the warning", () -> {
                 sender.send(2, entries, body, 0, body.capacity());
-                pass.getAsBoolean();
+                pass.run();
                 return !NoAeronErrors.lines().isEmpty();
             });
             Await.until("a short message to arrive", () -> {
                 sender.send(2, entries, body, 0, 0);
-                return pass.getAsBoolean();
+                pass.run();
+                return hasReceived[0];
             });
 
             assertTrue(NoAeronErrors.lines().peek().endsWith("a message from 127.0.0.1 does not"
