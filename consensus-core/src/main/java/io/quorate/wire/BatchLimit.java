@@ -1,7 +1,6 @@
 package io.quorate.wire;
 
 import io.quorate.Internal;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Fits the length of a sender's batches to the speed of its link. A receiver can acknowledge only a
@@ -12,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 public final class BatchLimit {
     /** The limit after a pause and on the slowest links, in bytes. */
     public static final int SHORTEST = 8 << 10;
-    private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long INTERVAL_NS = 50_000_000;
 
     private long intervalStartNs;
     private long bytesNow;               // acknowledged in this interval
