@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import io.quorate.Internal;
 import io.quorate.JvmFlags;
 import io.quorate.node.Adapters;
 import io.quorate.node.ConfigException;
@@ -31,6 +32,7 @@ public final class ClientBuilder {
     private String link = NodeConfig.Wire.NO_LINK;
     private LivenessFactory links;               // null: found by the name
     private Keyring keyring = Keyring.OFF;
+    private NanoClock ownClock = SystemNanoClock.INSTANCE;
     private int window = 256;
     private Duration callTimeout = Duration.ofSeconds(30);
     private Duration responseTimeout = Duration.ofSeconds(1);
@@ -206,11 +208,17 @@ public final class ClientBuilder {
         return this;
     }
 
+    /** Sets the client's clock, for measurements in virtual time. */
+    @Internal
+    public ClientBuilder clock(final NanoClock clock) {
+        ownClock = clock;
+        return this;
+    }
+
     /** Connects to members that run in this process, given by their ids. */
     public QuorateClient connect(final Map<Integer, RaftNode> nodes) {
         nodes.keySet().forEach(id -> members.put(id, ""));
-        return start(settings(), new LocalChannel(nodes, window + 16), SystemNanoClock.INSTANCE,
-                isInline);
+        return start(settings(), new LocalChannel(nodes, window + 16), ownClock, isInline);
     }
 
     /**
@@ -239,8 +247,8 @@ public final class ClientBuilder {
             }
             final Channel channel = new NetworkChannel(opened, processes, keyring, clusterId,
                     new KnownMembers(peers, isLearning && opened.canChangeMembers()),
-                    settings.responseNs(), SystemNanoClock.INSTANCE);
-            return start(settings, channel, SystemNanoClock.INSTANCE, isInline);
+                    settings.responseNs(), ownClock);
+            return start(settings, channel, ownClock, isInline);
         } catch (final RuntimeException e) {
             processes.close();
             throw e;

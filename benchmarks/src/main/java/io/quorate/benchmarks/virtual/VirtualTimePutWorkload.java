@@ -21,7 +21,6 @@ import io.quorate.storage.memory.MemorySnapshotStore;
 import io.quorate.storage.memory.MemoryVoteStore;
 import io.quorate.transport.loopback.LoopbackNetwork;
 import io.quorate.transport.loopback.LoopbackTransportFactory;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -30,7 +29,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Three members with the store of {@code quorate node}, and a client that overwrites one key by
- * messages over the loopback network. All run in one thread, and the members in virtual time.
+ * messages over the loopback network. All run in one thread, in virtual time.
  */
 final class VirtualTimePutWorkload implements AutoCloseable {
     /** Commands that the client sends at once. */
@@ -103,9 +102,6 @@ final class VirtualTimePutWorkload implements AutoCloseable {
         return nodes.get(nth).raft().role() == Role.LEADER;
     }
 
-    /**
-     * Connects the client. It uses the real clock, so its timeouts are set longer than any stall.
-     */
     private QuorateClient connect(final LoopbackNetwork network) {
         final TransportFactory factory = new TransportFactory() {
             @Override
@@ -126,8 +122,7 @@ final class VirtualTimePutWorkload implements AutoCloseable {
         return QuorateClient.builder(VirtualCluster.ID)
                 .member(nodes.get(0).raft().leaderId(), "").onlyListedMembers()
                 .transport(LoopbackTransportFactory.NAME, factory).window(WINDOW)
-                .responseTimeout(Duration.ofHours(1)).callTimeout(Duration.ofHours(2))
-                .inline(this::onAnswer).connect();
+                .clock(() -> nowNs).inline(this::onAnswer).connect();
     }
 
     private void onAnswer(final long number, final Outcome outcome, final long index,
