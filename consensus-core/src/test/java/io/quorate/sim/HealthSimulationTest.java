@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Leaders with slow disks (F-15) and slow state machines (O-04), among all other trouble. */
 class HealthSimulationTest {
-    private static final int SEEDS = 12;
+    private static final int SEEDS = 24;
     private static final HealthLimits LIMITS = new HealthLimits(50 * RunParameters.MILLIS,
             50 * RunParameters.MILLIS, 0, 50 * RunParameters.MILLIS, 2 * RunParameters.SECONDS, 2);
     private static final long SPELL_NS = 10 * RunParameters.SECONDS;
