@@ -113,10 +113,10 @@ final class Election {
     /**
      * Whether this member has given way as leader, and others may not have tried yet. One of
      * priority 0 misses the leader, waits as the last resort, and then for its round and its turn.
-     * The newest to give way also waits for those that gave way before: their links may be mended.
+     * After two such terms in a row it also waits for others that gave way, as they may be mended.
      */
     private boolean letsAllOthersTry() {
-        final int waits = leader.stall.term() == state.term() ? 3 : 2;
+        final int waits = leader.stall.hasJustFailedTwice() ? 3 : 2;
         return leader.stall.forbidsLeading() && ElectionPriority.hasOtherVoter(state)
                 && timer.leaderlessNs() < waits * lastResortNs
                         + state.configuration().members().size() * priorityDelayNs;

@@ -18,6 +18,7 @@ public final class StalledLeadership {
     private final long unfitNs;
     private final long[] advancedNs = new long[MemberSlots.CAPACITY];    // by slot; reused
     private long term;                                   // in which it last gave way; 0 if never
+    private long termBefore;
     private long gaveWayNs;
     private int doublings;
 
@@ -38,6 +39,7 @@ public final class StalledLeadership {
         }
         final boolean isRepeated = term != 0 && nowNs - gaveWayNs < unfitNs << DOUBLINGS_MAX + 1;
         doublings = isRepeated ? Math.min(doublings + 1, DOUBLINGS_MAX) : 0;
+        termBefore = term;
         term = state.term();
         gaveWayNs = nowNs;
         return true;
@@ -46,6 +48,11 @@ public final class StalledLeadership {
     /** The last term in which this member gave way; 0 if it never did. */
     public long term() {
         return term;
+    }
+
+    /** Whether it gave way both in this term and in the one before. */
+    boolean hasJustFailedTwice() {
+        return termBefore != 0 && termBefore == term - 1 && term == state.term();
     }
 
     /** Whether it gave way so lately that others should lead. */

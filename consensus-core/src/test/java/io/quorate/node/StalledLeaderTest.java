@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.raft.Refusal;
-import io.quorate.raft.Role;
 import io.quorate.wire.EntryType;
 import io.quorate.wire.MemberProblem;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -85,20 +84,26 @@ class StalledLeaderTest {
         assertEquals(term, stalled.raft().term());
     }
 
+    /** Seed 1932: it was the only member that could be elected. */
+    @Test
+    void afterGivingWayOnceItLeadsAgainWithinTenTimeoutsIfNobodyElseCan() {
+        final long term = stalled.raft().term();
+        cluster.transportOf(cluster.aFollower()).cut(true);
+        cluster.runUntil(() -> stalled.raft().stall().term() == term);
+
+        assertSame(stalled, cluster.run(10 * TIMEOUT_MAX).leader());
+    }
+
     /** Seed 1660: all had given way, and the one whose link was still faulty won each election. */
     @Test
-    void itStandsAgainOnlyAfterThoseThatGaveWayBeforeIt() {
-        cluster.run(9 * TIMEOUT_MIN);
-        final NodeAgent next = cluster.lead();
-        cluster.transportOf(next).loseBodies(true);
-        next.raft().propose(EntryType.COMMAND, new UnsafeBuffer(new byte[8]), 0, 8);
-        cluster.runUntil(() -> next.raft().stall().term() > 0);
-        cluster.nodes.forEach(node -> cluster.transportOf(node).cut(true));
+    void afterGivingWayTwiceInARowItWaitsLongerThanOthersThatGaveWay() {
+        final long term = stalled.raft().term();
+        cluster.transportOf(cluster.aFollower()).cut(true);
+        cluster.runUntil(() -> stalled.raft().stall().term() == term + 1);
 
         cluster.run(10 * TIMEOUT_MAX);
 
-        assertEquals(Role.PRE_CANDIDATE, stalled.raft().role());
-        assertEquals(Role.FOLLOWER, next.raft().role());
+        assertEquals(term + 1, stalled.raft().term());
     }
 
     @Test
