@@ -113,7 +113,7 @@ final class Election {
     /**
      * Whether this member has given way as leader, and others may not have tried yet. One of
      * priority 0 misses the leader, waits as the last resort, and then for its round and its turn.
-     * After two such terms in a row it also waits for others that gave way, as they may be mended.
+     * A member that gave way twice in a row also waits for those that gave way before it.
      */
     private boolean letsAllOthersTry() {
         final int waits = leader.stall.hasJustFailedTwice() ? 3 : 2;
