@@ -178,9 +178,11 @@ final class VirtualLink {
     }
 
     private void askFor(final int from, final int to) {
-        if (repairs.isDue(0, from, to - from, window.expectedRttNs(nowNs), nowNs)) {
+        final int bytes = repairs.dueBytes(0, from * datagram, (to - from) * datagram,
+                window.expectedRttNs(nowNs), nowNs);
+        if (bytes > 0) {
             at(nowNs + delayNs, false, () -> {
-                for (int number = from; number < to; number++) {
+                for (int number = from; (number - from) * datagram < bytes; number++) {
                     send(number, 1);
                 }
             });
