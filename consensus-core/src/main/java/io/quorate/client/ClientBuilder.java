@@ -143,7 +143,9 @@ public final class ClientBuilder {
     /**
      * Sets how long the client waits for a reply before it asks another member; 1 s by default. It
      * must exceed the network time of the longest command and reply, as only a complete reply
-     * counts. A failover does not wait for it, because members tell their clients of a new leader.
+     * counts. Commands are then repeated only once the cluster has answered a short request that
+     * was sent behind them. A failover does not wait for this timeout, because members tell their
+     * clients of a new leader.
      */
     public ClientBuilder responseTimeout(final Duration timeout) {
         responseTimeout = timeout;

@@ -12,6 +12,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  * The client's session: it asks for one when commands wait, sends them, and keeps it open. A
  * session that the cluster has ended executes no more commands; later replies still tell which ones
  * it had executed.
+ *
+ * <p>Commands whose replies are overdue may be lost, or may only wait in a long queue, which each
+ * repetition would lengthen. So a <em>probe</em> goes first: a keep-alive, which is short and
+ * passes through the same log. When its reply comes, the commands in front of it have had theirs,
+ * and only the lost ones are left to repeat.
  */
 final class ClientSession {
     private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
@@ -36,6 +41,7 @@ final class ClientSession {
     private long timeoutNs;
     private long requestedNs;
     private long lastSentNs;
+    private boolean isProbing;
 
     ClientSession(final ClientRequest request, final Channel channel, final CommandWindow window,
             final CommandSender commands, final long nowNs) {
@@ -70,13 +76,32 @@ final class ClientSession {
     void clear() {
         id = 0;
         isEnded = false;
+        forgetRequests();
+    }
+
+    /** Stops waiting for the replies to earlier requests, a probe included. */
+    void forgetRequests() {
         awaitsReply = false;
+        isProbing = false;
+    }
+
+    /** Holds back all commands until a keep-alive is answered, or no command is left to repeat. */
+    void beginProbe() {
+        isProbing = true;
+    }
+
+    /** Lets commands go again. A late reply counts too, as all replies may be late. */
+    void endProbe() {
+        isProbing = false;
     }
 
     /** Whether a command, or the request for a session, waits to be sent. */
     boolean hasDue(final Deque<Call> waiting) {
         if (id == 0) {
             return !awaitsReply && !waiting.isEmpty();
+        }
+        if (isProbing && window.size() > 0) {
+            return !isEnded && !awaitsReply;
         }
         return !isEnded
                 && (window.nextDue() != 0 || !waiting.isEmpty() && window.size() < unansweredMax);
@@ -90,6 +115,10 @@ final class ClientSession {
         if (id == 0) {
             return awaitsReply || waiting.isEmpty() ? 0
                     : send(ClientRequest.OPEN_SESSION, target, nowNs);
+        }
+        isProbing &= window.size() > 0;
+        if (isProbing) {
+            return awaitsReply ? 0 : send(ClientRequest.KEEP_ALIVE, target, nowNs);
         }
         while (!waiting.isEmpty() && window.size() < unansweredMax) {
             window.add(waiting.remove());

@@ -145,8 +145,23 @@ final class ClusterConnection {
         }
         if (!CommandSender.isOfSession(correlation)) {
             onCommand(CommandSender.seq(correlation, window.first()), round, outcome, reply);
-        } else if (isOfTarget) {
-            onSession(outcome, reply);
+        } else {
+            session.endProbe();
+            if (isOfTarget) {
+                onSession(outcome, reply);
+            }
+        }
+        if (outcome == Outcome.COMMITTED && members.forgivesSilence(reply.leaderId(), round)) {
+            returnTo(reply.leaderId());
+        }
+    }
+
+    /** Goes back to a leader that was only slow, and still has the commands that it was sent. */
+    private void returnTo(final int leader) {
+        final long round = window.round();
+        followLeader(leader);
+        if (window.round() != round) {
+            session.beginProbe();
         }
     }
 
@@ -296,7 +311,7 @@ final class ClusterConnection {
     private void resendCommands() {
         window.resendAll();
         targetRound = window.round();
-        session.awaitsReply = false;
+        session.forgetRequests();
     }
 
     /**
@@ -376,10 +391,15 @@ final class ClusterConnection {
         final long limitNs = settings.responseNs();
         final boolean isOverdue =
                 session.isOverdue(nowNs, limitNs) || sessionless.isOverdue(nowNs, limitNs);
-        if (channel.isGone(target) && unanswered() > 0 || isOverdue && nowNs - heardNs > limitNs) {
+        if (channel.isGone(target) && unanswered() > 0) {
             leaveTarget();
         } else if (isOverdue) {
-            switchTo(target);
+            if (nowNs - heardNs > limitNs) {
+                leaveTarget();
+            } else {
+                switchTo(target);
+            }
+            session.beginProbe();
         }
     }
 
@@ -390,6 +410,7 @@ final class ClusterConnection {
             leaveSession(true);                  // the replies are lost with that member
         }
         members.failed(target, nowNs);
+        members.owes(target, targetRound, window.round());
         switchTo(members.nextAfter(target, nowNs));
         avoidUnconnected();
         if (members.isDead(target, nowNs)) {     // so all are

@@ -24,6 +24,8 @@ final class MemberChooser {
         private int failures;                    // in a row
         private long failedNs;
         private long deadUntilNs;
+        private long owedFrom;                   // the rounds that it has left unanswered
+        private long owedTo = -1;
 
         Member(final int id) {
             this.id = id;
@@ -52,6 +54,25 @@ final class MemberChooser {
         member.deadUntilNs = nowNs
                 + Math.min(maxNs, (long) ((double) minNs * Math.pow(2, member.failures / 2.0)));
         member.failures++;
+    }
+
+    /** Records the rounds of requests that a member was sent before it failed. */
+    void owes(final int id, final long firstRound, final long lastRound) {
+        find(id).owedFrom = firstRound;
+        find(id).owedTo = lastRound;
+    }
+
+    /**
+     * Returns whether a reply to that round is a late one of member {@code id}. That member was
+     * only slow then, and is no longer dead.
+     */
+    boolean forgivesSilence(final int id, final long round) {
+        if (!isMember(id) || round < find(id).owedFrom || round > find(id).owedTo) {
+            return false;
+        }
+        owes(id, 0, -1);
+        answered(id);
+        return true;
     }
 
     /** Records a reply of the member. */

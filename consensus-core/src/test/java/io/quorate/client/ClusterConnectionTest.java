@@ -34,9 +34,8 @@ class ClusterConnectionTest extends ScriptedClient {
     @Test
     void aDeadLeaderIsNotAskedWhileAnotherMemberForwardsToIt() {
         open(2);
-        pass(1_001);                                // 2 receives from the other members only
-        pass(11);
-        reply(3, Outcome.COMMITTED, 2, 18);
+        timeOutAndProbe(2);                         // 2 receives from the other members only
+        reply(4, Outcome.COMMITTED, 2, 18);
         said();
         submit();
         run();
@@ -46,9 +45,8 @@ class ClusterConnectionTest extends ScriptedClient {
     @Test
     void aDeadMemberThatHasTakenOverFromAnotherLeaderIsAskedAtOnce() {
         open(2);
-        pass(1_001);                                // 2 is restarted
-        pass(11);
-        reply(3, Outcome.COMMITTED, 3, 18);
+        timeOutAndProbe(3);                         // 2 is restarted
+        reply(4, Outcome.COMMITTED, 3, 18);
         said();
         submit();
         run();
@@ -82,10 +80,10 @@ class ClusterConnectionTest extends ScriptedClient {
         run();
         reply(2, Outcome.COMMITTED, 2, 18);
         said();
-        pass(1_001);
-        assertEquals(List.of("3: 2/2 of 17", "3: 3/2 of 17"), soFar());
-        reply(0, Outcome.NOT_LEADER, 1, 0);
-        assertEquals(List.of("1: 2/2 of 17", "1: 3/2 of 17"), said().subList(2, 4));
+        timeOutAndProbe(3);
+        assertEquals(List.of("3: kind 4", "3: 2/2 of 17", "3: 3/2 of 17"), soFar());
+        reply(1, Outcome.NOT_LEADER, 1, 0);
+        assertEquals(List.of("1: 2/2 of 17", "1: 3/2 of 17"), said().subList(3, 5));
         assertEquals(List.of("1 COMMITTED"), outcomes);
     }
 
@@ -95,7 +93,7 @@ class ClusterConnectionTest extends ScriptedClient {
         open(2);
         said();
         pass(1_001);
-        assertEquals(List.of("3: 1/1 of 17"), soFar());
+        assertEquals(List.of("3: kind 4"), soFar());
         reply(0, Outcome.NOT_LEADER, 2, 0);         // it may not have noticed yet that 2 is gone
         said();
         pass(11);

@@ -21,6 +21,7 @@ class LostRequestTest extends ScriptedClient {
             reply(script.said.size() - 1, Outcome.ANSWERED, 2, 17);
             pass(EVERY_MS);
         }
+        reply(script.said.lastIndexOf("2: kind 4"), Outcome.COMMITTED, 2, 18);
 
         assertTrue(script.said.contains("2: 1/1 of 17"), () -> "not sent again: " + script.said);
     }

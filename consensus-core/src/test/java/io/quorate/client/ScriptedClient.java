@@ -65,6 +65,14 @@ abstract class ScriptedClient {
         run();
     }
 
+    /** Lets the response timeout pass, and answers the keep-alive that member 3 gets. */
+    void timeOutAndProbe(final int leader) {
+        pass(1_001);
+        final int last = script.said.size() - 1;
+        assertEquals("3: kind 4", script.said.get(last));
+        reply(last, Outcome.COMMITTED, leader, 18);
+    }
+
     /** The requests since the last call of this method. */
     List<String> said() {
         final List<String> all = List.copyOf(script.said);

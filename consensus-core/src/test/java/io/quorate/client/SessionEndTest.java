@@ -39,9 +39,9 @@ class SessionEndTest extends ScriptedClient {
         openAndSettle();
         submitTwo();                                 // both may be executed by now
         script.refusedFrom = 3;
-        pass(1_001);                                 // member 2 is silent; member 3 takes one
-        assertEquals(List.of("3: 2/2 of 17"), soFar().subList(2, 3));
-        reply(2, Outcome.SESSION_EXPIRED, 3, 0);
+        timeOutAndProbe(3);                          // member 2 is silent; member 3 takes one
+        assertEquals(List.of("3: 2/2 of 17"), soFar().subList(3, 4));
+        reply(3, Outcome.SESSION_EXPIRED, 3, 0);
         pass(1_001);
         assertEquals(List.of("3 INDETERMINATE", "2 INDETERMINATE"), outcomes);
     }
@@ -81,8 +81,8 @@ class SessionEndTest extends ScriptedClient {
         openAndSettle();
         submit();
         run();
-        pass(1_001);
-        reply(1, Outcome.TOO_LARGE, 3, 0);           // member 3 has another max-command
+        timeOutAndProbe(3);
+        reply(2, Outcome.TOO_LARGE, 3, 0);           // member 3 has another max-command
         assertEquals(List.of("2 INDETERMINATE"), outcomes);
     }
 
