@@ -122,6 +122,7 @@ final class ClusterConnection {
         if (reply.correlation() == LeaderNotice.CORRELATION) {
             announced = reply.index() >= announcedTerm ? reply.leaderId() : announced;
             announcedTerm = Math.max(announcedTerm, reply.index());
+            members.expectNoLateReply();
             return;
         }
         asked.answered(nowNs);
@@ -152,15 +153,18 @@ final class ClusterConnection {
             }
         }
         if (outcome == Outcome.COMMITTED && members.forgivesSilence(reply.leaderId(), round)) {
-            returnTo(reply.leaderId());
+            returnTo(reply.leaderId(), !CommandSender.isOfSession(correlation));
         }
     }
 
-    /** Goes back to a leader that was only slow, and still has the commands that it was sent. */
-    private void returnTo(final int leader) {
+    /**
+     * Goes back to a leader that was only slow. After its reply to a command, the later ones may
+     * still wait there. After its reply to a keep-alive, they are lost and must be repeated.
+     */
+    private void returnTo(final int leader, final boolean mayHaveCommands) {
         final long round = window.round();
         followLeader(leader);
-        if (window.round() != round) {
+        if (mayHaveCommands && window.round() != round) {
             session.beginProbe();
         }
     }

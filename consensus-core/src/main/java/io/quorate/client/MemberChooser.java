@@ -75,6 +75,11 @@ final class MemberChooser {
         return true;
     }
 
+    /** Lets no late reply count: there is a new leader, and the old one may be silent by now. */
+    void expectNoLateReply() {
+        members.forEach(member -> owes(member.id, 0, -1));
+    }
+
     /** Records a reply of the member. */
     void answered(final int id) {
         final Member member = find(id);
@@ -94,6 +99,7 @@ final class MemberChooser {
                 find(id).deadUntilNs = nowNs;
             }
             leader = id;
+            expectNoLateReply();
         }
     }
 

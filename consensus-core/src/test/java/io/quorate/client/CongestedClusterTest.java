@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.node.Outcome;
 import io.quorate.wire.ClientRequest;
+import io.quorate.wire.LeaderNotice;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,34 @@ class CongestedClusterTest extends ScriptedClient {
         reply(PROBE, Outcome.COMMITTED, 2, 18);
         reply(PROBE + 1, Outcome.COMMITTED, 2, 19);
         assertEquals(3, client.target());
+    }
+
+    @Test
+    void aLeaderWhoseEveryReplyIsLateStillGetsTheLostCommands() {
+        pass(1_001);
+        pass(1_001);
+        pass(10);
+        pass(1_001);
+        pass(10);
+        final int sent = soFar().size();
+        reply(soFar().lastIndexOf("2" + KEEP_ALIVE), Outcome.COMMITTED, 2, 18);
+        assertEquals(List.of("2: 1/1 of 17", "2: 2/1 of 17"), from(sent));
+    }
+
+    @Test
+    void aLateReplyOfTheOldLeaderChangesNothingOnceAnotherHasCommitted() {
+        reply(PROBE, Outcome.COMMITTED, 3, 20);
+        reply(PROBE + 1, Outcome.COMMITTED, 3, 21);
+        reply(SECOND_COMMAND, Outcome.COMMITTED, 2, 19);
+        assertEquals(3, client.target());
+    }
+
+    @Test
+    void aLateReplyOfTheOldLeaderChangesNothingOnceAnotherIsAnnounced() {
+        script.correlations.add(LeaderNotice.CORRELATION);
+        reply(PROBE + 1, Outcome.ANSWERED, 1, 5);
+        reply(FIRST_COMMAND, Outcome.COMMITTED, 2, 18);
+        assertEquals(1, client.target());
     }
 
     private List<String> from(final int place) {
