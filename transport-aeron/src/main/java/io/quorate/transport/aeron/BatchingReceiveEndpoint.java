@@ -154,10 +154,8 @@ abstract class BatchingReceiveEndpoint extends ReceiveChannelEndpoint {
     public final void sendNakMessage(final ImageConnection[] senders, final int sessionId,
             final int streamId, final int termId, final int offset, final int length) {
         losses.onLoss();
-        final int bytes =
-                streams.dueRepair(sessionId, streamId, termId, offset, length, clock.nanoTime());
-        if (bytes > 0) {
-            super.sendNakMessage(senders, sessionId, streamId, termId, offset, bytes);
+        if (streams.isRepairDue(sessionId, streamId, termId, offset, length, clock.nanoTime())) {
+            super.sendNakMessage(senders, sessionId, streamId, termId, offset, length);
         }
     }
 

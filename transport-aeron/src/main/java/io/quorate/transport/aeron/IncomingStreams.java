@@ -51,15 +51,15 @@ final class IncomingStreams {
             window = new AdaptiveReceiverWindow(limit, mtu, this::remove);
         }
 
-        private int dueRepair(final int termId, final int offset, final int length,
+        private boolean isRepairDue(final int termId, final int offset, final int length,
                 final long nowNs) {
             hold(gap.onGap(termId, offset, nowNs));
-            final int bytes =
-                    repairs.dueBytes(termId, offset, length, window.expectedRttNs(nowNs), nowNs);
-            if (bytes > 0) {
+            final boolean isDue =
+                    repairs.isDue(termId, offset, length, window.expectedRttNs(nowNs), nowNs);
+            if (isDue) {
                 gap.onRequest();
             }
-            return bytes;
+            return isDue;
         }
 
         private void hold(final boolean isHeldNow) {
@@ -129,16 +129,16 @@ final class IncomingStreams {
         return streams.length;
     }
 
-    /** Returns how many bytes of this gap the driver should ask for now; 0 for no NAK. */
-    int dueRepair(final int sessionId, final int streamId, final int termId, final int offset,
+    /** Whether the driver should send a NAK for this gap now. */
+    boolean isRepairDue(final int sessionId, final int streamId, final int termId, final int offset,
             final int length, final long nowNs) {
         for (int i = streams.length - 1; i >= 0; i--) {   // an older one of that id has ended
             final Stream stream = streams[i];
             if (stream.sessionId == sessionId && stream.streamId == streamId) {
-                return stream.isGivenUp ? 0 : stream.dueRepair(termId, offset, length, nowNs);
+                return !stream.isGivenUp && stream.isRepairDue(termId, offset, length, nowNs);
             }
         }
-        return length;
+        return true;
     }
 
     /**

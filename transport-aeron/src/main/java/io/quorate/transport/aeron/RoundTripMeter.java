@@ -70,11 +70,7 @@ final class RoundTripMeter {
     void onReply(final long rttNs) {
         isUnderWay = false;
         newestNs = Math.max(0, rttNs);
-        busyNs += (PAUSES + 1) * longestSilencesNs[PAUSES];
-        if (askedNs != firstAskedNs && busyNs > newestNs) {      // counted since an earlier request
-            bytes = (long) ((double) bytes * newestNs / busyNs);
-        }
-        busyNs = Math.min(busyNs, newestNs);
+        busyNs = Math.min(busyNs + (PAUSES + 1) * longestSilencesNs[PAUSES], newestNs);
         if (busyNs < newestNs / 2) {
             // The distance is the same each time, and a pause is not.
             distanceNs = Math.abs(newestNs - idleRttNs) < newestNs / 8 ? newestNs : distanceNs;

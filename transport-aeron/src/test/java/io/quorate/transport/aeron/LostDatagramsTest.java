@@ -209,23 +209,11 @@ class LostDatagramsTest {
     void aGapIsNotAskedForAgainWhileItsRepairArrives() {
         final NakTiming repairs = new NakTiming();
         final long rttNs = 40 * MS;
-        assertEquals(5_000, repairs.dueBytes(1, 0, 5_000, rttNs, 0));
-        assertEquals(0, repairs.dueBytes(1, 0, 5_000, rttNs, rttNs));
-        assertEquals(0, repairs.dueBytes(1, 1_000, 4_000, rttNs, 2 * rttNs));
-        assertEquals(0, repairs.dueBytes(1, 1_000, 4_000, rttNs, 3 * rttNs));
-        assertEquals(4_000, repairs.dueBytes(1, 1_000, 4_000, rttNs, 4 * rttNs),
-                "the repair was lost, too");
-        assertEquals(1_000, repairs.dueBytes(1, 6_000, 1_000, rttNs, 4 * rttNs), "another gap");
-    }
-
-    @Test
-    void aLongGapIsAskedForInPartsAfterItsRepairWasLost() {
-        final NakTiming repairs = new NakTiming();
-        final long msNs = 1_000_000;
-        assertEquals(160_000, repairs.dueBytes(1, 0, 160_000, msNs, 0));
-        assertEquals(80_000, repairs.dueBytes(1, 0, 160_000, msNs, 10 * msNs));
-        assertEquals(40_000, repairs.dueBytes(1, 0, 160_000, msNs, 20 * msNs));
-        assertEquals(42_500, repairs.dueBytes(1, 40_000, 120_000, msNs, 21 * msNs), "it arrived");
-        assertEquals(500_000, repairs.dueBytes(2, 0, 500_000, msNs, 5_000 * msNs), "much later");
+        assertTrue(repairs.isDue(1, 0, 5_000, rttNs, 0));
+        assertFalse(repairs.isDue(1, 0, 5_000, rttNs, rttNs));
+        assertFalse(repairs.isDue(1, 1_000, 4_000, rttNs, 2 * rttNs));
+        assertFalse(repairs.isDue(1, 1_000, 4_000, rttNs, 3 * rttNs));
+        assertTrue(repairs.isDue(1, 1_000, 4_000, rttNs, 4 * rttNs), "the repair was lost, too");
+        assertTrue(repairs.isDue(1, 6_000, 1_000, rttNs, 4 * rttNs), "another gap");
     }
 }

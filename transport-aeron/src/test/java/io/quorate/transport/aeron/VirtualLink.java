@@ -178,11 +178,9 @@ final class VirtualLink {
     }
 
     private void askFor(final int from, final int to) {
-        final int bytes = repairs.dueBytes(0, from * datagram, (to - from) * datagram,
-                window.expectedRttNs(nowNs), nowNs);
-        if (bytes > 0) {
+        if (repairs.isDue(0, from, to - from, window.expectedRttNs(nowNs), nowNs)) {
             at(nowNs + delayNs, false, () -> {
-                for (int number = from; (number - from) * datagram < bytes; number++) {
+                for (int number = from; number < to; number++) {
                     send(number, 1);
                 }
             });
