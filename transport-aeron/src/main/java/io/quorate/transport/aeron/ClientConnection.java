@@ -310,8 +310,9 @@ final class ClientConnection {
         } else if (silences == 2 && !port.endpoint().isEmpty()) {
             AeronErrors.warn("member " + target.member().id() + " at " + target.endpoint()
                     + " receives this client's requests, but no reply arrives at UDP "
-                    + port.endpoint() + ", where the client listens; see that the member can reach"
-                    + " that address, without a firewall or an address translation in between");
+                    + port.endpoint() + ", where the client listens; unless the member is still"
+                    + " starting or overloaded, see that it can reach that address, without a"
+                    + " firewall or an address translation in between");
         }
     }
 

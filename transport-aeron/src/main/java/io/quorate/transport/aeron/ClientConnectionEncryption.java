@@ -126,8 +126,9 @@ final class ClientConnectionEncryption implements FragmentHandler {
             return null;
         }
         final String known = keys.initiator.whyNoKeys();
-        return known != null ? known : "it does not answer the handshake; see that it has security"
-                + " on, that its security.keys lists " + sealing.keyring().own().publicKey()
+        return known != null ? known : "it does not answer the handshake; unless it is still"
+                + " starting or overloaded, see that it has security on, that its security.keys"
+                + " lists " + sealing.keyring().own().publicKey()
                 + ", and that this client's list has its present key";
     }
 
