@@ -30,7 +30,7 @@ final class ClientSession {
     long endedNs;
     /** Whether a request that opens the session or keeps it open is neither answered nor lost. */
     boolean awaitsReply;
-    /** The time of the last reply about the session or one of its commands. */
+    /** The time of the last reply to a command. Keep-alives do not count: they may pass alone. */
     long repliedNs;
 
     private final ClientRequest request;
@@ -151,7 +151,7 @@ final class ClientSession {
         return 1;
     }
 
-    /** Whether a request has waited longer than {@code limitNs}, and none had a reply meanwhile. */
+    /** Whether a request has waited longer than {@code limitNs}, without a reply to a command. */
     boolean isOverdue(final long nowNs, final long limitNs) {
         return nowNs - repliedNs > limitNs && (awaitsReply && nowNs - requestedNs > limitNs
                 || window.isOverdue(nowNs, limitNs));

@@ -138,13 +138,13 @@ final class ClusterConnection {
             }
             return;
         }
-        session.repliedNs = nowNs;
         final long round = CommandSender.round(correlation, window.round());
         final boolean isOfTarget = round >= targetRound;
         if (isOfTarget) {
             members.answered(target);
         }
         if (!CommandSender.isOfSession(correlation)) {
+            session.repliedNs = nowNs;
             onCommand(CommandSender.seq(correlation, window.first()), round, outcome, reply);
         } else {
             session.endProbe();
@@ -194,6 +194,7 @@ final class ClusterConnection {
             if (announced != target) {
                 switchTo(announced);
             }
+            heardNs = nowNs;                     // its silence before it led does not count
             retryDelay.onLeader(nowNs);
         }
         announced = 0;

@@ -23,7 +23,8 @@ final class SessionlessCalls {
     private final Deque<Call> due = new ArrayDeque<>();
     private final Long2ObjectHashMap<Call> unanswered = new Long2ObjectHashMap<>();
     private long number = MARK;
-    private long repliedNs;
+    private long oldest = MARK + 1;      // no repeatable call with a lower number is unanswered
+    private long repliedNs;              // of the newest reply that overtook no repeatable call
 
     SessionlessCalls(final ClientRequest request, final Channel channel,
             final boolean retriesOverload, final long nowNs) {
@@ -89,7 +90,9 @@ final class SessionlessCalls {
 
     /** Completes the call that the reply answers. Returns false if it will be resent instead. */
     boolean onReply(final Outcome outcome, final ClientReply reply, final long nowNs) {
-        repliedNs = nowNs;
+        if (oldestRepeatable() == null || reply.correlation() <= oldest) {
+            repliedNs = nowNs;
+        }
         final Call call = unanswered.remove(reply.correlation());
         if (call == null) {
             return true;
@@ -150,19 +153,24 @@ final class SessionlessCalls {
     }
 
     /**
-     * Whether a read or status request has waited longer than {@code limitNs}, and no call has had
-     * a reply meanwhile. Changes have no such limit.
+     * Whether a read or status request has waited longer than {@code limitNs}, and no earlier call
+     * has had a reply meanwhile. Replies to later ones do not count, as it may be lost. Changes
+     * have no such limit.
      */
     boolean isOverdue(final long nowNs, final long limitNs) {
-        if (nowNs - repliedNs <= limitNs) {
-            return false;
-        }
-        for (final Call call : unanswered.values()) {
-            if (call.kind.isRepeatable && nowNs - call.sentNs > limitNs) {
-                return true;
+        final Call call = oldestRepeatable();
+        return call != null && nowNs - call.sentNs > limitNs && nowNs - repliedNs > limitNs;
+    }
+
+    /** Returns the unanswered repeatable call that was sent first; null if there is none. */
+    private Call oldestRepeatable() {
+        for (; oldest <= number; oldest++) {
+            final Call call = unanswered.get(oldest);
+            if (call != null && call.kind.isRepeatable) {
+                return call;
             }
         }
-        return false;
+        return null;
     }
 
     /** Fails the calls whose deadline has passed; returns how many. */

@@ -1,9 +1,12 @@
 package io.quorate.client;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.Outcome;
 import io.quorate.wire.ClientRequest;
+import io.quorate.wire.LeaderNotice;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A request or its reply is lost, while the member answers those of the other kind. */
@@ -27,6 +30,37 @@ class LostRequestTest extends ScriptedClient {
     }
 
     @Test
+    void aLostCommandIsSentAgainWhileTheKeepAlivesOfAShortSessionAreAnswered() {
+        sessionTimeoutMs = 900;
+        open(2);
+        said();
+
+        for (int ms = 0; ms < WAIT_MS && !script.said.contains("2: 1/1 of 17"); ms += EVERY_MS) {
+            said();
+            pass(EVERY_MS);
+            if (script.said.contains("2: kind 4")) {
+                reply(0, Outcome.COMMITTED, 2, 18);
+            }
+        }
+
+        assertTrue(script.said.contains("2: 1/1 of 17"), "not sent again");
+    }
+
+    @Test
+    void aMemberThatLostACommandAndThenBecameLeaderIsNotLeft() {
+        open(2);
+        pass(990);
+        script.correlations.add(LeaderNotice.CORRELATION);
+        reply(script.said.size(), Outcome.ANSWERED, 2, 5);
+        said();
+
+        pass(11);
+        reply(0, Outcome.COMMITTED, 2, 18);
+
+        assertEquals(List.of("2: kind 4", "2: 1/1 of 17"), said());
+    }
+
+    @Test
     void aLostReadIsSentAgainWhileCommandsAreAnswered() {
         open(2);
         reply(2, Outcome.COMMITTED, 2, 18);
@@ -42,6 +76,35 @@ class LostRequestTest extends ScriptedClient {
 
         assertTrue(script.said.contains("2: kind " + ClientRequest.READ),
                 () -> "not sent again: " + script.said);
+    }
+
+    @Test
+    void aLostReadIsSentAgainWhileLaterReadsAreAnswered() {
+        read();
+
+        for (int ms = 0; ms < 1_000; ms += EVERY_MS) {
+            read();
+            reply(script.said.size() - 1, Outcome.ANSWERED, 1, 17);
+            pass(EVERY_MS);
+        }
+        said();
+        pass(1);
+
+        assertEquals(List.of("1: kind " + ClientRequest.READ), said());
+    }
+
+    @Test
+    void readsThatAreAnsweredSlowlyAndInTurnAreNotSentAgain() {
+        for (int i = 0; i < 3; i++) {
+            read();
+        }
+
+        for (int i = 0; i < 3; i++) {
+            pass(900);
+            reply(i, Outcome.ANSWERED, 1, 17);
+        }
+
+        assertEquals(3, said().size());
     }
 
     private void read() {

@@ -19,6 +19,7 @@ abstract class ScriptedClient {
     final ScriptedChannel script = new ScriptedChannel();
     final List<String> outcomes = new ArrayList<>();
     long nowNs;
+    long sessionTimeoutMs = 60_000;
     ClusterConnection client = connect(true);
     private int submitted;
 
@@ -50,7 +51,7 @@ abstract class ScriptedClient {
                 .correlation(script.correlations.get(place)).index(index);
         final UnsafeBuffer frame = new UnsafeBuffer(new byte[BODY + 12]);
         frame.putBytes(0, reply.buffer(), 0, BODY);
-        frame.putLong(BODY, 60_000, ByteOrder.LITTLE_ENDIAN);
+        frame.putLong(BODY, sessionTimeoutMs, ByteOrder.LITTLE_ENDIAN);
         frame.putInt(BODY + 8, 1024, ByteOrder.LITTLE_ENDIAN);
         script.replies.add(frame);
         run();
