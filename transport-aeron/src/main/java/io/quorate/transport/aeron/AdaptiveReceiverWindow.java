@@ -125,6 +125,9 @@ final class AdaptiveReceiverWindow implements CongestionControl {
     public void onRttMeasurement(final long nowNs, final long rttNs,
             final InetSocketAddress source) {
         roundTrip.onReply(rttNs);
+        if (roundTrip.bytes() <= shortest) {
+            roundTrip.takeForDistance();
+        }
         final double load = roundTrip.load();
         if (load > 1) {
             resize(Math.min(window, Math.max(window / 4, (long) (roundTrip.bytes() / load))));

@@ -44,6 +44,16 @@ class AdaptiveReceiverWindowTest {
         assertTrue(link.longestWaitMs() < 250, link::toString);
     }
 
+    @ParameterizedTest(name = "{0} ms each way at first, then {1}; a datagram of {2} B in {3} ms")
+    @CsvSource({"150, 150, 128, 30", "0, 150, 160, 25", "0, 150, 128, 10", "0, 150, 1408, 20"})
+    void steadyLightTrafficOnALongLinkIsNotTakenForAQueue(final int firstMs, final int delayMs,
+            final int datagram, final int everyMs) {
+        final VirtualLink link = new VirtualLink(100, 10_000, firstMs).datagram(datagram)
+                .trickle(everyMs, 2_000).delay(delayMs).trickle(everyMs, 30_000);
+
+        assertTrue(link.window() >= AdaptiveReceiverWindow.FIRST, link::toString);
+    }
+
     @Test
     void aFastLinkGetsTheLongestWindowWithinMilliseconds() {
         assertEquals(VirtualLink.LONGEST, new VirtualLink(10_000, 10_000, 0).run(20).window());

@@ -10,7 +10,7 @@ import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 
 /**
- * A sender that always has data, a link with a rate and a queue that drops at its tail, and a
+ * A sender that always has data unless it trickles, a link with a rate and a queue that drops at its tail, and a
  * receiver that uses {@link AdaptiveReceiverWindow} and {@link NakTiming} as Aeron's driver does.
  * All in virtual time; the way back has a delay, but no limit.
  */
@@ -34,7 +34,7 @@ final class VirtualLink {
     private final NakTiming repairs = new NakTiming();
     private final BitSet received = new BitSet();         // by the number of a datagram
     private final long queueBytes;
-    private final long delayNs;
+    private long delayNs;
     private SplittableRandom random = new SplittableRandom(0);
     private double lossRate;
     private boolean keepsRuns;
@@ -45,6 +45,8 @@ final class VirtualLink {
     private long freeAtNs;                                // when the link's queue is empty
     private long pausedUntilNs;
     private int sent;
+    private int offered = Integer.MAX_VALUE;              // datagrams that the sender has had
+    private Runnable sendGranted = () -> {};
     private int complete;
     private int announced;                                // datagrams that a heartbeat told of
     private int gapAt = -1;
@@ -66,6 +68,22 @@ final class VirtualLink {
 
     VirtualLink rate(final double nextMbits) {
         mbits = nextMbits;
+        return this;
+    }
+
+    VirtualLink delay(final int nextMs) {
+        delayNs = nextMs * MS + STACK_NS;
+        return this;
+    }
+
+    /** Runs for that long; from now on the sender has only one new datagram in each interval. */
+    VirtualLink trickle(final int everyMs, final int ms) {
+        offered = Math.min(offered, Math.max(sent, 1));
+        for (int passed = 0; passed < ms; passed += everyMs) {
+            offered++;
+            sendGranted.run();
+            run(everyMs);
+        }
         return this;
     }
 
@@ -138,7 +156,9 @@ final class VirtualLink {
     }
 
     /** Sends what the receiver has granted, and later a heartbeat that reveals a lost tail. */
-    private void onStatus(final long limit, final int granted) {
+    private void onStatus(final long grantedTo, final int granted) {
+        sendGranted = () -> onStatus(grantedTo, granted);
+        final long limit = Math.min(grantedTo, (long) offered * datagram);
         final int run = !keepsRuns ? 1 : Math.max(1, Math.min(SegmentingSender.RUN_BYTES_MAX,
                 granted / BatchingSendEndpoint.RUNS_PER_WINDOW) / datagram);
         while ((sent + 1L) * datagram <= limit) {
