@@ -125,11 +125,9 @@ final class AdaptiveReceiverWindow implements CongestionControl {
     public void onRttMeasurement(final long nowNs, final long rttNs,
             final InetSocketAddress source) {
         roundTrip.onReply(rttNs);
-        if (roundTrip.bytes() <= shortest) {
-            roundTrip.takeForDistance();
-        }
         final double load = roundTrip.load();
-        if (load > 1) {
+        // Steady light traffic on a long link looks like a queue, but is too little to fill one.
+        if (load > 1 && roundTrip.bytes() > shortest) {
             resize(Math.min(window, Math.max(window / 4, (long) (roundTrip.bytes() / load))));
         } else if (mayGrow) {
             final boolean isFarFromFull = load < 0.5 && window < doublesUpTo;

@@ -79,15 +79,6 @@ final class RoundTripMeter {
         distanceNs = Math.min(distanceNs, newestNs);
     }
 
-    /**
-     * Takes the newest round trip for one without a queue, as too little was under way to fill one.
-     * Steady light traffic on a long link otherwise looks like a queue for ever. A shorter round
-     * trip corrects it.
-     */
-    void takeForDistance() {
-        distanceNs = newestNs;
-    }
-
     /** Whether a reply is awaited, and does not count as lost yet. */
     boolean isUnderWay(final long nowNs) {
         return isUnderWay && nowNs - askedNs <= REPLY_TIMEOUT_NS + 2 * newestNs;
