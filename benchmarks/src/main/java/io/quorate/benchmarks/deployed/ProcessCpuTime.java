@@ -5,6 +5,7 @@ import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.linux.JitThreadDetector;
 import io.quorate.server.BadInputException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
@@ -59,7 +60,9 @@ public record ProcessCpuTime(long otherNs, long compilerNs) {
 
     private static ProcessCpuTime ofThread(final Path thread) {
         try {
-            final long ns = JitThreadDetector.cpuNs(thread);
+            // Not by JitThreadDetector.cpuNs: this also runs on the last release, which lacks it.
+            final long ns = Long.parseLong(
+                    Files.readString(thread.resolve("schedstat")).split(" ", 2)[0]);
             return JitThreadDetector.isCompiler(thread) ? new ProcessCpuTime(0, ns)
                     : new ProcessCpuTime(ns, 0);
         } catch (final IOException hasEnded) {
