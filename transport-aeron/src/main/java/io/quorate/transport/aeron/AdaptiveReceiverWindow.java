@@ -143,10 +143,12 @@ final class AdaptiveReceiverWindow implements CongestionControl {
 
     /**
      * The round trip to expect, in nanoseconds. It grows while measurements get no reply, because a
-     * full queue drops or delays those too. Requests for repairs would else keep it full.
+     * full queue drops or delays those too. Requests for repairs would else keep it full. A single
+     * one without a reply does not count, as any lossy link loses some.
      */
     long expectedRttNs(final long nowNs) {
-        return Math.max(roundTrip.newestNs(), roundTrip.unansweredNs(nowNs) / 2);
+        return Math.max(roundTrip.newestNs(),
+                roundTrip.isRepeated() ? roundTrip.unansweredNs(nowNs) / 2 : 0);
     }
 
     /** The newest round trip in nanoseconds; 0 before the first. */

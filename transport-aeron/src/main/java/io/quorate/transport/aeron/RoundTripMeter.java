@@ -89,6 +89,11 @@ final class RoundTripMeter {
         return isUnderWay ? nowNs - firstAskedNs : 0;
     }
 
+    /** Whether the newest request repeats one that got no reply in time. */
+    boolean isRepeated() {
+        return askedNs != firstAskedNs;
+    }
+
     /** When the newest request was sent. */
     long askedNs() {
         return askedNs;

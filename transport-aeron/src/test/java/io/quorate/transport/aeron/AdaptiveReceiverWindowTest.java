@@ -93,6 +93,12 @@ class AdaptiveReceiverWindowTest {
     }
 
     @Test
+    void aLostMeasurementDoesNotDelayTheRepairsOfAFastLink() {
+        final VirtualLink link = new VirtualLink(1_000, 10_000, 0).losing(0.01, 1).run(5_000);
+        assertTrue(link.utilization() > 0.9, link::toString);
+    }
+
+    @Test
     void smallCommitsCauseNoMeasurementOnceTheWindowHasGrown() {
         final VirtualLink link = new VirtualLink(1_000, 10_000, 0).datagram(800).run(200);
         assertEquals(VirtualLink.LONGEST, link.window());
