@@ -10,9 +10,9 @@ import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 
 /**
- * A sender that always has data unless it trickles, a link with a rate and a queue that drops at its tail, and a
- * receiver that uses {@link AdaptiveReceiverWindow} and {@link NakTiming} as Aeron's driver does.
- * All in virtual time; the way back has a delay, but no limit.
+ * A sender that always has data unless it trickles, a link with a rate and a queue that drops at
+ * its tail, and a receiver that uses {@link AdaptiveReceiverWindow} and {@link NakTiming} as
+ * Aeron's driver does. All in virtual time; the way back has a delay, but no limit.
  */
 final class VirtualLink {
     static final int LONGEST = 2 << 20;
