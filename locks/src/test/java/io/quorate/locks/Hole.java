@@ -118,7 +118,7 @@ enum Hole {
         }
     },
     /** The coordinator is not told of a loss: sessions go on, and locks are granted at once. */
-    SESSIONS_SURVIVE_A_LOSS(198, "no lock has two holders") {
+    SESSIONS_SURVIVE_A_LOSS(106, "no lock has two holders") {
         @Override
         StateMachine machine(final Coordinator real) {
             return new ForwardingStateMachine(real) {
