@@ -126,7 +126,8 @@ final class AdaptiveReceiverWindow implements CongestionControl {
             final InetSocketAddress source) {
         roundTrip.onReply(rttNs);
         final double load = roundTrip.load();
-        // Steady light traffic on a long link looks like a queue, but is too little to fill one.
+        // Steady light traffic on a long link looks like a queue. While less than the shortest
+        // window is under way, no smaller window could help, so the window may still grow.
         if (load > 1 && roundTrip.bytes() > shortest) {
             resize(Math.min(window, Math.max(window / 4, (long) (roundTrip.bytes() / load))));
         } else if (mayGrow) {
