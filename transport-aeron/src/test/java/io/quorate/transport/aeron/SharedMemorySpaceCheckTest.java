@@ -13,6 +13,7 @@ import io.quorate.port.TransportFactory.Settings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -37,20 +38,26 @@ class SharedMemorySpaceCheckTest {
                 .open(new Settings(AeronTransportFactory.UDP, 5, self, members, Map.of(), 1 << 15));
     }
 
+    /**
+     * Lists the streams' files by name alone. A member replaces a publication that it had opened
+     * before its peer was up, so a file may go at any moment.
+     */
     private static List<Path> streams(final AeronDriver driver) {
-        try (Stream<Path> files = Files.walk(Path.of(driver.directory()))) {
-            return files.filter(file -> file.toString().endsWith(".logbuffer")).toList();
-        } catch (final IOException unreadable) {
-            throw new AssertionError(unreadable);
-        }
+        return Stream.of("publications", "images").map(name -> Path.of(driver.directory(), name))
+                .flatMap(folder -> Stream.of(folder.toFile().list()).map(folder::resolve))
+                .filter(file -> file.toString().endsWith(".logbuffer")).toList();
     }
 
+    /** Whether all blocks of a file are allocated; false if it has gone. */
     private static boolean hasItsRoom(final Path file) {
         try {
             final Process du = new ProcessBuilder("du", "-k", file.toString()).start();
             final String text = new String(du.getInputStream().readAllBytes(),
                     StandardCharsets.UTF_8);
-            return Long.parseLong(text.replaceAll("\\D.*\\s*", "")) >= Files.size(file) >> 10;
+            return !text.isEmpty()
+                    && Long.parseLong(text.replaceAll("\\D.*\\s*", "")) >= Files.size(file) >> 10;
+        } catch (final NoSuchFileException replaced) {
+            return false;
         } catch (final IOException unreadable) {
             throw new AssertionError(unreadable);
         }
