@@ -3,6 +3,7 @@ package io.quorate.benchmarks;
 import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.RigConfig;
+import java.util.Map;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
@@ -37,11 +38,18 @@ public abstract class ClusterParams {
     @Param({""})
     public String dir;
 
+    /** The seed of the run, from which each fork derives its own; see {@link ForkSeed}. */
     @Param({"42"})
     public int seed;
 
     /** Launches the cluster that JMH's parameters describe. */
     static ClusterRig launch(final BenchmarkParams params) {
-        return ClusterRig.launch(RigConfig.of(JmhParamsConverter.of(params)));
+        return ClusterRig.launch(config(JmhParamsConverter.of(params)));
+    }
+
+    /** Returns the configuration that these parameters describe, with the seed of this fork. */
+    static RigConfig config(final Map<String, String> params) {
+        final RigConfig ofRun = RigConfig.of(params);
+        return ofRun.withSeed(ForkSeed.ofThisFork(ofRun.seed()));
     }
 }

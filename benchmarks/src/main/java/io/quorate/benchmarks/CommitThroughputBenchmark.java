@@ -7,7 +7,6 @@ import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.MemberLoadTarget;
 import io.quorate.benchmarks.rig.NetworkLoadTarget;
 import io.quorate.benchmarks.rig.ParameterLabels;
-import io.quorate.benchmarks.rig.RigConfig;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -77,7 +76,7 @@ public class CommitThroughputBenchmark extends LoadParams {
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
         ParameterLabels.require("client", client, "in-process", "network");
-        rig = ClusterRig.launch(RigConfig.of(settings(params)));
+        rig = ClusterRig.launch(config(settings(params)));
         rig.awaitLeader();
         target = client.equals("network") ? new NetworkLoadTarget(rig, window)
                 : MemberLoadTarget.commands(rig, window);

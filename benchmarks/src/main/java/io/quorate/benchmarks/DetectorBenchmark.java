@@ -50,7 +50,7 @@ public class DetectorBenchmark {
     @Setup(Level.Trial)
     public void begin() {
         hour = new FalseSuspicionSimulation(ComparedDetector.ofLabel(contender),
-                DisturbanceKind.ofLabel(weather), seed);
+                DisturbanceKind.ofLabel(weather), ForkSeed.ofThisFork(seed));
     }
 
     @Benchmark

@@ -36,9 +36,9 @@ public class ElectionLatencyBenchmark extends LeaderLossBenchmarkBase {
         final Cause why = Cause.ofLabel(cause);
         final WarmupMode path = WarmupMode.ofLabel(warm);
         rig = launch(params);
-        final ElectionTrial election = new ElectionTrial(rig, why, seed);
+        final ElectionTrial election = new ElectionTrial(rig, why, rig.config().seed());
         path.warm(rig, election);
-        trials = new TrialRunner(election, params, seed);
+        trials = new TrialRunner(election, params, rig.config().seed());
     }
 
     @Benchmark

@@ -46,11 +46,11 @@ public class FailoverTimeBenchmark extends LeaderLossBenchmarkBase {
         FailoverTrial.requireMajorityWithoutOne(nodes);
         final WarmupMode path = WarmupMode.ofLabel(warm);
         final Fault struck = FailoverTrial.faultOf(fault);
-        final RigConfig config = RigConfig.of(JmhParamsConverter.of(params));
+        final RigConfig config = config(JmhParamsConverter.of(params));
         rig = ClusterRig.launch(config, RigCustomizer.forFault(struck));
-        final FailoverTrial failover = new FailoverTrial(rig, struck, rate, seed);
+        final FailoverTrial failover = new FailoverTrial(rig, struck, rate, config.seed());
         path.warm(rig, failover);
-        trials = new TrialRunner(failover, params, seed);
+        trials = new TrialRunner(failover, params, config.seed());
     }
 
     @Benchmark

@@ -2,7 +2,6 @@ package io.quorate.benchmarks;
 
 import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.benchmarks.trial.TrialRunner;
 import io.quorate.benchmarks.trial.VoterReplacementTrial;
 import java.util.Map;
@@ -68,9 +67,10 @@ public class MembershipChangeBenchmark extends ClusterParams {
     public void start(final BenchmarkParams params) {
         final Map<String, String> settings = JmhParamsConverter.of(params);
         settings.put("spares", Integer.toString(nodes));
-        rig = ClusterRig.launch(RigConfig.of(settings));
-        final VoterReplacementTrial replacement = new VoterReplacementTrial(rig, rate, seed);
-        trials = new TrialRunner(replacement, params, seed);
+        rig = ClusterRig.launch(config(settings));
+        final long forkSeed = rig.config().seed();
+        final VoterReplacementTrial replacement = new VoterReplacementTrial(rig, rate, forkSeed);
+        trials = new TrialRunner(replacement, params, forkSeed);
     }
 
     @Setup(Level.Invocation)

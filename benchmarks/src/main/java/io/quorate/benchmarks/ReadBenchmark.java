@@ -4,7 +4,6 @@ import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.benchmarks.load.RecordedClosedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.MemberLoadTarget;
-import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.benchmarks.rig.RigCustomizer;
 import io.quorate.node.ReadLevel;
 import io.quorate.raft.RaftConfig;
@@ -68,7 +67,7 @@ public class ReadBenchmark extends LoadParams {
         final MemberLoadTarget.At at = MemberLoadTarget.At.valueOf(member.toUpperCase(Locale.ROOT));
         final Map<String, String> words = new TreeMap<>(JmhParamsConverter.of(params));
         words.put("observers", at == MemberLoadTarget.At.OBSERVER ? "1" : "0");
-        rig = ClusterRig.launch(RigConfig.of(words), new WithLease());
+        rig = ClusterRig.launch(config(words), new WithLease());
         target = MemberLoadTarget.reads(rig, ReadLevel.valueOf(level.toUpperCase(Locale.ROOT)), at,
                 window);
         client = new RecordedClosedLoop("read", params, target, window, payload);

@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * @param fork      which JVM of this benchmark and these parameters, from 0; set when the parts of
  *                  a run are merged.
  * @param trial     which trial of that JVM, from 0.
- * @param seed      what the trial's random choices were drawn from.
+ * @param seed      what the random choices of the trial's fork were drawn from.
  * @param flags     words that set the trial apart, such as {@link #WARMUP}, {@link #FAILED}.
  * @param measures  what was measured.
  */

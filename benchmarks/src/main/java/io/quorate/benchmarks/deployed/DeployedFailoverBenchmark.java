@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.deployed;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
+import io.quorate.benchmarks.ForkSeed;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.benchmarks.trial.FailoverTrial;
@@ -78,11 +79,12 @@ public class DeployedFailoverBenchmark {
             throw new IllegalArgumentException("touchedMib must be " + MIB_MIN + " or more, not "
                     + touchedMib);
         }
+        final long forkSeed = ForkSeed.ofThisFork(seed);
         cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(nodes).security(security)
                 .links(Links.ofLabel(links)).driver(driver).touchedHeap((long) touchedMib << 20));
         cluster.awaitLeader();
-        kills = new LeaderKillTrial(cluster, seed);
-        trials = new TrialRunner(kills, params, seed);
+        kills = new LeaderKillTrial(cluster, forkSeed);
+        trials = new TrialRunner(kills, params, forkSeed);
     }
 
     @Setup(Level.Invocation)

@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.micro;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
+import io.quorate.benchmarks.ForkSeed;
 import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.node.Adapters;
 import io.quorate.port.Durability;
@@ -48,7 +49,8 @@ public class LogBenchmark extends MicroBenchmark {
     private UnsafeBuffer run;
     private UnsafeBuffer copied;
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
-    private final SplittableRandom random = new SplittableRandom(42);
+    private final SplittableRandom random =
+            new SplittableRandom(ForkSeed.ofThisFork(ForkSeed.DEFAULT_RUN_SEED));
     private long readFrom = 1;
 
     @Setup(Level.Trial)

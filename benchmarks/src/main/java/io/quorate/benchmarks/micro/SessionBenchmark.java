@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.micro;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
+import io.quorate.benchmarks.ForkSeed;
 import io.quorate.session.SessionAction;
 import io.quorate.session.SessionLimits;
 import io.quorate.session.SessionTable;
@@ -42,7 +43,7 @@ public class SessionBenchmark extends MicroBenchmark {
         for (index = 1; index <= sessions; index++) {
             require(table.onEntry(index, EntryType.SESSION_OPEN, entry, 0) == SessionAction.OPENED);
         }
-        final Random random = new Random(42);
+        final Random random = new Random(ForkSeed.ofThisFork(ForkSeed.DEFAULT_RUN_SEED));
         for (int i = 0; i < DRAWN; i++) {
             order[i] = 1 + random.nextInt(sessions);
         }

@@ -43,7 +43,7 @@ public final class ClusterRig extends RigMembersView implements ClusterUnderTest
         parts = new RigResources(config, customizer);
         final SplittableRandom seeds = new SplittableRandom(config.seed());
         for (int id = 1; id <= parts.peers.size(); id++) {
-            members.add(new Member(parts.raftConfig(id, seeds.nextLong()), parts));
+            members.add(new Member(id, seeds.split(), parts));
         }
     }
 

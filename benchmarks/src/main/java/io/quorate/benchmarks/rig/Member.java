@@ -16,6 +16,7 @@ import io.quorate.port.Storage;
 import io.quorate.port.Transport;
 import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Role;
+import java.util.SplittableRandom;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
@@ -34,7 +35,8 @@ public final class Member implements Agent {
     final MemberFaults faults = new MemberFaults();
     final MemberEventLog events;
 
-    private final RaftConfig config;
+    private final int id;
+    private final SplittableRandom seeds;     // one for each start, so that no run repeats another
     private final RigResources parts;
     private final boolean hasFaults;
     private final RecordingStateMachine history;
@@ -49,8 +51,9 @@ public final class Member implements Agent {
     private volatile boolean isPurgedBySnapshots;
 
     /** A member that was never started. Without ballast it purges its log itself. */
-    Member(final RaftConfig config, final RigResources parts) {
-        this.config = config;
+    Member(final int id, final SplittableRandom seeds, final RigResources parts) {
+        this.id = id;
+        this.seeds = seeds;
         this.parts = parts;
         hasFaults = parts.customizer.hasFaults();
         history = new RecordingStateMachine(id());
@@ -72,6 +75,7 @@ public final class Member implements Agent {
     }
 
     private void open(final Storage storage, final Transport transport) {
+        final RaftConfig config = parts.raftConfig(id, seeds.nextLong());
         final IngressConfig limits = parts.ingress();
         final HealthLimits health = parts.customizer.health(
                 HealthLimits.of(config.electionTimeoutNsMin(), config.electionTimeoutNsMax()));
@@ -179,12 +183,12 @@ public final class Member implements Agent {
 
     @Override
     public String roleName() {
-        return "quorate-member-" + config.self();
+        return "quorate-member-" + id;
     }
 
     /** Returns the member's id, from 1. */
     public int id() {
-        return config.self();
+        return id;
     }
 
     /** Returns the node of the member's current run, for requests. Any thread. */

@@ -107,6 +107,14 @@ public record RigConfig(int nodes, int observers, int spares, int heartbeatMs,
                 isOn(params, "breakers", "off", "on"));
     }
 
+    /** Returns a copy with another seed. */
+    public RigConfig withSeed(final long other) {
+        return new RigConfig(nodes, observers, spares, heartbeatMs, electionTimeoutMinMs,
+                electionTimeoutMaxMs, transport, storage, durability, threading, payload,
+                ballastBytes, parent, other, detection, hasLinks, hasDriverThread, roundTripMs,
+                links, hasBreakers);
+    }
+
     /** The longest time until a silent leader is suspected, in nanoseconds. */
     public long detectionNsMax() {
         final DetectorSettings detector = detection.detector();
