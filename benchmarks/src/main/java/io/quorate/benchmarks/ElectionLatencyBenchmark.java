@@ -18,7 +18,8 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * suspicion, the candidacy, the election, and the commit of the term's first entry (t6).
  *
  * <p>The cluster is idle; {@link FailoverTimeBenchmark} measures the same for a client. Each crash
- * happens at a random point of the heartbeat interval.
+ * happens at a random point of the heartbeat interval, and of the check interval if the detector
+ * sends checks.
  *
  * <p>Expect the shorter of the survivors' timeouts, counted from the last heartbeat: with timeouts
  * of 50 to 100 ms about 67 ms less half a heartbeat, and at most a millisecond more for the votes.

@@ -19,9 +19,9 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * request issued after it is committed (t7). The requests come at a fixed rate, through the
  * {@code QuorateClient} that applications use.
  *
- * <p>Each crash happens at a random point of the heartbeat interval; neither the leader nor its
- * transport sends anything after it. Restarting the member is not part of the time. A lost write,
- * or two leaders in one term, is an error.
+ * <p>Each crash happens at a random point between two heartbeats, two checks and two requests;
+ * neither the leader nor its transport sends anything after it. Restarting the member is not part
+ * of the time. A lost write, or two leaders in one term, is an error.
  *
  * <p>docs/BENCHMARKS.md lists the other faults. Only a commit in a later term ends the time.
  *

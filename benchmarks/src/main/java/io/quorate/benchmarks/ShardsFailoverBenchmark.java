@@ -5,6 +5,7 @@ import io.quorate.benchmarks.deployed.ProcessCpuTime;
 import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
+import io.quorate.benchmarks.trial.FaultSchedule;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.ClusterHealth;
@@ -16,6 +17,7 @@ import io.quorate.shard.ShardedClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -64,6 +66,10 @@ public class ShardsFailoverBenchmark {
     @Param({"hosts"})
     public String links;
 
+    @Param({"42"})
+    public int seed;
+
+    private SplittableRandom random;
     private ProcessCluster cluster;
     private ShardedClient client;
     private int[] leaders;
@@ -73,6 +79,7 @@ public class ShardsFailoverBenchmark {
 
     @Setup(Level.Trial)
     public void start() {
+        random = new SplittableRandom(ForkSeed.ofThisFork(seed));
         cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(MEMBERS)
                 .links(Links.ofLabel(links)).set("priority.hold", "1s")
                 .set("shards", Integer.toString(shards)));
@@ -92,6 +99,7 @@ public class ShardsFailoverBenchmark {
             cpuShare();
         }
         cluster.verify();
+        LockSupport.parkNanos(FaultSchedule.ofExamples().drawWaitNs(random));
         cluster.await("GREEN after the rest", this::isReady);
         killed = shards == 1 ? leaders[0] : killed % MEMBERS + 1;
     }

@@ -4,6 +4,7 @@ import io.quorate.CompilerThreads;
 import io.quorate.benchmarks.load.ClientTarget;
 import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
+import io.quorate.benchmarks.trial.FaultSchedule;
 import io.quorate.benchmarks.trial.RepeatableTrial;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
@@ -15,7 +16,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -26,13 +27,12 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
     private static final byte[] WRITE = KeyValue.put("key", "value");
-    private static final int HEARTBEAT_MS = 50;
     private static final int WRITES = 250;
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final ProcessCluster cluster;
-    private final Random random;
+    private final SplittableRandom random;
     private final QuorateClient client;
     private MemberProcess victim;
     private MemberProcess successor;
@@ -42,7 +42,7 @@ final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
     /** Trials on a cluster; {@code seed} decides when within a heartbeat each kill happens. */
     LeaderKillTrial(final ProcessCluster cluster, final long seed) {
         this.cluster = cluster;
-        random = new Random(seed);
+        random = new SplittableRandom(seed);
         client = cluster.connect(cluster.client().inline());
         CompilerThreads.yieldToOthers();                 // the members' processors are these, too
     }
@@ -55,7 +55,7 @@ final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
             write();
             LockSupport.parkNanos(INTERVAL_NS);
         }
-        LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(random.nextInt(1000 * HEARTBEAT_MS)));
+        LockSupport.parkNanos(FaultSchedule.ofExamples().drawWaitNs(random));
         victim = cluster.awaitLeader();
     }
 

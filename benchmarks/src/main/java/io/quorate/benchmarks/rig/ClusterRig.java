@@ -6,6 +6,8 @@ import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.cluster.FaultStrength;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
+import io.quorate.node.Health;
+import io.quorate.node.HealthLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -161,15 +163,23 @@ public final class ClusterRig extends RigMembersView implements ClusterUnderTest
      * Runs the cluster until a condition holds.
      *
      * @param what names the condition, for the exception
-     * @throws IllegalStateException if it does not hold within 30 seconds plus the longest time
-     *                               that the detector takes to suspect a leader
+     * @throws IllegalStateException if it does not hold within {@link #timeoutNs}
      */
     public void await(final String what, final BooleanSupplier condition) {
+        await(what, timeoutNs(), condition);
+    }
+
+    /** How long anything may take: 30 seconds plus the longest time to suspect a leader. */
+    public long timeoutNs() {
+        return WAIT_NS + config.detectionNsMax();
+    }
+
+    private void await(final String what, final long timeoutNs, final BooleanSupplier condition) {
         final long startNs = System.nanoTime();
         while (!condition.getAsBoolean()) {
             turn();
             idle(0);
-            if (System.nanoTime() - startNs > WAIT_NS + config.detectionNsMax()) {
+            if (System.nanoTime() - startNs > timeoutNs) {
                 checkMembers();
                 throw new IllegalStateException("waited "
                         + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs)
@@ -199,6 +209,22 @@ public final class ClusterRig extends RigMembersView implements ClusterUnderTest
                 return member.snapshotIndex() >= covered;
             });
         }
+    }
+
+    /**
+     * Waits until no member counts as unhealthy, and runs {@code load} meanwhile. A member stays
+     * unhealthy for ten election timeouts after its disk has stalled, and would not start the next
+     * election.
+     */
+    public void awaitHealthy(final Runnable load) {
+        final long quietNs = HealthLimits.of(
+                TimeUnit.MILLISECONDS.toNanos(config.electionTimeoutMinMs()),
+                TimeUnit.MILLISECONDS.toNanos(config.electionTimeoutMaxMs())).quietNs();
+        await("all members to be healthy", quietNs + timeoutNs(), () -> {
+            load.run();
+            return members.stream()
+                    .allMatch(member -> member.counters().health() == Health.HEALTHY);
+        });
     }
 
     /**

@@ -41,7 +41,7 @@ public final class ElectionTrial implements RepeatableTrial {
     /**
      * Trials on a launched rig.
      *
-     * @param seed decides at which point of the heartbeat interval each crash happens
+     * @param seed decides when each crash happens; see {@link FaultSchedule}
      */
     public ElectionTrial(final ClusterRig rig, final Cause cause, final long seed) {
         FailoverTrial.requireMajorityWithoutOne(rig.config().nodes());

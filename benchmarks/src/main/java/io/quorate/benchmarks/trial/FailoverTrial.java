@@ -27,7 +27,7 @@ public final class FailoverTrial implements RepeatableTrial {
      * Trials on a rig of three members or more, which was launched for that fault.
      *
      * @param ratePerSecond requests that the client issues in a second
-     * @param seed          decides at which point of the heartbeat interval each fault happens
+     * @param seed          decides when each fault strikes; see {@link FaultSchedule}
      */
     public FailoverTrial(final ClusterRig rig, final Fault fault, final int ratePerSecond,
             final long seed) {
@@ -37,7 +37,7 @@ public final class FailoverTrial implements RepeatableTrial {
         strength = FaultStrength.crippling(fault,
                 TimeUnit.MILLISECONDS.toNanos(rig.config().electionTimeoutMaxMs()));
         client = new OpenLoopClient(rig, ratePerSecond);
-        start = new TrialStartWaiter(rig, seed);
+        start = new TrialStartWaiter(rig, ratePerSecond, seed);
     }
 
     /**

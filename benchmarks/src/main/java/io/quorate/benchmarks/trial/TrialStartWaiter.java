@@ -2,25 +2,41 @@ package io.quorate.benchmarks.trial;
 
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.Member;
+import io.quorate.benchmarks.rig.RigConfig;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Waits for the moment at which a trial begins: a leader has led for at least two heartbeats, and
- * the point within the heartbeat interval is random. Without that, each fault would follow its
- * heartbeat at the same distance, and all trials would measure the same case.
+ * Waits for the moment at which a trial begins: all members have got over the trial before, a
+ * leader has led for at least two heartbeats, and the random wait of a {@link FaultSchedule} has
+ * passed.
  */
 final class TrialStartWaiter {
     private static final int HEARTBEATS_STABLE = 2;
 
     private final ClusterRig rig;
+    private final FaultSchedule schedule;
     private final SplittableRandom random;
-    private final long heartbeatNs;
 
+    /** For trials on an idle cluster. */
     TrialStartWaiter(final ClusterRig rig, final long seed) {
+        this(rig, schedule(rig.config()), seed);
+    }
+
+    /** For trials under a load, which also begin at a random point between two requests. */
+    TrialStartWaiter(final ClusterRig rig, final int ratePerSecond, final long seed) {
+        this(rig, schedule(rig.config()).and(TimeUnit.SECONDS.toNanos(1) / ratePerSecond), seed);
+    }
+
+    private TrialStartWaiter(final ClusterRig rig, final FaultSchedule schedule, final long seed) {
         this.rig = rig;
+        this.schedule = schedule;
         random = new SplittableRandom(seed);
-        heartbeatNs = TimeUnit.MILLISECONDS.toNanos(rig.config().heartbeatMs());
+    }
+
+    private static FaultSchedule schedule(final RigConfig config) {
+        return FaultSchedule.of(TimeUnit.MILLISECONDS.toNanos(config.heartbeatMs()),
+                config.detection().detector(), TimeUnit.MILLISECONDS.toNanos(config.roundTripMs()));
     }
 
     /**
@@ -29,6 +45,7 @@ final class TrialStartWaiter {
      */
     Member await(final Runnable load) {
         rig.prepareRestarts(load);
+        rig.awaitHealthy(load);
         Member leader = rig.awaitLeader();
         long term = leader.term();
         long goAtNs = goAtNs();
@@ -46,6 +63,7 @@ final class TrialStartWaiter {
     }
 
     private long goAtNs() {
-        return System.nanoTime() + HEARTBEATS_STABLE * heartbeatNs + random.nextLong(heartbeatNs);
+        return System.nanoTime() + schedule.drawWaitNs(random)
+                + HEARTBEATS_STABLE * TimeUnit.MILLISECONDS.toNanos(rig.config().heartbeatMs());
     }
 }

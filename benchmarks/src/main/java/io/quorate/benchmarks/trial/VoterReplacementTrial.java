@@ -29,12 +29,12 @@ public final class VoterReplacementTrial implements RepeatableTrial {
      * Trials on a launched rig that has as many spares as voters.
      *
      * @param ratePerSecond requests that the client issues in a second
-     * @param seed          decides at which point of the heartbeat interval each change begins
+     * @param seed          decides when each change begins; see {@link FaultSchedule}
      */
     public VoterReplacementTrial(final ClusterRig rig, final int ratePerSecond, final long seed) {
         this.rig = rig;
         client = new OpenLoopClient(rig, ratePerSecond);
-        start = new TrialStartWaiter(rig, seed);
+        start = new TrialStartWaiter(rig, ratePerSecond, seed);
     }
 
     /**

@@ -79,7 +79,7 @@ public final class VirtualCluster implements ExactTiming {
         final RaftConfig raft = RaftConfig.of(ID, 1,
                 IntStream.rangeClosed(1, settings.nodes()).boxed().toList(),
                 settings.heartbeatNs(), settings.timeoutNsMin(), settings.timeoutNsMax(),
-                settings.seed());
+                settings.seed()).with(settings.detection());
         final long delayNs = settings.wire().delayNsMin();
         cluster = new ScriptedCluster(settings.seed(), ScriptedCluster.parameters(raft, members,
                 syncNs == 0 ? Durability.MEMORY : Durability.FSYNC, syncNs, delayNs, 0,

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.virtual;
 
+import io.quorate.detector.Detection;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -15,9 +16,10 @@ import java.util.concurrent.TimeUnit;
  * @param isUnequal    whether the survivors' logs end at different indexes, so that not all of them
  *                     can be elected
  * @param seed         decides all chance
+ * @param detection    the failure detector, and when a member starts an election
  */
 public record VirtualClusterSettings(int nodes, int dead, long heartbeatNs, long timeoutNsMin,
-        long timeoutNsMax, Wire wire, boolean isUnequal, long seed) {
+        long timeoutNsMax, Wire wire, boolean isUnequal, long seed, Detection detection) {
 
     /**
      * Loss and delay of messages.
@@ -69,6 +71,14 @@ public record VirtualClusterSettings(int nodes, int dead, long heartbeatNs, long
         }
     }
 
+    /** Settings with Raft's own detector, the random election timeout. */
+    public VirtualClusterSettings(final int nodes, final int dead, final long heartbeatNs,
+            final long timeoutNsMin, final long timeoutNsMax, final Wire wire,
+            final boolean isUnequal, final long seed) {
+        this(nodes, dead, heartbeatNs, timeoutNsMin, timeoutNsMax, wire, isUnequal, seed,
+                Detection.OF_THE_PAPER);
+    }
+
     /**
      * The settings of the paper: all members alive with equal logs, and a heartbeat of half the
      * shortest timeout.
@@ -82,25 +92,31 @@ public record VirtualClusterSettings(int nodes, int dead, long heartbeatNs, long
     /** A copy with another heartbeat interval. */
     public VirtualClusterSettings heartbeatMs(final double heartbeatMs) {
         return new VirtualClusterSettings(nodes, dead, nanos(heartbeatMs), timeoutNsMin,
-                timeoutNsMax, wire, isUnequal, seed);
+                timeoutNsMax, wire, isUnequal, seed, detection);
     }
 
     /** A copy in which that many followers are down. */
     public VirtualClusterSettings dead(final int followers) {
         return new VirtualClusterSettings(nodes, followers, heartbeatNs, timeoutNsMin, timeoutNsMax,
-                wire, isUnequal, seed);
+                wire, isUnequal, seed, detection);
     }
 
     /** A copy whose logs have different lengths. */
     public VirtualClusterSettings unequal() {
         return new VirtualClusterSettings(nodes, dead, heartbeatNs, timeoutNsMin, timeoutNsMax,
-                wire, true, seed);
+                wire, true, seed, detection);
     }
 
     /** A copy with another seed. */
     public VirtualClusterSettings seed(final long other) {
         return new VirtualClusterSettings(nodes, dead, heartbeatNs, timeoutNsMin, timeoutNsMax,
-                wire, isUnequal, other);
+                wire, isUnequal, other, detection);
+    }
+
+    /** A copy with another failure detector or schedule of elections. */
+    public VirtualClusterSettings detection(final Detection other) {
+        return new VirtualClusterSettings(nodes, dead, heartbeatNs, timeoutNsMin, timeoutNsMax,
+                wire, isUnequal, seed, other);
     }
 
     public static long nanos(final double millis) {

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.virtual;
 
+import io.quorate.benchmarks.trial.FaultSchedule;
 import io.quorate.raft.Role;
 import io.quorate.sim.cluster.SimulatedNode;
 import java.nio.ByteBuffer;
@@ -8,12 +9,13 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One election after another in one cluster: the leader crashes at any point of its heartbeat's
- * interval with equal chance, the others elect a new one, the old one comes back.
+ * One election after another in one cluster: the leader crashes at a moment that a
+ * {@link FaultSchedule} draws, the others elect a new one, the old one comes back.
  */
 public final class VirtualElectionRunner {
     private final VirtualClusterSettings settings;
     private final VirtualCluster cluster;
+    private final FaultSchedule schedule;
     private final UnsafeBuffer command = new UnsafeBuffer(ByteBuffer.allocate(Long.BYTES));
     private final Role[] roles;
     private final long[] terms;
@@ -30,6 +32,8 @@ public final class VirtualElectionRunner {
     public VirtualElectionRunner(final VirtualClusterSettings settings) {
         this.settings = settings;
         cluster = new VirtualCluster(settings);
+        schedule = FaultSchedule.of(settings.heartbeatNs(), settings.detection().detector(),
+                settings.wire().delayNsMin() + settings.wire().delayNsMax());
         roles = new Role[settings.nodes() + 1];
         terms = new long[settings.nodes() + 1];
         standingSince = new long[settings.nodes() + 1];
@@ -121,7 +125,7 @@ public final class VirtualElectionRunner {
                 cluster.nowNs() - announcedNs, rounds, messages);
     }
 
-    /** Waits for a stable cluster, then for a random moment between two heartbeats. */
+    /** Waits for a stable cluster, then for a random moment between two heartbeats or checks. */
     private SimulatedNode prepare() {
         dead.clear();
         cluster.until(cluster::isSettled);
@@ -138,7 +142,7 @@ public final class VirtualElectionRunner {
         }
         final long sentBefore = cluster.sent();
         cluster.until(() -> cluster.sent() > sentBefore);
-        cluster.pass(cluster.random().nextLong(settings.heartbeatNs()));
+        cluster.pass(schedule.drawWaitNs(cluster.random()));
         return leader;
     }
 

@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.rig.ClusterRig;
+import io.quorate.benchmarks.rig.Member;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.benchmarks.rig.RigCustomizer;
 import io.quorate.benchmarks.rig.Rigs;
 import io.quorate.benchmarks.rig.SafetyViolation;
+import io.quorate.node.NodeCounter;
 import io.quorate.results.Measure;
 import io.quorate.results.Trial;
 import java.util.List;
@@ -62,6 +64,21 @@ class FailoverTrialTest {
                 assertTrue(trial.get(Measure.LAST_HEARD_NS).isEmpty() || patienceNs(trial) >= 0,
                         "whatever the clocks of the members say: " + trial);
             }
+        }
+    }
+
+    @Test
+    void aTrialWaitsUntilTheMemberWhoseDiskHadStalledIsHealthyAgain() {
+        final RigConfig config = Rigs.config("threading", "thread-per-node");
+        try (ClusterRig rig = ClusterRig.launch(config, RigCustomizer.forFault(Fault.DISK_STALL))) {
+            final FailoverTrial failover = new FailoverTrial(rig, Fault.DISK_STALL, 1000, 42);
+            failover.prepare();
+            final Member stalled = rig.leader();
+            failover.perform();
+            failover.recover();
+
+            failover.prepare();
+            assertEquals(0, stalled.counter(NodeCounter.HEALTH));
         }
     }
 

@@ -1,0 +1,66 @@
+package io.quorate.benchmarks.trial;
+
+import io.quorate.detector.DetectorKind;
+import io.quorate.detector.DetectorSettings;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/**
+ * Draws the wait before a fault, so that the fault strikes at a random point of every period that
+ * decides how long it lasts. Heartbeats and checks start with the election of the trial before;
+ * after a fixed wait, all trials would measure the same case.
+ *
+ * <p>The wait is the sum of one random part of each period. Such a sum falls evenly into each of
+ * the periods, whatever the others add.
+ */
+public final class FaultSchedule {
+    private static final long HEARTBEAT_OF_EXAMPLES_NS = 50_000_000;
+
+    private final List<Long> periodsNs;
+    private final long leadInNs;
+
+    private FaultSchedule(final List<Long> periodsNs, final long leadInNs) {
+        this.periodsNs = periodsNs;
+        this.leadInNs = leadInNs;
+    }
+
+    /** The schedule for members that watch their leader by its heartbeats alone. */
+    public static FaultSchedule of(final long heartbeatNs) {
+        return new FaultSchedule(List.of(heartbeatNs), 0);
+    }
+
+    /** The schedule for processes with the settings of {@code examples/}, which send no checks. */
+    public static FaultSchedule ofExamples() {
+        return of(HEARTBEAT_OF_EXAMPLES_NS);
+    }
+
+    /**
+     * The schedule for members with that detector. Checks repeat after their interval plus a round
+     * trip. The detector {@code rtt} only guesses until its first check is answered, so its faults
+     * wait for that.
+     */
+    public static FaultSchedule of(final long heartbeatNs, final DetectorSettings detector,
+            final long roundTripNs) {
+        final boolean isMeasuring = detector.kinds().contains(DetectorKind.RTT);
+        final long checksNs = detector.checkIntervalNs() + roundTripNs;
+        return isMeasuring || detector.kinds().contains(DetectorKind.LEADER_CHECK)
+                ? new FaultSchedule(List.of(heartbeatNs, checksNs), isMeasuring ? checksNs : 0)
+                : of(heartbeatNs);
+    }
+
+    /** Returns a copy that also covers another period, such as that of a client's requests. */
+    public FaultSchedule and(final long periodNs) {
+        return new FaultSchedule(Stream.concat(periodsNs.stream(), Stream.of(periodNs)).toList(),
+                leadInNs);
+    }
+
+    /** Draws how many nanoseconds the next fault waits, once the cluster is stable. */
+    public long drawWaitNs(final SplittableRandom random) {
+        long waitNs = leadInNs;
+        for (final long periodNs : periodsNs) {
+            waitNs += random.nextLong(periodNs);
+        }
+        return waitNs;
+    }
+}
