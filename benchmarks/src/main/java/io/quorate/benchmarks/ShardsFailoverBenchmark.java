@@ -5,16 +5,16 @@ import io.quorate.benchmarks.deployed.ProcessCpuTime;
 import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
+import io.quorate.benchmarks.trial.FailoverTimer;
 import io.quorate.benchmarks.trial.FaultSchedule;
+import io.quorate.benchmarks.trial.RepeatedWrites;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.ClusterHealth;
 import io.quorate.node.MemberStatus;
 import io.quorate.node.NodeConfig;
-import io.quorate.node.Reply;
 import io.quorate.results.Links;
 import io.quorate.shard.ShardedClient;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
@@ -74,6 +74,8 @@ public class ShardsFailoverBenchmark {
     private ShardedClient client;
     private int[] leaders;
     private int killed;
+    private FailoverTimer timer;
+    private RepeatedWrites writes;
     private double idleShare;
     private long memoryBytes;
 
@@ -102,6 +104,11 @@ public class ShardsFailoverBenchmark {
         LockSupport.parkNanos(FaultSchedule.ofExamples().drawWaitNs(random));
         cluster.await("GREEN after the rest", this::isReady);
         killed = shards == 1 ? leaders[0] : killed % MEMBERS + 1;
+        final List<QuorateClient> touched = IntStream.range(0, shards)
+                .filter(shard -> leaders[shard] == killed).mapToObj(client::shard).toList();
+        timer = new FailoverTimer(touched.size(), cluster.timeout());
+        writes = new RepeatedWrites(touched.size(), killed,
+                group -> touched.get(group).submit(WRITE), CompletableFuture::join);
     }
 
     /**
@@ -156,23 +163,8 @@ public class ShardsFailoverBenchmark {
     }
 
     @Benchmark
-    public int failover() {
-        cluster.member(killed).kill();
-        final List<QuorateClient> touched = new ArrayList<>();
-        final List<CompletableFuture<Reply>> writes = new ArrayList<>();
-        for (int shard = 0; shard < shards; shard++) {
-            if (leaders[shard] == killed) {
-                touched.add(client.shard(shard));
-                writes.add(client.shard(shard).submit(WRITE));
-            }
-        }
-        for (int i = 0; i < writes.size(); i++) {
-            Reply reply = writes.get(i).join();
-            while (!reply.outcome().isDone() || reply.leaderId() == killed) {
-                reply = touched.get(i).submit(WRITE).join();     // its last words, or in doubt
-            }
-        }
-        return writes.size();
+    public long failover() {
+        return timer.time(cluster.member(killed)::kill, writes);
     }
 
     /**

@@ -4,8 +4,10 @@ import io.quorate.CompilerThreads;
 import io.quorate.benchmarks.load.ClientTarget;
 import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
+import io.quorate.benchmarks.trial.FailoverTimer;
 import io.quorate.benchmarks.trial.FaultSchedule;
 import io.quorate.benchmarks.trial.RepeatableTrial;
+import io.quorate.benchmarks.trial.RepeatedWrites;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.NodeCounter;
@@ -17,13 +19,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Kills the leader's process with {@code kill -9}, and measures until a command that was sent after
- * that is committed by another leader. The phases are from the counters that members publish; all
- * processes of a host have one monotonic clock.
+ * Kills the leader's process with {@code kill -9}, and divides the {@link FailoverTimer}'s time
+ * into phases. These are from the counters that members publish; all processes of a host have
+ * one monotonic clock.
  */
 final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
     private static final byte[] WRITE = KeyValue.put("key", "value");
@@ -35,9 +38,8 @@ final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
     private final SplittableRandom random;
     private final QuorateClient client;
     private MemberProcess victim;
-    private MemberProcess successor;
-    private long killedNs;
-    private long answeredNs;
+    private FailoverTimer timer;
+    private RepeatedWrites writes;
 
     /** Trials on a cluster; {@code seed} decides when within a heartbeat each kill happens. */
     LeaderKillTrial(final ProcessCluster cluster, final long seed) {
@@ -52,11 +54,14 @@ final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
     public void prepare() {
         awaitRest();
         for (int i = 0; i < WRITES; i++) {
-            write();
+            awaitCommit(client.submit(WRITE));
             LockSupport.parkNanos(INTERVAL_NS);
         }
         LockSupport.parkNanos(FaultSchedule.ofExamples().drawWaitNs(random));
         victim = cluster.awaitLeader();
+        timer = new FailoverTimer(cluster.timeout());
+        writes = new RepeatedWrites(1, cluster.members().indexOf(victim) + 1,
+                group -> client.submit(WRITE), this::awaitCommit);
     }
 
     /**
@@ -74,8 +79,8 @@ final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
                 () -> ProcessCpuTime.ofBusiest(cluster, SECOND_NS).allNs() < SECOND_NS / 20);
     }
 
-    private Reply write() {
-        final Reply reply = ClientTarget.await(client, client.submit(WRITE));
+    private Reply awaitCommit(final CompletableFuture<Reply> write) {
+        final Reply reply = ClientTarget.await(client, write);
         if (reply.outcome() != Outcome.COMMITTED) {
             throw new IllegalStateException("a write ended as " + reply.outcome());
         }
@@ -84,27 +89,23 @@ final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
 
     @Override
     public void perform() {
-        killedNs = System.nanoTime();
-        victim.kill();
-        Reply reply = write();
-        while (cluster.members().get(reply.leaderId() - 1) == victim) {
-            reply = write();                             // it answered while it was dying
-        }
-        answeredNs = System.nanoTime();
-        successor = cluster.members().get(reply.leaderId() - 1);
+        timer.time(victim::kill, writes);
     }
 
     /** Starts the killed member again, once the new leader has published its timestamps. */
     @Override
     public Result recover() {
+        final MemberProcess successor = cluster.member(writes.successorId());
         cluster.await("the new leader tells when it was established",
-                () -> successor.counter(NodeCounter.ESTABLISHED_NS) - killedNs > 0);
+                () -> successor.counter(NodeCounter.ESTABLISHED_NS) - timer.faultNs() > 0);
         victim.start();
-        return new Result(times(), List.of());
+        return new Result(times(successor), List.of());
     }
 
     /** Returns the durations of the failover's phases, from the members' counters. */
-    private Map<Measure, Long> times() {
+    private Map<Measure, Long> times(final MemberProcess successor) {
+        final long killedNs = timer.faultNs();
+        final long answeredNs = timer.recoveredNs();
         final long stoodNs = successor.counter(NodeCounter.STOOD_NS);
         final long electedNs = successor.counter(NodeCounter.ELECTED_NS);
         final long establishedNs =
@@ -129,7 +130,8 @@ final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
     private OptionalLong first(final NodeCounter time) {
         final List<MemberProcess> members = cluster.members();
         return members.stream().filter(member -> member != victim)
-                .mapToLong(member -> member.counter(time)).filter(ns -> ns - killedNs >= 0).min();
+                .mapToLong(member -> member.counter(time))
+                .filter(ns -> ns - timer.faultNs() >= 0).min();
     }
 
     @Override

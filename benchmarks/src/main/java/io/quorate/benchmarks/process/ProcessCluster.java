@@ -18,6 +18,7 @@ import io.quorate.server.RemoteCluster;
 import io.quorate.shard.ShardedClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -200,6 +201,11 @@ public final class ProcessCluster implements ClusterUnderTest {
             }
             LockSupport.parkNanos(LOOK_NS);
         }
+    }
+
+    /** How long anything may take, as the plan says. */
+    public Duration timeout() {
+        return plan.timeout;
     }
 
     @Override

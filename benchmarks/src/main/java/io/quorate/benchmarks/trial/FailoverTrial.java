@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures one failover at a time: a fault is injected into the leader under an open-loop load, and
- * the time ends when a request issued after the fault is committed in a later term.
+ * Runs one failover at a time on a rig: injects a fault into the leader under an open-loop load,
+ * repairs the cluster afterwards, and divides the {@link FailoverTimer}'s time into phases.
  */
 public final class FailoverTrial implements RepeatableTrial {
     private final ClusterRig rig;
@@ -21,7 +21,7 @@ public final class FailoverTrial implements RepeatableTrial {
     private final OpenLoopClient client;
     private final TrialStartWaiter start;
     private Member victim;
-    private long faultNs;
+    private FailoverTimer outage;
 
     /**
      * Trials on a rig of three members or more, which was launched for that fault.
@@ -78,14 +78,8 @@ public final class FailoverTrial implements RepeatableTrial {
     /** Injects the fault; returns when a new leader has committed a request issued after it. */
     @Override
     public void perform() {
-        final long term = victim.term();
-        faultNs = System.nanoTime();
-        client.onFault(faultNs, term);
-        rig.strike(victim.id(), fault, strength, Long.MAX_VALUE);
-        rig.await("a commit by another leader after fault=" + fault.label(), () -> {
-            client.step();
-            return client.hasRecovered();
-        });
+        outage = client.sufferOutage(victim.term(),
+                () -> rig.strike(victim.id(), fault, strength, Long.MAX_VALUE));
     }
 
     /**
@@ -101,6 +95,7 @@ public final class FailoverTrial implements RepeatableTrial {
             rig.mend(victim.id(), fault);      // it answers what it was sent then
         }
         client.drain();
+        final long faultNs = outage.faultNs();
         final List<ElectionEvent> events = rig.eventsSince(faultNs);
         final TrialEvents moments = new TrialEvents(faultNs);
         moments.began(rig.members(), victim, fault.endsProcess());
@@ -111,7 +106,7 @@ public final class FailoverTrial implements RepeatableTrial {
         }
         rig.verify();
         client.verify();
-        return new Result(ElectionPhases.of(events, faultNs, client.firstAfterFaultNs())
+        return new Result(ElectionPhases.of(events, faultNs, outage.recoveredNs())
                 .map(this::times).orElse(Map.of()), moments.all());
     }
 
@@ -133,10 +128,10 @@ public final class FailoverTrial implements RepeatableTrial {
     }
 
     private Map<Measure, Long> times(final ElectionPhases phases) {
-        final Map<Measure, Long> times = phases.timesOfFailover(client.firstAfterFaultNs());
+        final Map<Measure, Long> times = phases.timesOfFailover(outage.recoveredNs());
         times.put(Measure.UNANSWERED, client.unanswered());
         if (client.brownout().isOver()) {
-            times.put(Measure.DRAIN_NS, client.brownout().overNs() - client.firstAfterFaultNs());
+            times.put(Measure.DRAIN_NS, client.brownout().overNs() - outage.recoveredNs());
         }
         return times;
     }

@@ -15,12 +15,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Runs an {@link OpenLoop} against a rig through the {@link QuorateClient} that users have, and
- * tells when an outage ends. What the client needs to find the new leader is part of the time.
+ * reports its commits to a {@link FailoverTimer}. What the client needs to find the new leader is
+ * part of the time.
  *
  * <p>The client looks for its leader with the default settings. One thread calls everything; the
  * client is closed with its rig.
  */
-public final class OpenLoopClient {
+public final class OpenLoopClient implements FailoverTimer.Load {
     private static final int WINDOW = 1024;                  // of a session, at most
     private static final int UNANSWERED_MAX = 1 << 16;
     private static final Duration GIVE_UP = Duration.ofSeconds(20);
@@ -35,11 +36,8 @@ public final class OpenLoopClient {
     private final LongArrayList acknowledged = new LongArrayList();      // number, index, ...
     private long oldest;                                     // all before it were committed
     private Member leader;
-    private boolean hasFault;
-    private long faultNs;
+    private FailoverTimer outage;                            // a new one with each start
     private long faultTerm;
-    private long firstAfterFaultNs;
-    private boolean hasRecovered;
     private long committedNs;         // when the newest answer of a commit came
     private long widestGapNs;
 
@@ -65,20 +63,28 @@ public final class OpenLoopClient {
     public void start() {
         oldest = loop.issued();
         loop.start(System.nanoTime() + TimeUnit.SECONDS.toNanos(1) / ratePerSecond, ratePerSecond);
-        hasFault = false;
-        hasRecovered = false;
+        outage = new FailoverTimer(Duration.ofNanos(rig.timeoutNs()));
         brownout.start();
     }
 
     /**
-     * Marks a fault. The outage ends when a request issued after it is committed in a later term
-     * than {@code term}; with 0, in any term.
+     * Injects a fault, and runs client and rig until a request issued after it is committed in a
+     * later term than {@code term}; with 0, in any term. Returns the timer of that outage.
      */
-    public void onFault(final long atNs, final long term) {
-        faultNs = atNs;
+    FailoverTimer sufferOutage(final long term, final Runnable fault) {
         faultTerm = term;
-        hasFault = true;
         brownout.onFault();
+        outage.time(fault, this);
+        return outage;
+    }
+
+    @Override
+    public void turn(final FailoverTimer timer) {
+        step();
+        if (!timer.hasRecovered()) {
+            rig.turn();
+            rig.idle(0);
+        }
     }
 
     /** Starts to measure the widest gap between commits. */
@@ -122,13 +128,11 @@ public final class OpenLoopClient {
         widestGapNs = Math.max(widestGapNs, nowNs - committedNs);
         committedNs = nowNs;
         final long due = loop.dueNs(number);
-        if (hasFault && !hasRecovered && due - faultNs >= 0
-                && (faultTerm == 0 || rig.isOfLaterTerm(index, faultTerm))) {
-            firstAfterFaultNs = nowNs;
-            hasRecovered = true;
+        if (outage.isAwaited(0, due)) {
+            outage.onCommit(0, due, nowNs, faultTerm == 0 || rig.isOfLaterTerm(index, faultTerm));
         }
         brownout.onCommit(due, nowNs);
-        if (hasRecovered) {
+        if (outage.hasRecovered()) {
             brownout.onCommitAfter(due, nowNs);
         }
     }
@@ -139,16 +143,6 @@ public final class OpenLoopClient {
             oldest++;
         }
         return oldest < loop.issued() && loop.dueNs(oldest) - timeNs < 0;
-    }
-
-    /** Whether a request issued after the fault has been committed. */
-    public boolean hasRecovered() {
-        return hasRecovered;
-    }
-
-    /** Returns when a request issued after the fault was first seen to be committed. */
-    public long firstAfterFaultNs() {
-        return firstAfterFaultNs;
     }
 
     /** Returns the meter of how long latency stays high after the outage. */
@@ -163,7 +157,7 @@ public final class OpenLoopClient {
     void tellRequests(final LongLongConsumer to) {
         loop.requests().forEach(i -> {
             final long answeredNs = loop.isCommitted(i) ? loop.answeredNs(i, 0) : 0;
-            if (answeredNs == 0 || answeredNs - faultNs >= 0) {
+            if (answeredNs == 0 || answeredNs - outage.faultNs() >= 0) {
                 to.accept(loop.dueNs(i), answeredNs);
             }
         });
@@ -207,5 +201,10 @@ public final class OpenLoopClient {
             }
         }
         acknowledged.clear();
+    }
+
+    @Override
+    public String toString() {
+        return loop.unanswered() + " requests are unanswered, and " + rig;
     }
 }

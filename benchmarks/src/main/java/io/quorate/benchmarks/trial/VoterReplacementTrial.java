@@ -67,10 +67,10 @@ public final class VoterReplacementTrial implements RepeatableTrial {
         if (!answer.join().isDone()) {
             throw new IllegalStateException("the members were not replaced: " + answer.join());
         }
-        client.onFault(System.nanoTime(), 0);
-        rig.await("a commit by the other members", () -> {
+        client.sufferOutage(0, () -> {});
+        rig.await("a leader among the other members", () -> {
             client.step();
-            return client.hasRecovered() && rig.leader() != null && rig.leader() != leader;
+            return rig.leader() != null && rig.leader() != leader;
         });
         gapNs = client.widestGapNs(System.nanoTime());
     }
