@@ -171,7 +171,12 @@ public enum NodeCounter {
     /** The term of the last entry in its log. */
     LAST_TERM("lastTerm"),
     /** The term of the entry before that one; the same if its log is empty. */
-    TERM_BEFORE_LAST("termBeforeLast");
+    TERM_BEFORE_LAST("termBeforeLast"),
+    /**
+     * When its failure detector last began to suspect a leader, in nanoseconds of its own clock; 0
+     * for never. The election follows at {@link #SUSPECTED_NS}.
+     */
+    LEADER_SUSPECTED_NS("leader: suspected last at, ns");
 
     private final String label;
 

@@ -25,6 +25,7 @@ final class ElectionTimer {
     private long watchedTerm;
     private int watchedId;
     private boolean isLeaderSuspected;
+    private long suspectedNs;                // when the newest suspicion began
     private long electionAtNs;               // when to start one, if no leader appears
     private long establishedTerm;            // the last in which an entry was committed
     private boolean isConnectionLost;        // reported since the last onTime
@@ -74,6 +75,11 @@ final class ElectionTimer {
      */
     long lastLeaderMessageNs() {
         return lastLeaderMessageNs;
+    }
+
+    /** Returns when the detector last began to suspect a leader; 0 if it never did. */
+    long suspectedNs() {
+        return suspectedNs;
     }
 
     /** Returns how long this member has known no leader, counted from its start at the earliest. */
@@ -170,8 +176,10 @@ final class ElectionTimer {
         hasHeartbeat = false;
         isRestartDue = false;
         if (isWatchingLeader) {
+            final boolean wasSuspected = isLeaderSuspected;
             applyConnectionLoss();
             updateSuspicion();
+            suspectedNs = isLeaderSuspected && !wasSuspected ? state.nowNs() : suspectedNs;
         }
         isConnectionLost = false;
         if (establishedTerm < state.term() && state.leaderId() != 0

@@ -77,6 +77,14 @@ public class RaftStatusView {
         return raft.election.timer.lastLeaderMessageNs();
     }
 
+    /**
+     * Returns when this member's failure detector last began to suspect a leader; 0 if it never
+     * did. The member may wait for a while after that before it starts an election.
+     */
+    public long leaderSuspectedNs() {
+        return raft.election.timer.suspectedNs();
+    }
+
     /** How many transfers of leadership this member has started. */
     public long transferAttempts() {
         return raft.leader.transfer.attempts();

@@ -53,6 +53,23 @@ class DetectionTest {
     }
 
     @Test
+    void aSuspicionKeepsItsTimeWhileTheMemberWaitsToStartItsElection() {
+        final TestCluster cluster = cluster(3, "leader-check").elect(1).run(10 * TIMEOUT_MAX);
+        final TestMember follower = cluster.member(2);
+        assertEquals(0, follower.raft().status().leaderSuspectedNs());
+        cluster.isolate(2);
+        while (!follower.raft().election.timer.isLeaderSuspected()) {
+            cluster.run(MS);
+        }
+        final long suspectedNs = follower.nowNs();
+        assertEquals(Role.FOLLOWER, follower.raft().role());
+
+        cluster.run(HEARTBEAT + MS);
+        assertEquals(Role.PRE_CANDIDATE, follower.raft().role());
+        assertEquals(suspectedNs, follower.raft().status().leaderSuspectedNs());
+    }
+
+    @Test
     void phiDetectsADeadLeaderBeforeAnyElectionTimeoutCould() {
         final TestCluster cluster = cluster(3, "phi").elect(1).run(100 * TIMEOUT_MAX);
         cluster.isolate(1);

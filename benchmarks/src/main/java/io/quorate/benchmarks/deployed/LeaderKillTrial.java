@@ -110,7 +110,8 @@ final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
         final long electedNs = successor.counter(NodeCounter.ELECTED_NS);
         final long establishedNs =
                 Math.min(answeredNs, successor.counter(NodeCounter.ESTABLISHED_NS));
-        final long suspectedNs = first(NodeCounter.SUSPECTED_NS).orElse(stoodNs);
+        final long suspectedNs =
+                Math.min(stoodNs, first(NodeCounter.LEADER_SUSPECTED_NS).orElse(stoodNs));
         final Map<Measure, Long> times = new EnumMap<>(Map.of(
                 Measure.FAILOVER_NS, answeredNs - killedNs,
                 Measure.DETECT_NS, suspectedNs - killedNs,

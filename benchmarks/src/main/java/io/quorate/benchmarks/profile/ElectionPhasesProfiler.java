@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.profile.InternalProfiler;
@@ -17,13 +18,15 @@ import org.openjdk.jmh.results.ScalarResult;
 /**
  * Shows the phases of an election or a failover beside JMH's time, by {@code -prof phases}.
  *
- * <p>Each figure is the average over the trials, and the phases add up to the average time. Two
+ * <p>Each figure is the average over the trials, and the phases add up to the average time. Three
  * more figures are averaged over the trials that have them: when the winner last heard from the old
- * leader, and how long the backlog took to drain. The run folder's {@code trials.csv} has the
- * phases of each trial.
+ * leader, when the end of its TCP link was seen, which is a part of {@code detect}, and how long
+ * the backlog took to drain. The run folder's {@code trials.csv} has the phases of each trial.
  */
 public final class ElectionPhasesProfiler implements InternalProfiler {
     private static final double NANOS_PER_MILLI = 1e6;
+    private static final Set<Measure> BESIDE_PHASES =
+            Set.of(Measure.LAST_HEARD_NS, Measure.STREAM_END_NS, Measure.DRAIN_NS);
     private static volatile Trial latest;
 
     /** Made by JMH. */
@@ -55,10 +58,10 @@ public final class ElectionPhasesProfiler implements InternalProfiler {
         final List<ScalarResult> results = new ArrayList<>();
         for (final Map.Entry<Measure, Long> each : trial.measures().entrySet()) {
             final Measure measure = each.getKey();
-            if (measure.isPhase()) {
-                results.add(millis("phase." + measure.title(), each.getValue()));
-            } else if (measure == Measure.DRAIN_NS || measure == Measure.LAST_HEARD_NS) {
+            if (BESIDE_PHASES.contains(measure)) {
                 results.add(millis(measure.title(), each.getValue()));
+            } else if (measure.isPhase()) {
+                results.add(millis("phase." + measure.title(), each.getValue()));
             } else if (measure == Measure.ROUNDS) {
                 results.add(new ScalarResult("rounds", each.getValue(), "#",
                         AggregationPolicy.AVG));

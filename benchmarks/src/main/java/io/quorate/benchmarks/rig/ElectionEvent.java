@@ -1,7 +1,8 @@
 package io.quorate.benchmarks.rig;
 
 /**
- * An event of a member that belongs to an election: a change of its role, term or leader.
+ * An event of a member that belongs to an election: a suspicion, or a change of its role, term or
+ * leader.
  *
  * @param atNs   {@code System.nanoTime}, taken at the end of the duty cycle in which it happened,
  *               unless its kind says otherwise
@@ -15,7 +16,10 @@ public record ElectionEvent(long atNs, Kind kind, int member, long term, int lea
     public enum Kind {
         /** It gave up that term's leader; the time is that of the leader's last message. */
         LAST_HEARD,
-        /** It suspects its leader and has started a pre-vote. */
+        /**
+         * Its detector has begun to suspect the leader that the event names, and the time is the
+         * detector's. An event that names no leader is the start of a pre-vote.
+         */
         SUSPECTS,
         /** It became a candidate in a new term. */
         STANDS,

@@ -8,15 +8,16 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Records each change of one member's role, term and leader as an {@link ElectionEvent}, in a ring.
- * The member's thread writes; other threads read while nothing changes.
+ * Records one member's suspicions, and each change of its role, term and leader, as an
+ * {@link ElectionEvent} in a ring. The member's thread writes; other threads read while nothing
+ * changes.
  *
  * <p>A change is noticed at the end of the duty cycle in which it happened. The loss of a leader
  * carries the time of that leader's last message. A cycle without a change costs a few comparisons
  * and allocates nothing.
  */
 final class MemberEventLog {
-    private static final int CAPACITY = 1024;        // events; an election makes about four
+    private static final int CAPACITY = 1024;        // events; an election makes about five
 
     private final int member;
     private final LeadersByTerm leaders;
@@ -29,6 +30,7 @@ final class MemberEventLog {
     private long commitAtElection;
     private boolean isEstablished;
     private long heardNs;             // when a leader was last heard, as of the cycle before
+    private long suspectedNs;         // of the newest suspicion that was recorded
     private long lastIndex;           // as of the cycle before
     private volatile long lastIndexBeforeElection;
 
@@ -41,6 +43,10 @@ final class MemberEventLog {
 
     /** Records what has changed since the last cycle. For the member's thread. */
     void look(final Raft raft) {
+        if (raft.status().leaderSuspectedNs() != suspectedNs) {
+            suspectedNs = raft.status().leaderSuspectedNs();
+            note(Kind.SUSPECTS, suspectedNs - aheadNs.getAsLong());
+        }
         if (raft.role() != role || raft.term() != term || raft.leaderId() != leader) {
             onChange(raft);
         }
@@ -108,6 +114,7 @@ final class MemberEventLog {
     void forget() {
         role = Role.FOLLOWER;
         leader = 0;
+        suspectedNs = 0;
     }
 
     /**

@@ -27,6 +27,7 @@ final class GroupObserver {
         private long term;
         private int leader;
         private long heardNs;                            // by the member's clock; 0 is never
+        private long suspectedNs;                        // the same
         private long linkEndedNs;
     }
 
@@ -70,6 +71,7 @@ final class GroupObserver {
         member.role = member.runs ? ROLES[(int) counter(id, NodeCounter.ROLE)] : Role.FOLLOWER;
         member.term = counter(id, NodeCounter.TERM);
         member.leader = (int) counter(id, NodeCounter.LEADER);
+        member.suspectedNs = counter(id, NodeCounter.LEADER_SUSPECTED_NS);
         member.linkEndedNs = counter(id, NodeCounter.LINK_ENDED_NS);
     }
 
@@ -96,8 +98,13 @@ final class GroupObserver {
         final long term = now.term;
         final int leader = now.leader;
         final long heardNs = now.heardNs;
+        final long suspectedNs = now.suspectedNs;
         final long linkEndedNs = now.linkEndedNs;
         read(id);
+        if (leader != 0 && now.suspectedNs != 0 && now.suspectedNs != suspectedNs) {
+            events.add(new Noticed(group.nowNs(), new ElectionEvent(
+                    now.suspectedNs - group.aheadNs(id), Kind.SUSPECTS, id, term, leader)));
+        }
         if (now.linkEndedNs != 0 && now.linkEndedNs != linkEndedNs) {
             streamEndsNs.add(now.linkEndedNs);
             log.accept("member " + id + " hears a stream end", now.linkEndedNs);

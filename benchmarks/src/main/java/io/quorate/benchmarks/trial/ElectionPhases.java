@@ -7,6 +7,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -18,8 +19,11 @@ import java.util.stream.Stream;
  *   t1 last heard: most often before the fault
  * </pre>
  * Times are of {@code System.nanoTime}. Members with threads of their own record an event a little
- * after it happened; times are corrected so that no cause follows its effect. If leadership was
- * transferred, nobody suspected the leader, and all time until the candidacy counts as detection.
+ * after it happened; times are corrected so that no cause follows its effect.
+ *
+ * <p>t2 is when the first detector suspects the leader. The wait that follows, and the pre-vote,
+ * belong to the next phase. If no detector had a leader to suspect, as at a cold start, t2 is the
+ * first pre-vote. If leadership was transferred, it is the candidacy.
  *
  * @param lastHeardNs when the winner last heard from the old leader, or {@link #UNHEARD}
  * @param rounds      candidacies of all members, the successful one included
@@ -47,13 +51,26 @@ public record ElectionPhases(long faultNs, long lastHeardNs, long suspectedNs, l
             final long heard = Math.min(established, firstNs.applyAsLong(Kind.HEARS_LEADER));
             final long won = Math.min(heard, elected.atNs());
             final long stood = Math.min(won, firstNs.applyAsLong(Kind.STANDS));
-            final long suspected = Math.min(stood, all(events, Kind.SUSPECTS)
-                    .mapToLong(ElectionEvent::atNs).findFirst().orElse(stood));
+            final long suspected =
+                    Math.max(faultNs, Math.min(stood, firstSuspicionNs(events).orElse(stood)));
             final long rounds =
                     all(events, Kind.STANDS).filter(each -> each.term() <= elected.term()).count();
             return new ElectionPhases(faultNs, lastHeard(events, elected.member()), suspected,
                     stood, won, heard, established, (int) rounds);
         });
+    }
+
+    /**
+     * Returns when a detector first suspected the original leader, or else when the first pre-vote
+     * began. A leader that is cut off may start a pre-vote long before anybody suspects it.
+     */
+    private static OptionalLong firstSuspicionNs(final List<ElectionEvent> events) {
+        final OptionalLong byDetector = events.stream()
+                .takeWhile(event -> event.kind() != Kind.ELECTED)
+                .filter(event -> event.kind() == Kind.SUSPECTS && event.leader() != 0)
+                .mapToLong(ElectionEvent::atNs).min();
+        return byDetector.isPresent() ? byDetector
+                : all(events, Kind.SUSPECTS).mapToLong(ElectionEvent::atNs).findFirst();
     }
 
     /**

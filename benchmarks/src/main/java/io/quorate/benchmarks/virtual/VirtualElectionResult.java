@@ -3,7 +3,7 @@ package io.quorate.benchmarks.virtual;
 /**
  * One election in virtual time; its phases add up to {@code electionNs}.
  *
- * @param detectNs    until the first survivor suspects the leader
+ * @param detectNs    until the first survivor's detector suspects the leader
  * @param standNs     from then until the winning candidacy
  * @param voteNs      from then until its majority
  * @param announceNs  from then until another member hears the new leader

@@ -20,6 +20,7 @@ public final class VirtualElectionRunner {
     private final Role[] roles;
     private final long[] terms;
     private final long[] standingSince;
+    private final long[] suspicionsBeforeNs;             // each member's newest, at the fault
     private final List<SimulatedNode> dead = new ArrayList<>();
     private long faultNs;
     private long suspectedNs;
@@ -37,6 +38,7 @@ public final class VirtualElectionRunner {
         roles = new Role[settings.nodes() + 1];
         terms = new long[settings.nodes() + 1];
         standingSince = new long[settings.nodes() + 1];
+        suspicionsBeforeNs = new long[settings.nodes() + 1];
         cluster.watch(this::onWorked);
     }
 
@@ -165,6 +167,7 @@ public final class VirtualElectionRunner {
         winner = null;
         for (final SimulatedNode node : cluster.nodes()) {
             roles[node.id()] = node.role();
+            suspicionsBeforeNs[node.id()] = newestSuspicionNs(node);
             cluster.cutBulk(node, false);
         }
         faultNs = cluster.nowNs();
@@ -177,13 +180,23 @@ public final class VirtualElectionRunner {
         cluster.until(cluster::isSettled);
     }
 
+    /** Whether a member has begun to suspect since the fault, or acts on an older suspicion. */
+    private boolean isSuspicious(final SimulatedNode node) {
+        return newestSuspicionNs(node) != suspicionsBeforeNs[node.id()]
+                || node.role() == Role.PRE_CANDIDATE || node.role() == Role.CANDIDATE;
+    }
+
+    private static long newestSuspicionNs(final SimulatedNode node) {
+        return node.isUp() ? node.raft().status().leaderSuspectedNs() : 0;
+    }
+
     private void onWorked(final SimulatedNode node) {
         final Role role = node.role();
         final long nowNs = cluster.nowNs();
         if (faultNs == 0 || heardNs != 0) {
             return;
         }
-        if (role != Role.FOLLOWER && role != Role.LEADER && suspectedNs == 0) {
+        if (suspectedNs == 0 && isSuspicious(node)) {
             suspectedNs = nowNs;
         }
         if (role == Role.LEADER && roles[node.id()] != Role.LEADER) {

@@ -38,6 +38,26 @@ class ElectionPhasesTest {
     }
 
     @Test
+    void detectionEndsWithTheFirstSuspicionAndTheWaitForThePreVoteBelongsToStand() {
+        event(35, Kind.SUSPECTS, 3, 1, 1);
+        event(40, Kind.SUSPECTS, 2, 1, 1);
+        oneRound();
+
+        assertEquals(Map.of(Measure.DETECT_NS, 35L, Measure.STAND_NS, 26L, Measure.VOTE_NS, 2L,
+                Measure.ANNOUNCE_NS, 1L),
+                told(ElectionPhases.of(events, 0, 70).orElseThrow(), PARTS));
+    }
+
+    @Test
+    void thePreVoteOfALeaderThatIsCutOffIsNoDetection() {
+        event(10, Kind.SUSPECTS, 1, 1, 0);
+        event(40, Kind.SUSPECTS, 2, 1, 1);
+        oneRound();
+
+        assertEquals(40, ElectionPhases.of(events, 0, 70).orElseThrow().suspectedNs());
+    }
+
+    @Test
     void aSplitVoteCountsAsARoundAndBelongsToThePhaseStand() {
         event(60, Kind.SUSPECTS, 2, 1, 0);
         event(60, Kind.SUSPECTS, 3, 1, 0);

@@ -7,11 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.rig.ClusterRig;
+import io.quorate.benchmarks.rig.ElectionEvent;
 import io.quorate.benchmarks.rig.Member;
 import io.quorate.benchmarks.rig.Rigs;
 import io.quorate.benchmarks.trial.ElectionTrial.Cause;
+import io.quorate.node.NodeCounter;
 import io.quorate.results.Measure;
 import io.quorate.results.Trial;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -71,6 +74,27 @@ class ElectionTrialTest {
             final Trial trial = election.recover().addTo(Trial.of("election", Map.of(), 0, 42));
 
             assertTrue(of(trial, Measure.DETECT_NS) < 7_000_000_000L, "sooner than by a timeout");
+        }
+    }
+
+    @Test
+    void detectionEndsAtTheTimeThatTheFirstDetectorGives() {
+        try (ClusterRig rig = Rigs.launch("detector", "leader-check", "checkTimeoutMs", "500",
+                "checkRetries", "2", "heartbeatMs", "200", "electionTimeoutMinMs", "2000",
+                "electionTimeoutMaxMs", "2500")) {
+            final ElectionTrial election = new ElectionTrial(rig, Cause.CRASH, 42);
+            election.prepare();
+            final long fromNs = System.nanoTime();
+            election.perform();
+            rig.awaitLeader();
+            final List<ElectionEvent> events = rig.eventsSince(fromNs);
+            final ElectionEvent first = events.stream()
+                    .filter(event -> event.kind() == ElectionEvent.Kind.SUSPECTS).findFirst()
+                    .orElseThrow();
+
+            assertEquals(rig.counter(first.member(), NodeCounter.LEADER_SUSPECTED_NS),
+                    ElectionPhases.of(events, fromNs, System.nanoTime()).orElseThrow()
+                            .suspectedNs());
         }
     }
 

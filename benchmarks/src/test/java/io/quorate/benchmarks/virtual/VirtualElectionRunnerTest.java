@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.benchmarks.rig.Rigs;
 import io.quorate.results.ElectionModel;
 import java.util.List;
+import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,6 +49,39 @@ class VirtualElectionRunnerTest {
         }
         assertTrue(ElectionStatistics.of(five.dead(1), 500).mean() > ElectionStatistics.of(five,
                 500).mean());
+    }
+
+    /** A check is due every 3 s, and one that takes more than 200 ms is enough. */
+    @Test
+    void crashesFallAnywhereBetweenTwoChecks() {
+        final double[] detectMs = ElectionStatistics.millis(VirtualElectionRunner.run(
+                checking(3000, 200, 1), 100), VirtualElectionResult::detectNs);
+        final ElectionStatistics found = ElectionStatistics.ofTimes(detectMs);
+
+        assertEquals(1700, found.mean(), 350);
+        assertTrue(DoubleStream.of(detectMs).min().orElseThrow() < 400, found.toString());
+        assertTrue(found.max() > 2700, found.toString());
+    }
+
+    /** The wait after the suspicion is up to a heartbeat of 500 ms, far more than the checks. */
+    @Test
+    void detectionTakesNoLongerThanTheChecksAndTheRandomWaitBelongsToStand() {
+        final List<VirtualElectionResult> trials =
+                VirtualElectionRunner.run(checking(10, 20, 2), 100);
+        final double[] detectMs = ElectionStatistics.millis(trials,
+                VirtualElectionResult::detectNs);
+
+        assertEquals(2 * 20 + 10, DoubleStream.of(detectMs).min().orElseThrow(), 1);
+        assertEquals(2 * (20 + 10), DoubleStream.of(detectMs).max().orElseThrow(), 1);
+        assertEquals(500 / 3.0, ElectionStatistics.ofTimes(ElectionStatistics.millis(trials,
+                VirtualElectionResult::standNs)).mean(), 50);
+    }
+
+    private static VirtualClusterSettings checking(final int intervalMs, final int timeoutMs,
+            final int retries) {
+        return VirtualClusterSettings.of(3, 1000, 2000, Wire.of(0.05)).detection(Rigs.config(
+                "detector", "leader-check", "checkIntervalMs", "" + intervalMs,
+                "checkTimeoutMs", "" + timeoutMs, "checkRetries", "" + retries).detection());
     }
 
     @Test

@@ -81,6 +81,7 @@ public final class CounterPublisher {
         counters.set(NodeCounter.TRANSPORT_ERRORS, lost.errors());
         counters.set(NodeCounter.TRANSPORT_REJECTED, lost.rejected());
         counters.set(NodeCounter.LEADER_HEARD_NS, raft.status().leaderHeardNs());
+        counters.set(NodeCounter.LEADER_SUSPECTED_NS, raft.status().leaderSuspectedNs());
         counters.set(NodeCounter.LINK_ENDED_NS, liveness.endedNs());
         elections.publish(raft, nowNs);
         published.publish();
