@@ -6,7 +6,8 @@ package io.quorate.detector;
  * all failures before it.
  *
  * <p>A dead peer is suspected {@code retries x timeout + (retries - 1) x interval} after the first
- * check that it does not answer.
+ * check that it does not answer. That check is due up to an interval after its death, so the worst
+ * case is {@code retries x (interval + timeout)}.
  */
 abstract class FailedChecksDetector extends DetectorBase {
     private final HealthCheckTimer timer;

@@ -1,11 +1,14 @@
 package io.quorate.detector;
 
+import static io.quorate.detector.DetectorSettings.ELECTION_TIMEOUT;
 import static io.quorate.detector.WatchedPeer.MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.detector.WatchedPeer.Answer;
+import java.util.LongSummaryStatistics;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +40,20 @@ class FailedChecksDetectorTest extends FailureDetectorContract {
         final long firstNs = peer.detector.deadlineNs();
         peer.suspectedAfter(60_000 * MS);
         assertEquals(32_000 * MS, peer.nowNs() - firstNs);
+    }
+
+    @Test
+    void theDefaultsTake32To33SecondsFromTheDeathAsTheManualSays() {
+        final LongSummaryStatistics afterMs = LongStream.range(0, 1002).map(phaseMs -> {
+            final WatchedPeer peer = new WatchedPeer(new LeaderCheck(
+                    ELECTION_TIMEOUT.checkIntervalNs(), ELECTION_TIMEOUT.checkTimeoutNs(),
+                    ELECTION_TIMEOUT.checkRetries(), 0), 0);
+            peer.pass((5000 + phaseMs) * MS);
+            return peer.dies().suspectedAfter(60_000 * MS) / MS;
+        }).summaryStatistics();
+
+        assertEquals(3 * (1000 + 10_000), afterMs.getMax());
+        assertEquals(32_000, afterMs.getMin(), (double) WatchedPeer.ROUND_TRIP / MS);
     }
 
     @ParameterizedTest

@@ -37,9 +37,9 @@ public final class DetectionSettings {
     static final Setting<Long> CHECK_TIMEOUT = Setting.duration("check.timeout", "100us",
             "10min", "10s", "leader-check and rtt: how long an answer to a check may take.");
     static final Setting<Long> CHECK_RETRIES = Setting.number("check.retries", 1, 100, "3",
-            "leader-check: consecutive failures after which the leader is suspected, after"
-                    + " retries x timeout + (retries - 1) x interval at worst: by default 32 s,"
-                    + " as in Elasticsearch.");
+            "leader-check: consecutive failures after which the leader is suspected. That takes"
+                    + " retries x (interval + timeout) at worst, because the leader may fail just"
+                    + " after a check: by default 33 s, as in Elasticsearch.");
     static final Setting<Long> PHI_THRESHOLD = Setting.number("phi.threshold", 1, 16, "8",
             "phi: a silence is suspicious when its probability is 10^-threshold.");
     static final Setting<Long> PHI_PAUSE = Setting.duration("phi.pause", "0", "10min", "0",
