@@ -1,5 +1,8 @@
 package io.quorate.benchmarks;
 
+import io.quorate.benchmarks.load.JmhParamsConverter;
+import io.quorate.benchmarks.rig.ClusterRig;
+import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.benchmarks.trial.ElectionTrial.Cause;
 import io.quorate.benchmarks.trial.ElectionTrial;
 import io.quorate.benchmarks.trial.FailoverTrial;
@@ -33,13 +36,14 @@ public class ElectionLatencyBenchmark extends LeaderLossBenchmarkBase {
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        FailoverTrial.requireMajorityWithoutOne(nodes);
+        final RigConfig config = config(JmhParamsConverter.of(params));
+        FailoverTrial.requireFailoverPossible(config);
         final Cause why = Cause.ofLabel(cause);
         final WarmupMode path = WarmupMode.ofLabel(warm);
-        rig = launch(params);
-        final ElectionTrial election = new ElectionTrial(rig, why, rig.config().seed());
+        rig = ClusterRig.launch(config);
+        final ElectionTrial election = new ElectionTrial(rig, why, config.seed());
         path.warm(rig, election);
-        trials = new TrialRunner(election, params, rig.config().seed());
+        trials = new TrialRunner(election, params, config.seed());
     }
 
     @Benchmark

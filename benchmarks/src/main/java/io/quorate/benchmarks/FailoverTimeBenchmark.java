@@ -43,10 +43,10 @@ public class FailoverTimeBenchmark extends LeaderLossBenchmarkBase {
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        FailoverTrial.requireMajorityWithoutOne(nodes);
+        final RigConfig config = config(JmhParamsConverter.of(params));
+        FailoverTrial.requireFailoverPossible(config);
         final WarmupMode path = WarmupMode.ofLabel(warm);
         final Fault struck = FailoverTrial.faultOf(fault);
-        final RigConfig config = config(JmhParamsConverter.of(params));
         rig = ClusterRig.launch(config, RigCustomizer.forFault(struck));
         final FailoverTrial failover = new FailoverTrial(rig, struck, rate, config.seed());
         path.warm(rig, failover);

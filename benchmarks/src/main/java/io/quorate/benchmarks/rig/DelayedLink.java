@@ -20,16 +20,26 @@ final class DelayedLink extends ForwardingTransport {
     private static final int FRAME = 1;
 
     private final long delayNs;
-    private final OneToOneRingBuffer underWay = new OneToOneRingBuffer(new UnsafeBuffer(
-            ByteBuffer.allocateDirect(RING_BYTES + RingBufferDescriptor.TRAILER_LENGTH)));
+    private final OneToOneRingBuffer underWay;
     private final FrameHandler onArrival = this::onArrival;
     private final ControlledMessageHandler onFrame = this::onFrame;
     private FrameHandler handler;
     private long nowNs;
 
-    DelayedLink(final Transport bare, final long delayNs) {
+    /** Drops what {@code ring} still holds for an earlier run of the member. */
+    DelayedLink(final Transport bare, final long delayNs, final OneToOneRingBuffer ring) {
         super(bare);
         this.delayNs = delayNs;
+        underWay = ring;
+        while (ring.size() > 0) {
+            ring.read((type, buffer, offset, length) -> {});
+        }
+    }
+
+    /** Allocates a ring. A member keeps it, as a timed restart must not include the allocation. */
+    static OneToOneRingBuffer newRing() {
+        return new OneToOneRingBuffer(new UnsafeBuffer(
+                ByteBuffer.allocateDirect(RING_BYTES + RingBufferDescriptor.TRAILER_LENGTH)));
     }
 
     @Override

@@ -17,6 +17,8 @@ import io.quorate.port.Transport;
 import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Role;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
@@ -157,11 +159,18 @@ public final class Member implements Agent {
         return links != null && links.isWatching(other.id());
     }
 
-    /** Stops the member between two duty cycles and ends its links. Call it on the rig's thread. */
+    /**
+     * Stops the member between two duty cycles and ends its links. Call it on the rig's thread. The
+     * end of a link is delayed as messages are, or it would overtake the member's last ones.
+     */
     void crash() {
         isCrashed = true;
-        if (links != null) {
+        final long delayNs = parts.config.oneWayNs();
+        if (links != null && delayNs == 0) {
             links.end();
+        } else if (links != null) {
+            CompletableFuture.delayedExecutor(delayNs, TimeUnit.NANOSECONDS, Runnable::run)
+                    .execute(links::end);
         }
     }
 

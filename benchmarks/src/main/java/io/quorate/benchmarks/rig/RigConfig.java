@@ -170,6 +170,11 @@ public record RigConfig(int nodes, int observers, int spares, int heartbeatMs,
                 : Map.of();
     }
 
+    /** The delay that is added to each message between members, in nanoseconds. */
+    long oneWayNs() {
+        return TimeUnit.MILLISECONDS.toNanos(roundTripMs) / 2;
+    }
+
     /** The number of voters and observers; observers have the highest ids. */
     int members() {
         return nodes + observers;

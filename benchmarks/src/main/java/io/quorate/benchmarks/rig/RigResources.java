@@ -36,6 +36,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.YieldingIdleStrategy;
+import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
 
 /**
  * What the members of a rig share: settings, addresses, a directory, a media driver, and the links
@@ -61,6 +62,7 @@ final class RigResources implements AutoCloseable {
     private final TransportFactory transports;
     private final AeronDriver driver;                    // null without Aeron
     private final Map<Integer, Storage> inMemory = new HashMap<>();
+    private final Map<Integer, OneToOneRingBuffer> delayRings = new HashMap<>();
 
     /**
      * Resources of a new cluster; its directory is made here and removed by {@link #close}.
@@ -150,7 +152,8 @@ final class RigResources implements AutoCloseable {
                 EntryFrame.frameLength(longestPayload())));
         final Transport lossy = customizer.hasFaults() ? network.over(member, bare) : bare;
         return config.roundTripMs() == 0 ? lossy
-                : new DelayedLink(lossy, TimeUnit.MILLISECONDS.toNanos(config.roundTripMs()) / 2);
+                : new DelayedLink(lossy, config.oneWayNs(),
+                        delayRings.computeIfAbsent(member, id -> DelayedLink.newRing()));
     }
 
     private int longestPayload() {

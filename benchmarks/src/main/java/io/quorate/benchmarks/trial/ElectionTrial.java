@@ -44,7 +44,7 @@ public final class ElectionTrial implements RepeatableTrial {
      * @param seed decides when each crash happens; see {@link FaultSchedule}
      */
     public ElectionTrial(final ClusterRig rig, final Cause cause, final long seed) {
-        FailoverTrial.requireMajorityWithoutOne(rig.config().nodes());
+        FailoverTrial.requireFailoverPossible(rig.config());
         this.rig = rig;
         this.cause = cause;
         start = new TrialStartWaiter(rig, seed);

@@ -5,6 +5,9 @@ import io.quorate.benchmarks.cluster.FaultStrength;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.ElectionEvent;
 import io.quorate.benchmarks.rig.Member;
+import io.quorate.benchmarks.rig.RigConfig;
+import io.quorate.detector.DetectorKind;
+import io.quorate.detector.DetectorSettings;
 import io.quorate.results.Measure;
 import java.util.List;
 import java.util.Map;
@@ -33,11 +36,36 @@ public final class FailoverTrial implements RepeatableTrial {
             final long seed) {
         this.rig = rig;
         this.fault = fault;
-        requireMajorityWithoutOne(rig.config().nodes());
+        requireFailoverPossible(rig.config());
         strength = FaultStrength.crippling(fault,
                 TimeUnit.MILLISECONDS.toNanos(rig.config().electionTimeoutMaxMs()));
         client = new OpenLoopClient(rig, ratePerSecond);
         start = new TrialStartWaiter(rig, ratePerSecond, seed);
+    }
+
+    /**
+     * Refuses a cluster that is too small to survive the loss of its leader, or whose round trip is
+     * too long to elect or to keep one.
+     *
+     * @throws IllegalArgumentException naming the parameter to change
+     */
+    public static void requireFailoverPossible(final RigConfig config) {
+        requireMajorityWithoutOne(config.nodes());
+        requireAboveRoundTrip(config, "electionTimeoutMinMs", config.electionTimeoutMinMs(),
+                "a leader gives up before its followers can answer");
+        final DetectorSettings detector = config.detection().detector();
+        if (detector.kinds().contains(DetectorKind.LEADER_CHECK)) {
+            requireAboveRoundTrip(config, "checkTimeoutMs",
+                    TimeUnit.NANOSECONDS.toMillis(detector.checkTimeoutNs()), "every check fails");
+        }
+    }
+
+    private static void requireAboveRoundTrip(final RigConfig config, final String param,
+            final long ms, final String otherwise) {
+        if (ms <= config.roundTripMs()) {
+            throw new IllegalArgumentException(param + "=" + ms + " must be above roundTripMs="
+                    + config.roundTripMs() + ", or " + otherwise + ": raise it");
+        }
     }
 
     /**

@@ -18,6 +18,7 @@ public enum WarmupMode {
 
     private static final int COMMITTED = 20_000;
     private static final int WINDOW = 64;
+    private static final int DISTANT_WINDOW = 1024;      // or the commits take 300 round trips
 
     private final int trials;
 
@@ -47,8 +48,9 @@ public enum WarmupMode {
     }
 
     private static void commit(final ClusterRig rig) {
-        try (MemberLoadTarget target = MemberLoadTarget.commands(rig, WINDOW)) {
-            final ClosedLoop client = new ClosedLoop(target, WINDOW, rig.config().payload());
+        final int window = rig.config().roundTripMs() == 0 ? WINDOW : DISTANT_WINDOW;
+        try (MemberLoadTarget target = MemberLoadTarget.commands(rig, window)) {
+            final ClosedLoop client = new ClosedLoop(target, window, rig.config().payload());
             client.complete(COMMITTED);
             client.drain();
         }

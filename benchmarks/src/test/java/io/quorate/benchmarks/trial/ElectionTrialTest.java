@@ -98,6 +98,36 @@ class ElectionTrialTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"timeout", "connection"})
+    void theVoteAndAnySignOfTheCrashTakeTheTimeOfALongLink(final String evidence) {
+        try (ClusterRig rig = Rigs.launch("roundTripMs", "40", "evidence", evidence, "transport",
+                "aeron-udp", "heartbeatMs", "50", "electionTimeoutMinMs", "1000",
+                "electionTimeoutMaxMs", "2000")) {
+            final ElectionTrial election = new ElectionTrial(rig, Cause.CRASH, 42);
+            election.prepare();
+            election.perform();
+            final Trial trial = election.recover().addTo(Trial.of("election", Map.of(), 0, 42));
+
+            assertTrue(of(trial, Measure.DETECT_NS) >= 20_000_000, trial.toString());
+            assertTrue(of(trial, Measure.STAND_NS) + of(trial, Measure.VOTE_NS) >= 80_000_000,
+                    "a pre-vote and a vote: " + trial);
+        }
+    }
+
+    @Test
+    void aRoundTripThatOutlastsATimeoutIsRefused() {
+        assertEquals("electionTimeoutMinMs=50 must be above roundTripMs=50, or a leader gives up"
+                + " before its followers can answer: raise it", refusal("roundTripMs", "50"));
+        assertEquals("checkTimeoutMs=30 must be above roundTripMs=30, or every check fails:"
+                + " raise it", refusal("roundTripMs", "30", "detector", "leader-check"));
+    }
+
+    private static String refusal(final String... params) {
+        return assertThrows(IllegalArgumentException.class,
+                () -> FailoverTrial.requireFailoverPossible(Rigs.config(params))).getMessage();
+    }
+
     @Test
     void aCauseThatThereIsNotIsRefusedByName() {
         assertEquals("cause must be crash or cold-start, not 'boredom'",
