@@ -19,15 +19,18 @@ public final class FaultSchedule {
 
     private final List<Long> periodsNs;
     private final long leadInNs;
+    private final boolean hasChecks;
 
-    private FaultSchedule(final List<Long> periodsNs, final long leadInNs) {
+    private FaultSchedule(final List<Long> periodsNs, final long leadInNs,
+            final boolean hasChecks) {
+        this.hasChecks = hasChecks;
         this.periodsNs = periodsNs;
         this.leadInNs = leadInNs;
     }
 
     /** The schedule for members that watch their leader by its heartbeats alone. */
     public static FaultSchedule of(final long heartbeatNs) {
-        return new FaultSchedule(List.of(heartbeatNs), 0);
+        return new FaultSchedule(List.of(heartbeatNs), 0, false);
     }
 
     /** The schedule for processes with the settings of {@code examples/}, which send no checks. */
@@ -45,14 +48,24 @@ public final class FaultSchedule {
         final boolean isMeasuring = detector.kinds().contains(DetectorKind.RTT);
         final long checksNs = detector.checkIntervalNs() + roundTripNs;
         return isMeasuring || detector.kinds().contains(DetectorKind.LEADER_CHECK)
-                ? new FaultSchedule(List.of(heartbeatNs, checksNs), isMeasuring ? checksNs : 0)
+                ? new FaultSchedule(List.of(heartbeatNs, checksNs), isMeasuring ? checksNs : 0,
+                        true)
                 : of(heartbeatNs);
     }
 
     /** Returns a copy that also covers another period, such as that of a client's requests. */
     public FaultSchedule and(final long periodNs) {
         return new FaultSchedule(Stream.concat(periodsNs.stream(), Stream.of(periodNs)).toList(),
-                leadInNs);
+                leadInNs, hasChecks);
+    }
+
+    /**
+     * Whether each trial must begin with a transfer of leadership. Followers start their checks
+     * when they first hear a leader. Without a new term, the member that the trial before restarted
+     * would check later than the others, by however long its return took.
+     */
+    public boolean needsNewTerm() {
+        return hasChecks;
     }
 
     /** Draws how many nanoseconds the next fault waits, once the cluster is stable. */

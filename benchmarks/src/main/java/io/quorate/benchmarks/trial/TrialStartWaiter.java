@@ -4,6 +4,8 @@ import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.Member;
 import io.quorate.benchmarks.rig.RigConfig;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -17,6 +19,7 @@ final class TrialStartWaiter {
     private final ClusterRig rig;
     private final FaultSchedule schedule;
     private final SplittableRandom random;
+    private boolean isFirstTrial = true;
 
     /** For trials on an idle cluster. */
     TrialStartWaiter(final ClusterRig rig, final long seed) {
@@ -46,6 +49,10 @@ final class TrialStartWaiter {
     Member await(final Runnable load) {
         rig.prepareRestarts(load);
         rig.awaitHealthy(load);
+        if (!isFirstTrial && schedule.needsNewTerm()) {
+            startNewTerm(load);
+        }
+        isFirstTrial = false;
         Member leader = rig.awaitLeader();
         long term = leader.term();
         long goAtNs = goAtNs();
@@ -60,6 +67,20 @@ final class TrialStartWaiter {
             }
         }
         return leader;
+    }
+
+    /** Transfers the leadership. A transfer that ends without a new term is asked for again. */
+    private void startNewTerm(final Runnable load) {
+        final long term = rig.awaitLeader().term();
+        final Future<?>[] transfer = {CompletableFuture.completedFuture(null)};
+        rig.await("a transfer of leadership", () -> {
+            load.run();
+            final Member leader = rig.leader();
+            if (leader != null && leader.term() == term && transfer[0].isDone()) {
+                transfer[0] = leader.node().transfer(0);
+            }
+            return leader != null && leader.term() > term;
+        });
     }
 
     private long goAtNs() {

@@ -6,6 +6,7 @@ import io.quorate.sim.cluster.SimulatedNode;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Future;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -131,6 +132,9 @@ public final class VirtualElectionRunner {
     private SimulatedNode prepare() {
         dead.clear();
         cluster.until(cluster::isSettled);
+        if (schedule.needsNewTerm()) {
+            startNewTerm();
+        }
         final SimulatedNode leader = cluster.leader();
         for (final SimulatedNode node : cluster.nodes()) {
             if (node != leader && dead.size() < settings.dead()) {
@@ -146,6 +150,16 @@ public final class VirtualElectionRunner {
         cluster.until(() -> cluster.sent() > sentBefore);
         cluster.pass(schedule.drawWaitNs(cluster.random()));
         return leader;
+    }
+
+    /** Transfers the leadership; again if a lost message lets the transfer fail. */
+    private void startNewTerm() {
+        final long term = cluster.leader().raft().term();
+        while (cluster.leader().raft().term() == term) {
+            final Future<?> transfer = cluster.leader().agent().transfer(0);
+            cluster.leader().wakeSoon();
+            cluster.until(() -> transfer.isDone() && cluster.isSettled());
+        }
     }
 
     /** Makes the logs unequal: each follower gets one entry less than the one before. */

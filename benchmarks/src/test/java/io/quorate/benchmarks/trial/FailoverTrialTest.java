@@ -82,6 +82,18 @@ class FailoverTrialTest {
         }
     }
 
+    @Test
+    void withChecksEachTrialBeginsInANewTermSoThatAllFollowersCheckInStep() {
+        try (ClusterRig rig = Rigs.launch("detector", "leader-check", "checkTimeoutMs", "200")) {
+            final FailoverTrial failover = new FailoverTrial(rig, Fault.CRASH, 1000, 42);
+            run(failover);
+            final long termOfRestart = rig.awaitLeader().term();
+
+            failover.prepare();
+            assertTrue(rig.awaitLeader().term() > termOfRestart, rig.toString());
+        }
+    }
+
     /** From the old leader's last word to the winner until that one stood. */
     private static long patienceNs(final Trial trial) {
         return of(trial, Measure.DETECT_NS) + of(trial, Measure.STAND_NS)
