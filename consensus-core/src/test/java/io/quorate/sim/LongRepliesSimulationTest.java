@@ -34,7 +34,7 @@ class LongRepliesSimulationTest {
         final Coverage struck = new Coverage();
         long leaders = 0;
         for (long seed = 1; seed <= SEEDS; seed++) {
-            final SimulationReport report = Simulation.of(seed).nodes(3).minutes(1)
+            final SimulationReport report = Simulation.of(seed).nodes(3).minutes(2)
                     .maxReply(LONGEST).with(Fault.CLIENT).stateMachine(Talker::new)
                     .commands(random -> new byte[] {(byte) random.nextInt(),
                         (byte) random.nextInt(LONGEST >> 8), 0, 0})

@@ -32,15 +32,16 @@ final class Partitions {
         final int id = victim.id();
         final List<SimulatedNode> one = List.of(victim);
         switch (kind) {
-            case PARTITION -> cut(kind, sim.nodes, cuts(between(halfOf(0))), durationNs);
+            case PARTITION -> cut(kind, sim.nodes, cuts(between(halfOf(0, id))), durationNs);
             case ONE_WAY_PARTITION -> cut(kind, one,
                     cuts(random.chance(0.5) ? cut -> cut.to == id : cut -> cut.from == id),
                     durationNs);
             case ISOLATION -> cut(kind, one, cuts(cut -> cut.touches(id)), durationNs);
-            case BRIDGE -> cut(kind, one, cuts(between(halfOf(id)).and(cut -> !cut.touches(id))),
-                    durationNs);
+            case BRIDGE -> cut(kind, one,
+                    cuts(between(halfOf(id, id)).and(cut -> !cut.touches(id))), durationNs);
             case RING -> cut(kind, sim.nodes, cuts(this::crossesRing), durationNs);
-            default -> flap(victim, cuts(between(random.chance(0.5) ? 1 << id : halfOf(0))), FLAPS);
+            default -> flap(victim, cuts(between(random.chance(0.5) ? 1 << id : halfOf(0, id))),
+                    FLAPS);
         }
     }
 
@@ -53,13 +54,26 @@ final class Partitions {
         }
     }
 
-    /** Returns a random set of the members other than {@code but}, with one bit for each id. */
-    private int halfOf(final int but) {
+    private int halfOf(final int but, final int victim) {
+        return halfOf(sim.nodes.size(), but, victim, random);
+    }
+
+    /**
+     * Returns one side of a random partition of the members other than {@code but}, with one bit
+     * for each id. If all land on one side, which would cut nothing, the member after the victim
+     * changes sides. That takes no further draw, so the later draws of a seed stay as they are.
+     */
+    static int halfOf(final int members, final int but, final int victim,
+            final SeededRandom random) {
+        int all = 0;
         int half = 0;
-        for (int id = 1; id <= sim.nodes.size(); id++) {
-            half |= id != but && random.chance(0.5) ? 1 << id : 0;
+        for (int id = 1; id <= members; id++) {
+            if (id != but) {
+                all |= 1 << id;
+                half |= random.chance(0.5) ? 1 << id : 0;
+            }
         }
-        return half;
+        return half == 0 || half == all ? half ^ (1 << (victim % members + 1)) : half;
     }
 
     private static Predicate<Cut> between(final int half) {
