@@ -40,16 +40,14 @@ public record Comparison(
      *
      * @param effect         smallest effect of interest, more than 0: 0.05 is 5 %.
      * @param allowDifferent compare even across hosts, durability and storage class, with a note.
-     * @param seed           of the bootstrap; the same seed gives the same table.
      * @param headlines      which rows the comparison is about, by words of them such as
      *                       {@code failover p99}; if none is named, the medians of what the
      *                       benchmarks are about, by the floor's where there is one, and never
      *                       the floor itself.
      */
-    public record Options(double effect, boolean allowDifferent, long seed,
-            List<String> headlines) {
+    public record Options(double effect, boolean allowDifferent, List<String> headlines) {
         /** 5 %, nothing unequal, all medians. */
-        public static final Options DEFAULT = new Options(0.05, false, 42);
+        public static final Options DEFAULT = new Options(0.05, false, List.of());
 
         public Options {
             if (!(effect > 0 && effect < 1)) {
@@ -59,17 +57,12 @@ public record Comparison(
             }
         }
 
-        /** The medians of what the benchmarks are about are the headlines. */
-        public Options(final double effect, final boolean allowDifferent, final long seed) {
-            this(effect, allowDifferent, seed, List.of());
-        }
-
         public Options withEffect(final double smallestOfInterest) {
-            return new Options(smallestOfInterest, allowDifferent, seed, headlines);
+            return new Options(smallestOfInterest, allowDifferent, headlines);
         }
 
         public Options allowingDifferent() {
-            return new Options(effect, true, seed, headlines);
+            return new Options(effect, true, headlines);
         }
 
         private boolean isAbout(final ComparisonRow row, final List<ComparisonRow> all) {
@@ -80,7 +73,7 @@ public record Comparison(
 
         /** Returns a copy of these options with {@code rows} as the rows that matter most. */
         public Options about(final List<String> rows) {
-            return new Options(effect, allowDifferent, seed, List.copyOf(rows));
+            return new Options(effect, allowDifferent, List.copyOf(rows));
         }
     }
 
@@ -105,7 +98,7 @@ public record Comparison(
         obstacles.forEach(obstacle -> notes.add("not alike: " + obstacle));
         final List<ComparisonRow.Unjudged> rows = new ArrayList<>();
         final boolean isInTurns = isInTurns(a, b);
-        matcher.pairs().forEach(pair -> compare(pair, options, isInTurns, rows, notes));
+        matcher.pairs().forEach(pair -> compare(pair, isInTurns, rows, notes));
         if (!isInTurns && !a.path().equals(b.path())) {
             final List<ComparisonRow.Unjudged> byFloor =
                     new FloorRelativeComparison(matcher.pairs()).rows();
@@ -204,7 +197,6 @@ public record Comparison(
 
     private static void compare(
             final SeriesMatcher.Pair pair,
-            final Options options,
             final boolean isInTurns,
             final List<ComparisonRow.Unjudged> rows,
             final List<String> notes) {
@@ -212,8 +204,7 @@ public record Comparison(
             final Quantile ofA = pair.a().quantile(q);
             final Quantile ofB = pair.b().quantile(q);
             if (ofA.isSupported() && ofB.isSupported()) {
-                rows.add(ComparisonRow.of(pair.key(), pair.a(), pair.b(), q, options,
-                        isInTurns));
+                rows.add(ComparisonRow.of(pair.key(), pair.a(), pair.b(), q, isInTurns));
             } else {
                 notes.add(describe(pair.a()) + ": " + Stream.of(
                         few("A", pair.a(), ofA), few("B", pair.b(), ofB))

@@ -20,19 +20,23 @@ public final class ComparisonCsv {
             out.append(Csv.join(List.of(
                     row.benchmark(), Series.text(row.key()), row.metric().name(), row.statistic(),
                     DisplayUnit.of(row.metric().unit(), 1).symbol(),
-                    figure(row.a().figure().estimate()), figure(row.a().figure().low()),
+                    figure(row.a().figure().estimate()), low(row.a().figure()),
                     figure(row.a().figure().high()), Integer.toString(row.a().forks()),
                     Long.toString(row.a().n()),
-                    figure(row.b().figure().estimate()), figure(row.b().figure().low()),
+                    figure(row.b().figure().estimate()), low(row.b().figure()),
                     figure(row.b().figure().high()), Integer.toString(row.b().forks()),
                     Long.toString(row.b().n()),
-                    figure(row.ratio().estimate()), figure(row.ratio().low()),
+                    figure(row.ratio().estimate()), low(row.ratio()),
                     figure(row.ratio().high()), row.verdict().name().toLowerCase(Locale.ROOT),
                     Integer.toString(row.moreForks()),
                     Boolean.toString(comparison.isHeadline(row)))))
                     .append('\n');
         }
         return out.toString();
+    }
+
+    private static String low(final Interval interval) {
+        return interval.isBounded() ? figure(interval.low()) : "";
     }
 
     private static String figure(final double value) {

@@ -3,7 +3,6 @@ package io.quorate.results;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.commons.statistics.distribution.TDistribution;
@@ -40,9 +39,9 @@ public record ComparisonRow(
      * @param n      how many observations it comes from.
      */
     public record Side(Interval figure, int forks, long n) {
-        private static Side of(final Series series, final Interval figure) {
+        private static Side of(final Series series, final double q) {
             final Observations observations = series.observations();
-            return new Side(figure, observations.forks(), observations.n());
+            return new Side(series.figure(q).orElseThrow(), observations.forks(), observations.n());
         }
     }
 
@@ -52,7 +51,7 @@ public record ComparisonRow(
     static final int ENOUGH_FORKS = 5;
     /** By forks and divisor: each takes a search for a root, and a row asks for up to a hundred. */
     private static final Map<List<Integer>, Double> REACHES = new ConcurrentHashMap<>();
-    private static final double TAIL = (1 - BootstrapReplicates.CONFIDENCE) / 2;
+    private static final double TAIL = (1 - Interval.CONFIDENCE) / 2;
 
     /**
      * A row whose verdict is still to come.
@@ -63,29 +62,15 @@ public record ComparisonRow(
     }
 
     /**
-     * Compares quantile {@code q} of two series. It compares the forks' quantiles if each fork has
-     * enough observations, and otherwise uses a bootstrap.
+     * Compares quantile {@code q} of two series, which must both have enough observations for it.
      *
      * @param isInTurns whether the forks of A and B ran in turns
      */
-    static Unjudged of(
-            final SortedMap<String, String> key,
-            final Series a,
-            final Series b,
-            final double q,
-            final Comparison.Options options,
-            final boolean isInTurns) {
-        final Optional<double[]> ofA = a.byFork(q);
-        final Optional<double[]> ofB = b.byFork(q);
-        final int forks = Math.min(a.observations().forks(), b.observations().forks());
-        if (forks < 2 || ofA.isEmpty() || ofB.isEmpty()) {
-            return bootstrapped(key, a, b, q, options);
-        }
-        final ForkEstimate figureA = ForkEstimate.of(ofA.get());
-        final ForkEstimate figureB = ForkEstimate.of(ofB.get());
-        return of(a.title(), key, a.metric(), q, Side.of(a, figureA.interval()),
-                Side.of(b, figureB.interval()), isInTurns
-                        ? ForkEstimate.ofTurns(ofB.get(), ofA.get()) : figureB.over(figureA));
+    static Unjudged of(final SortedMap<String, String> key, final Series a, final Series b,
+            final double q, final boolean isInTurns) {
+        return of(a.title(), key, a.metric(), q, Side.of(a, q), Side.of(b, q), isInTurns
+                ? b.relativeTo(a, q)
+                : ForkEstimate.of(b.byFork(q)).over(ForkEstimate.of(a.byFork(q))));
     }
 
     /** Creates a row without a verdict from a {@code ratio} that was estimated from the forks. */
@@ -94,33 +79,6 @@ public record ComparisonRow(
             final ForkEstimate ratio) {
         return new Unjudged(new ComparisonRow(title, key, metric, q, a, b, ratio.interval(),
                 ComparisonVerdict.INCONCLUSIVE, 0), ratio.chance());
-    }
-
-    private static Unjudged bootstrapped(final SortedMap<String, String> key, final Series a,
-            final Series b, final double q, final Comparison.Options options) {
-        final BootstrapResampling bootstrap = new BootstrapResampling(options.seed());
-        final BootstrapReplicates ofA = bootstrap.draw(a.observations().resampler(q));
-        final BootstrapReplicates ofB = bootstrap.draw(b.observations().resampler(q));
-        final Interval ratio = ofB.ratioTo(ofA);
-        return new Unjudged(new ComparisonRow(a.title(), key, a.metric(), q,
-                Side.of(a, ofA.interval()), Side.of(b, ofB.interval()), ratio,
-                ComparisonVerdict.INCONCLUSIVE, 0),
-                chance(ratio, a.observations().forks() + b.observations().forks() - 2));
-    }
-
-    /**
-     * Estimates the two-sided p-value of the hypothesis that the ratio is 1, from its confidence
-     * interval. {@code freedom} is the degrees of freedom.
-     */
-    private static double chance(final Interval ratio, final int freedom) {
-        final double off = Math.abs(Math.log(ratio.estimate()));
-        final double reach = ratio.estimate() > 1 ? Math.log(ratio.estimate() / ratio.low())
-                : Math.log(ratio.high() / ratio.estimate());
-        if (freedom < 1 || !(reach > 0) || !Double.isFinite(off)) {
-            return freedom >= 1 && reach == 0 && off > 0 ? 0 : 1;
-        }
-        final TDistribution t = TDistribution.of(freedom);
-        return 2 * t.survivalProbability(off / reach * t.inverseSurvivalProbability(TAIL));
     }
 
     /**
@@ -167,7 +125,16 @@ public record ComparisonRow(
         }
         return new ComparisonRow(benchmark, key, metric, q, a, b, ratio, judged,
                 judged == ComparisonVerdict.INCONCLUSIVE
-                        ? moreForks(ratio, forks, effect, divisor) : 0);
+                        ? moreWholeGroups(forks, effect, divisor) : 0);
+    }
+
+    /** Returns the further forks that would settle this row, whose repetitions may be groups. */
+    private int moreWholeGroups(final int forks, final double effect, final int divisor) {
+        final int size = ForkGroups.forksPerGroup(q,
+                Math.min((double) a.n() / a.forks(), (double) b.n() / b.forks()));
+        final int groups = forks / size;
+        final int more = moreForks(ratio, groups, effect, divisor);
+        return more == 0 ? 0 : Math.min(MANY, (groups + more) * size - forks);
     }
 
     /** Whether this row is the median of a benchmark's main metric, not of one of its phases. */

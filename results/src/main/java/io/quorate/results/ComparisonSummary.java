@@ -40,10 +40,7 @@ public final class ComparisonSummary {
 
     private static String sentence(final ComparisonRow row, final String subject,
             final double effect) {
-        final String ratio = FigureFormat.ratio(row.ratio().estimate()) + " ("
-                + FigureFormat.ratio(row.ratio().low()) + " to "
-                + FigureFormat.ratio(row.ratio().high())
-                + ")";
+        final String ratio = FigureFormat.of(row.ratio());
         final boolean isTime = row.metric().unit().isBetter(0);
         final String figure = "B's " + subject + (isTime ? " takes " : " is ") + ratio
                 + (isTime ? " times as long as A's" : " times A's");
@@ -90,8 +87,12 @@ public final class ComparisonSummary {
         return data;
     }
 
+    /** Returns a figure's estimate and ends; JSON has no infinity, so an unknown one is null. */
     private static Map<String, Double> data(final Interval interval) {
-        return new TreeMap<>(Map.of("estimate", interval.estimate(), "low", interval.low(),
-                "high", interval.high()));
+        final Map<String, Double> data = new TreeMap<>();
+        data.put("estimate", Double.isFinite(interval.estimate()) ? interval.estimate() : null);
+        data.put("low", interval.isBounded() ? interval.low() : null);
+        data.put("high", interval.isBounded() ? interval.high() : null);
+        return data;
     }
 }

@@ -14,9 +14,9 @@ import java.util.function.Function;
  * B  raft-fast     3f2c1ab  17.0.15 G1  2026-11-22T22:31:02Z  0.09     heartbeatMs=10
  * in both: nodes=3 transport=aeron-udp
  *
- * benchmark              metric        unit            A            B    B/A   95 % interval  ...
- * ---------------------  ------------  ----  -----------  -----------  -----  --------------  ...
- * FailoverTime.failover  failover p50  ms    171.4 +-3 %  38.90 +-2 %  0.227  0.218 .. 0.236  ...
+ * benchmark  metric        unit                 A                    B    B/A   95 % interval  ...
+ * ---------  ------------  ----  ----------------  -------------------  -----  --------------  ...
+ * Failover   failover p50  ms    171 (166 to 177)  38.9 (38.1 to 39.7)  0.227  0.218 .. 0.236  ...
  * </pre>
  */
 public final class ComparisonTable {
@@ -118,24 +118,13 @@ public final class ComparisonTable {
         }
         cells.add(row.metric().name() + " " + row.statistic());
         cells.add(scale.symbol());
-        cells.add(figure(row.a(), scale));
-        cells.add(figure(row.b(), scale));
-        cells.add(FigureFormat.ratio(row.ratio().estimate()));
-        cells.add(FigureFormat.ratio(row.ratio().low()) + " .. "
-                + FigureFormat.ratio(row.ratio().high()));
+        cells.add(scale.format(row.a().figure()));
+        cells.add(scale.format(row.b().figure()));
+        cells.add(FigureFormat.estimate(row.ratio()));
+        cells.add(FigureFormat.range(row.ratio()));
         cells.add(sizes(row));
         cells.add(verdict(row));
         return cells;
-    }
-
-    /** Formats one side's figure with its margin in percent; a single fork has no margin. */
-    private static String figure(final ComparisonRow.Side side, final DisplayUnit scale) {
-        final Interval figure = side.figure();
-        final String shown = FigureFormat.of(scale.from(figure.estimate()));
-        final double margin = Math.max(
-                figure.high() - figure.estimate(), figure.estimate() - figure.low());
-        return side.forks() < 2 || !(figure.estimate() > 0)
-                ? shown : shown + " +-" + FigureFormat.percent(margin / figure.estimate());
     }
 
     private static String sizes(final ComparisonRow row) {
@@ -169,7 +158,8 @@ public final class ComparisonTable {
         return "*: a headline. Different: of tables without any difference, one in 20 calls a"
                 + " headline different\n(Holm), and one in 20 a detail. Equivalent: the whole"
                 + " interval lies within " + FigureFormat.percent(comparison.options().effect())
-                + ".\nIntervals: Student's t on the logarithms of the forks' figures; where a fork"
-                + " has too few\nobservations for one, a bootstrap over forks, then trials.\n";
+                + ".\nIntervals: Student's t on the logarithms of the forks' figures. Forks that"
+                + " are too short\nfor a tail count in groups; a single fork or group has no"
+                + " interval.\n";
     }
 }

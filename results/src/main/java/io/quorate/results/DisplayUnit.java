@@ -37,4 +37,9 @@ public record DisplayUnit(String symbol, double size) {
     public double from(final double figure) {
         return figure / size;
     }
+
+    /** Formats {@code figure} and its interval in this unit, without the symbol. */
+    public String format(final Interval figure) {
+        return FigureFormat.of(figure.dividedBy(size));
+    }
 }

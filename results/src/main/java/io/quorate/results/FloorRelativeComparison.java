@@ -69,10 +69,8 @@ final class FloorRelativeComparison {
     }
 
     private static Optional<ForkEstimate> byFloor(final Series series, final Series floor) {
-        final Optional<double[]> own = series.byFork(0.5);
-        final Optional<double[]> floors = floor.byFork(0.5);
-        return own.isEmpty() || floors.isEmpty() ? Optional.empty()
-                : Optional.of(ForkEstimate.ofTurns(own.get(), floors.get()));
+        return series.figure(0.5).isEmpty() || floor.figure(0.5).isEmpty() ? Optional.empty()
+                : Optional.of(series.relativeTo(floor, 0.5));
     }
 
     private static ComparisonRow.Side side(final Series series, final Series floor,

@@ -7,7 +7,7 @@ import org.apache.commons.statistics.distribution.TDistribution;
  * A positive figure as several forks (JVMs) measured it: their geometric mean, and how far the
  * truth may lie from it. The interval is Student's t on the logarithms, for times and rates differ
  * by factors. What varies from fork to fork is all that it needs to know: what varies within one is
- * in that as well.
+ * in that as well. Every two-sided interval that the suite prints comes from here.
  *
  * @param log      the mean of the logarithms
  * @param variance of that mean
@@ -15,7 +15,7 @@ import org.apache.commons.statistics.distribution.TDistribution;
  */
 public record ForkEstimate(double log, double variance, double freedom) {
     private static final int PAIRS_MIN = 4;
-    private static final double TAIL = (1 - BootstrapReplicates.CONFIDENCE) / 2;
+    private static final double TAIL = (1 - Interval.CONFIDENCE) / 2;
 
     /** Estimates a figure from the measurements of one or more forks. */
     public static ForkEstimate of(final double... forks) {
@@ -33,12 +33,13 @@ public record ForkEstimate(double log, double variance, double freedom) {
 
     /**
      * Estimates the ratio of two sides whose forks ran alternately. It divides the forks pair by
-     * pair, which cancels the machine's drift. With fewer than {@link #PAIRS_MIN} pairs it treats
-     * the sides as independent samples.
+     * pair, which cancels the machine's drift. With fewer than {@link #PAIRS_MIN} pairs, or with more
+     * forks on one side, it treats the sides as independent samples. Either way the estimate is the
+     * quotient of the two sides' own estimates.
      */
     public static ForkEstimate ofTurns(final double[] numerators, final double... denominators) {
-        final int pairs = Math.min(numerators.length, denominators.length);
-        if (pairs < PAIRS_MIN) {
+        final int pairs = numerators.length;
+        if (pairs < PAIRS_MIN || pairs != denominators.length) {
             return of(numerators).over(of(denominators));
         }
         final double[] logs = new double[pairs];
@@ -66,7 +67,7 @@ public record ForkEstimate(double log, double variance, double freedom) {
     /** Returns the figure with its 95 % interval, which is unbounded for a single fork. */
     public Interval interval() {
         if (freedom == 0) {
-            return new Interval(Math.exp(log), 0, Double.POSITIVE_INFINITY);
+            return Interval.unbounded(Math.exp(log));
         }
         final double reach = TDistribution.of(freedom).inverseSurvivalProbability(TAIL)
                 * Math.sqrt(variance);

@@ -44,12 +44,13 @@ final class HeadlineCharts {
         final String name = (ReportLabels.name(runs, run)
                 + ReportLabels.varying(run, series.benchmark(), series.params())).strip();
         bar.put("name", name.isEmpty() ? run.info().name() : name);
-        final Interval median = Plot.Point.of(0, series, 0.5, scale.size()).map(Plot.Point::y)
-                .orElse(null);
-        bar.put("value", ReportLabels.round(median == null
-                ? scale.from(series.observations().quantile(0.5)) : median.estimate()));
+        final Interval median = series.figure(0.5)
+                .orElse(Interval.unbounded(series.observations().quantile(0.5)))
+                .dividedBy(scale.size());
+        bar.put("value", ReportLabels.round(median.estimate()));
+        bar.put("text", FigureFormat.of(median));
         bar.put("forks", series.observations().forks());
-        if (median != null && median.low() < median.high()) {
+        if (median.isBounded() && median.low() < median.high()) {
             bar.put("low", ReportLabels.round(median.low()));
             bar.put("high", ReportLabels.round(median.high()));
         }

@@ -4,15 +4,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.SplittableRandom;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 
 /**
  * Observations kept as histograms, one per iteration: far too many to keep one by one.
- *
- * <p>The bootstrap draws whole iterations, not single observations, for those of one iteration
- * share its garbage collections and its neighbours' noise.
  */
 public final class HistogramObservations implements Observations {
     /** Iterations by fork, each with how often every value occurred. */
@@ -100,32 +96,22 @@ public final class HistogramObservations implements Observations {
     }
 
     @Override
-    public double[] quantiles(final double q) {
-        final double[] quantiles = new double[forks.length];
-        for (int i = 0; i < forks.length; i++) {
-            final long[] sums = new long[values.length];
-            quantiles[i] = quantile(sums, addTo(sums, forks[i]), q);
-        }
-        return quantiles;
+    public long countOf(final int fork) {
+        return Arrays.stream(forks[fork])
+                .flatMapToLong(iteration -> Arrays.stream(iteration.counts)).sum();
     }
 
+    /** Takes the nearest rank, because neighbouring ranks of a histogram share their bucket. */
     @Override
-    public long fewest() {
-        return Arrays.stream(forks).mapToLong(fork -> addTo(new long[values.length], fork))
-                .min().orElse(0);
-    }
-
-    private static long addTo(final long[] sums, final Iteration... fork) {
-        long added = 0;
-        for (final Iteration iteration : fork) {
-            added += iteration.addTo(sums);
+    public double quantileOfForks(final double q, final int from, final int to) {
+        final long[] sums = new long[values.length];
+        long observations = 0;
+        for (int fork = from; fork < to; fork++) {
+            for (final Iteration iteration : forks[fork]) {
+                observations += iteration.addTo(sums);
+            }
         }
-        return added;
-    }
-
-    @Override
-    public Resampler resampler(final double q) {
-        return new IterationResampler(q);
+        return quantile(sums, observations, q);
     }
 
     /** One histogram, laid over all values: how often the value at each place occurred. */
@@ -145,39 +131,6 @@ public final class HistogramObservations implements Observations {
                 added += counts[i];
             }
             return added;
-        }
-    }
-
-    /** Draws iterations again: forks with replacement, then iterations inside each. */
-    private final class IterationResampler implements Resampler {
-        private final double q;
-        private final long[] drawn = new long[values.length];
-
-        IterationResampler(final double q) {
-            this.q = q;
-        }
-
-        @Override
-        public int forks() {
-            return forks.length;
-        }
-
-        @Override
-        public double estimate() {
-            return quantile(q);
-        }
-
-        @Override
-        public double resample(final SplittableRandom random) {
-            Arrays.fill(drawn, 0);
-            long observations = 0;
-            for (int i = 0; i < forks.length; i++) {
-                final Iteration[] fork = forks[random.nextInt(forks.length)];
-                for (int j = 0; j < fork.length; j++) {
-                    observations += fork[random.nextInt(fork.length)].addTo(drawn);
-                }
-            }
-            return quantile(drawn, observations, q);
         }
     }
 }

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
  * one a little less.
  */
 final class HolmCorrection {
-    private static final double CHANCE = 1 - BootstrapReplicates.CONFIDENCE;
+    private static final double CHANCE = 1 - Interval.CONFIDENCE;
 
     private HolmCorrection() {
     }

@@ -10,6 +10,24 @@ import java.util.function.DoubleFunction;
  * @param high     upper end of the confidence interval.
  */
 public record Interval(double estimate, double low, double high) {
+    /** How often an interval holds the truth. */
+    public static final double CONFIDENCE = 0.95;
+
+    /** Returns a figure that has no interval, because nothing repeated it. */
+    public static Interval unbounded(final double estimate) {
+        return new Interval(estimate, 0, Double.POSITIVE_INFINITY);
+    }
+
+    /** Whether both ends are known. */
+    public boolean isBounded() {
+        return Double.isFinite(low) && Double.isFinite(high);
+    }
+
+    /** Returns this figure in a unit that is {@code size} times as large. */
+    public Interval dividedBy(final double size) {
+        return new Interval(estimate / size, low / size, high / size);
+    }
+
 
     /** Whether {@code value} lies in the interval, ends included; false when NaN is involved. */
     public boolean contains(final double value) {
@@ -25,14 +43,6 @@ public record Interval(double estimate, double low, double high) {
     public String range(final DoubleFunction<String> format) {
         return Double.isInfinite(high) ? "one fork"
                 : Double.isNaN(high) ? "-" : format.apply(low) + " .. " + format.apply(high);
-    }
-
-    /** Returns a copy that is {@code factor} times as wide on a logarithmic scale. */
-    Interval stretched(final double factor) {
-        return new Interval(
-                estimate,
-                estimate * Math.pow(low / estimate, factor),
-                estimate * Math.pow(high / estimate, factor));
     }
 
     /** Whether the whole interval lies on one side of a value; false when NaN is involved. */

@@ -16,12 +16,12 @@ public sealed interface Observations permits SingleValueObservations, HistogramO
      */
     double quantile(double q);
 
-    /** The quantile in (0, 1) of each fork by itself. */
-    double[] quantiles(double q);
+    /** Returns the number of observations in one fork, counted from 0. */
+    long countOf(int fork);
 
-    /** Returns the smallest number of observations in any fork. */
-    long fewest();
-
-    /** Creates a resampler of quantile {@code q} for the bootstrap. Each thread needs its own. */
-    Resampler resampler(double q);
+    /**
+     * Estimates quantile {@code q} from the forks {@code from} (inclusive) to {@code to}
+     * (exclusive). The result is as often too low as too high, so that it can be averaged.
+     */
+    double quantileOfForks(double q, int from, int to);
 }

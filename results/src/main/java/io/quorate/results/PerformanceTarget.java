@@ -37,6 +37,14 @@ public record PerformanceTarget(String figure, boolean isAtLeast, double bound, 
         }
     }
 
+    /** Refuses an interval that belongs to another estimate. */
+    public PerformanceTarget {
+        if (interval != null && Double.compare(measured, interval.estimate()) != 0) {
+            throw new IllegalArgumentException(figure + " is " + measured
+                    + ", but its interval is that of " + interval.estimate());
+        }
+    }
+
     /** A figure without an interval: it is taken for exact. */
     public PerformanceTarget(final String figure, final boolean isAtLeast, final double bound,
             final double measured) {
@@ -52,7 +60,7 @@ public record PerformanceTarget(String figure, boolean isAtLeast, double bound, 
     public static PerformanceTarget of(final String figure, final boolean isAtLeast,
             final double bound, final double pooled, final ForkEstimate forks) {
         final Interval span = Double.isFinite(forks.log()) ? forks.interval()
-                : new Interval(pooled, 0, Double.POSITIVE_INFINITY);
+                : Interval.unbounded(pooled);
         return new PerformanceTarget(figure, isAtLeast, bound, span.estimate(), span);
     }
 
@@ -87,16 +95,22 @@ public record PerformanceTarget(String figure, boolean isAtLeast, double bound, 
         for (final PerformanceTarget bar : bars) {
             final String needed = (bar.isAtLeast ? ">= " : "<= ") + FigureFormat.ratio(bar.bound);
             if (hasIntervals) {
-                table.row(bar.figure, needed, FigureFormat.ratio(bar.measured), bar.reach(),
-                        bar.verdict());
+                table.row(bar.figure, needed, bar.estimate(), bar.reach(), bar.verdict());
             } else {
-                table.row(bar.figure, needed, FigureFormat.ratio(bar.measured), bar.verdict());
+                table.row(bar.figure, needed, bar.estimate(), bar.verdict());
             }
         }
         return table;
     }
 
+    private String estimate() {
+        return interval == null ? FigureFormat.ratio(measured) : FigureFormat.estimate(interval);
+    }
+
     private String reach() {
-        return interval == null ? "-" : interval.range(FigureFormat::ratio);
+        if (interval == null) {
+            return "-";
+        }
+        return Double.isInfinite(interval.high()) ? "one fork" : FigureFormat.range(interval);
     }
 }

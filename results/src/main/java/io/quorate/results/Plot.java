@@ -51,7 +51,7 @@ public record Plot(String id, String title, String note, String xAxis, List<Pane
     /**
      * One measured figure.
      *
-     * @param y        with its 95 % interval; both ends are the estimate if there is none
+     * @param y        with its 95 % interval, if it has one
      * @param isFailed whether its load was missed, so that it is drawn apart from its curve
      */
     public record Point(double x, Interval y, boolean isFailed) {
@@ -61,17 +61,11 @@ public record Plot(String id, String title, String note, String xAxis, List<Pane
          */
         static Optional<Point> of(final double x, final Series series, final double q,
                 final double unit) {
-            final Optional<Interval> byForks = series.observations().forks() < 2 ? Optional.empty()
-                    : series.estimate(q).map(ForkEstimate::interval);
-            return byForks.or(() -> series.quantile(q).value().stream()
-                    .mapToObj(value -> new Interval(value, value, value)).findFirst())
-                    .map(y -> new Point(x,
-                            new Interval(y.estimate() / unit, y.low() / unit, y.high() / unit),
-                            false));
+            return series.figure(q).map(y -> new Point(x, y.dividedBy(unit), false));
         }
 
         boolean hasInterval() {
-            return y.low() < y.high();
+            return y.isBounded() && y.low() < y.high();
         }
     }
 
@@ -111,10 +105,7 @@ public record Plot(String id, String title, String note, String xAxis, List<Pane
 
     private static String cell(final Panel panel, final String name, final double x) {
         return panel.curves.getOrDefault(name, List.of()).stream().filter(point -> point.x == x)
-                .findFirst().map(point -> point.isFailed ? "FAILED"
-                        : FigureFormat.of(point.y.estimate()) + (point.hasInterval()
-                                ? " (" + FigureFormat.of(point.y.low()) + " to "
-                                        + FigureFormat.of(point.y.high()) + ")" : ""))
+                .findFirst().map(point -> point.isFailed ? "FAILED" : FigureFormat.of(point.y))
                 .orElse("-");
     }
 

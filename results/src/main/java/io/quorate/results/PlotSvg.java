@@ -133,12 +133,15 @@ final class PlotSvg {
     private PlotAxis yAxis(final Plot.Panel panel) {
         final DoubleSummaryStatistics range = plot.panels().stream()
                 .filter(other -> other.unit().equals(panel.unit())).flatMap(Plot.Panel::points)
-                .map(Plot.Point::y).flatMapToDouble(y -> DoubleStream.of(
-                        Math.max(y.low(), y.estimate() / REACH),
-                        Math.min(y.high(), y.estimate() * REACH)))
-                .summaryStatistics();
+                .map(Plot.Point::y).flatMapToDouble(PlotSvg::extent).summaryStatistics();
         return panel.isFromZero() ? PlotAxis.fromZero(range.getMax())
                 : PlotAxis.logarithmic(range.getMin(), range.getMax());
+    }
+
+    /** Returns the values that an axis must reach to show {@code y}. */
+    private static DoubleStream extent(final Interval y) {
+        return y.isBounded() ? DoubleStream.of(Math.max(y.low(), y.estimate() / REACH),
+                Math.min(y.high(), y.estimate() * REACH)) : DoubleStream.of(y.estimate());
     }
 
     private void curve(final String name, final List<Plot.Point> points, final Box box,

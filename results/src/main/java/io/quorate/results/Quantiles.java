@@ -59,6 +59,18 @@ public final class Quantiles {
         return sorted[rank(q, sorted.length)];
     }
 
+    /**
+     * Returns the median-unbiased estimate of quantile {@code q} (definition 8 of Hyndman and Fan).
+     * The nearest rank of a small sample is too low: of two observations it is the smaller one.
+     */
+    double interpolated(final double q) {
+        final int last = sorted.length - 1;
+        final double place = Math.max(0, Math.min(last, q * sorted.length + (q - 2) / 3));
+        final int below = (int) place;
+        return sorted[below]
+                + (place - below) * (sorted[Math.min(last, below + 1)] - sorted[below]);
+    }
+
     /** Returns quantile {@code q}, in (0, 1), or the reason why the sample is too small for it. */
     public Quantile at(final double q) {
         final boolean supported = sorted.length >= Quantile.needed(q);

@@ -1,5 +1,6 @@
 package io.quorate.results;
 
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -81,19 +82,32 @@ public record Series(
     }
 
     /**
-     * Estimates quantile {@code q} from each fork's value; empty if a fork has too few
-     * observations.
-     *
-     * @see ForkEstimate
+     * Returns quantile {@code q} with its 95 % interval, as every table and chart shows it. Empty
+     * if all forks together have too few observations.
      */
-    public Optional<ForkEstimate> estimate(final double q) {
-        return byFork(q).map(ForkEstimate::of);
+    public Optional<Interval> figure(final double q) {
+        if (!quantile(q).isSupported()) {
+            return Optional.empty();
+        }
+        final double[] forks = byFork(q);
+        return Optional.of(forks.length == 1 ? Interval.unbounded(forks[0])
+                : ForkEstimate.of(forks).interval());
     }
 
-    /** Returns quantile {@code q} of each fork; empty if a fork has too few observations. */
-    public Optional<double[]> byFork(final double q) {
-        return metric.isAverage() || observations.fewest() >= Quantile.needed(q)
-                ? Optional.of(observations.quantiles(q)) : Optional.empty();
+    /** Estimates this series' quantile {@code q} divided by that of another of the same run. */
+    public ForkEstimate relativeTo(final Series other, final double q) {
+        return ForkEstimate.ofTurns(byFork(q), other.byFork(q));
+    }
+
+    /**
+     * Returns quantile {@code q} of each repetition: a fork, or a {@link ForkGroups group} of them.
+     * Returns only the exact quantile of all observations if there is one repetition, or if one is
+     * not positive and so has no logarithm.
+     */
+    public double[] byFork(final double q) {
+        final double[] groups = ForkGroups.quantiles(observations, q);
+        return groups.length > 1 && Arrays.stream(groups).allMatch(figure -> figure > 0) ? groups
+                : new double[] {observations.quantile(q)};
     }
 
     /** A quantile if there are enough observations for it, else the reason why not. */

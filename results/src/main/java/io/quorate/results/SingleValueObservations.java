@@ -68,17 +68,13 @@ public final class SingleValueObservations implements Observations {
     }
 
     @Override
-    public double[] quantiles(final double q) {
-        return Arrays.stream(forks).mapToDouble(fork -> Quantiles.of(fork).exact(q)).toArray();
+    public long countOf(final int fork) {
+        return forks[fork].length;
     }
 
     @Override
-    public long fewest() {
-        return Arrays.stream(forks).mapToLong(fork -> fork.length).min().orElse(0);
-    }
-
-    @Override
-    public Resampler resampler(final double q) {
-        return new ValueResampler(forks, q);
+    public double quantileOfForks(final double q, final int from, final int to) {
+        return Quantiles.of(Arrays.stream(forks, from, to).flatMapToDouble(Arrays::stream)
+                .toArray()).interpolated(q);
     }
 }

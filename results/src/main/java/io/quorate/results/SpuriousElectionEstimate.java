@@ -29,7 +29,6 @@ import org.apache.commons.statistics.distribution.GammaDistribution;
 public record SpuriousElectionEstimate(double seen, double hours, double atMost, double likely) {
     /** Needless elections that are further apart than this belong to different bursts. */
     public static final int BURST_GAP_MINUTES = 10;
-    private static final double CONFIDENCE = 0.95;
 
     /** Estimates how many needless elections the sampled pauses of a leader's host would cause. */
     public static SpuriousElectionEstimate of(final HostPauseLog sample,
@@ -78,7 +77,7 @@ public record SpuriousElectionEstimate(double seen, double hours, double atMost,
         final double mean = sum + largest;
         final double variance = squares + largest * largest;
         return GammaDistribution.of(mean * mean / variance, variance / mean)
-                .inverseCumulativeProbability(CONFIDENCE);
+                .inverseCumulativeProbability(Interval.CONFIDENCE);
     }
 
     /**

@@ -6,11 +6,12 @@ import java.util.List;
 /**
  * Prints what one run observed, for a terminal.
  * <pre>
- * benchmark                metric      unit     p50    p90  p99    max  forks x trials
- * -----------------------  ----------  -----  -----  -----  ---  -----  --------------
- * FailoverTime.failover    failover    ms     171.4  260.2    -  298.1          4 x 25
- * CommitThroughput.commit  throughput  ops/s  412.3k     -    -      -           4 x 5
+ * benchmark  metric      unit                  p50               p90  p99  max  forks x trials
+ * ---------  ----------  -----  ------------------  ----------------  ---  ---  --------------
+ * Failover   failover    ms       171 (166 to 177)  260 (242 to 279)    -  298          4 x 30
+ * Commit     throughput  ops/s  412k (403k to 421k)                -    -    -           4 x 5
  * </pre>
+ * Brackets hold 95 % intervals.
  * A dash is a quantile that the sample is too small for. Averages over iterations, such as
  * a throughput, have a median and no tail.
  */
@@ -52,18 +53,13 @@ public final class SummaryTable {
         final List<String> cells = new ArrayList<>();
         cells.add(series.metric().name());
         cells.add(scale.symbol());
-        cells.add(figure(series.quantile(0.5), scale));
+        cells.add(series.figure(0.5).map(scale::format).orElse("-"));
         for (final double q : TAIL) {
-            cells.add(hasTail ? figure(series.quantile(q), scale) : "-");
+            cells.add(hasTail ? series.figure(q).map(scale::format).orElse("-") : "-");
         }
-        cells.add(hasTail ? FigureFormat.of(scale.from(observations.max())) : "-");
+        cells.add(hasTail ? scale.format(Interval.unbounded(observations.max())) : "-");
         cells.add(size(observations.forks(), observations.n()));
         return cells;
-    }
-
-    private static String figure(final Quantile quantile, final DisplayUnit scale) {
-        return quantile.isSupported()
-                ? FigureFormat.of(scale.from(quantile.value().getAsDouble())) : "-";
     }
 
     /** Formats the number of forks and the observations per fork, such as {@code 8 x 25}. */

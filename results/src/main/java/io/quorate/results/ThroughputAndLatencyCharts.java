@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 /** The figures of throughputs and latencies: percentile curves and iterations. */
 final class ThroughputAndLatencyCharts {
     private static final double NANOS_PER_MICRO = 1e3;
-    private static final int REPLICATES = 200;
     /** With fewer forks the interval is too wide to be of use. */
     private static final int FORKS_OF_A_BAND = 3;
     private static final double[] QUANTILES = {
@@ -38,30 +37,21 @@ final class ThroughputAndLatencyCharts {
         }
         return new ReportChart("latency", "percentiles", "Latency by percentile",
                 "Both axes are logarithmic: each step to the right is a tenth of what is left. Thin"
-                        + " lines are 95 % intervals of a bootstrap over forks, then iterations,"
-                        + " where there are three forks or more; a curve ends where its sample is"
-                        + " too small.",
+                        + " lines are 95 % intervals by the forks, where three or more are long"
+                        + " enough; a curve ends where its sample is too small.",
                 ReportLabels.commands(runs), Map.of("curves", curves)).split("curves");
     }
 
     private static Map<String, Object> curve(final String name, final Series series) {
         final List<double[]> points = new ArrayList<>();
         for (final double q : QUANTILES) {
-            if (series.quantile(q).isSupported()) {
-                points.add(point(series.observations(), q));
-            }
+            series.figure(q).ifPresent(at -> points.add(series.byFork(q).length < FORKS_OF_A_BAND
+                    ? new double[] {q, micros(at.estimate())}
+                    : new double[] {q, micros(at.estimate()), micros(at.low()),
+                        micros(at.high())}));
         }
         return Map.of("name", name, "n", series.observations().n(),
                 "max", micros(series.observations().max()), "points", points);
-    }
-
-    private static double[] point(final Observations observations, final double q) {
-        if (observations.forks() < FORKS_OF_A_BAND) {
-            return new double[] {q, micros(observations.quantile(q))};
-        }
-        final Interval at = new BootstrapResampling(42, REPLICATES).draw(observations.resampler(q))
-                .interval();
-        return new double[] {q, micros(at.estimate()), micros(at.low()), micros(at.high())};
     }
 
     private static double micros(final double nanos) {
@@ -74,7 +64,7 @@ final class ThroughputAndLatencyCharts {
             for (final Series series : run.series()) {
                 if (series.metric().isAverage() && series.metric().unit() == unit
                         && series.observations() instanceof SingleValueObservations values
-                        && values.fewest() > 1) {
+                        && values.n() > values.forks()) {
                     lines.add(Map.of("name", ReportLabels.label(runs, run, series, ""), "forks",
                             IntStream.range(0, values.forks())
                                     .mapToObj(fork -> points(values, fork)).toList()));

@@ -51,7 +51,7 @@
         yAxis: rowsAxis(rows),
         xAxis: axis(unit, { type: isLog ? 'log' : 'value', axisLabel: { formatter: short } }),
         tooltip: { formatter: ({ dataIndex, seriesName, value }) => { const bar = rows[seriesName === 'median' ? dataIndex : value[0]];
-          return `${bar.name}<br>${digits(bar.value)} ${unit}` + (bar.low == null ? '' : `, ${digits(bar.low)} to ${digits(bar.high)}`) + `<br>forks: ${bar.forks}`; } },
+          return `${bar.name}<br>${bar.text} ${unit}<br>forks: ${bar.forks}`; } },
         series: [{ name: 'median', type: isLog ? 'scatter' : 'bar', barMaxWidth: 22, color: palette()[0], data: rows.map((bar) => bar.value) }]
           .concat(intervals.length ? [{ name: 'interval', type: 'custom', renderItem: whisker, encode: { x: [1, 2], y: 0 }, data: intervals, z: 5 }] : []),
       });
@@ -170,9 +170,9 @@
         const colour = palette()[i % palette().length];
         const at = (q) => 1 / (1 - q);
         series.push({ name: curve.name, type: 'line', color: colour, symbol: markers[i], symbolSize: 6, data: curve.points.map((p) => [at(p[0]), p[1], p[0]]) });
-        const hasBand = curve.points.every((p) => p.length > 2);
-        if (hasBand) ['lower', 'upper'].forEach((end, j) => series.push({ name: curve.name, type: 'line', color: colour, symbol: 'none',
-          lineStyle: { width: 0.8, opacity: 0.45 }, silent: true, data: curve.points.map((p) => [at(p[0]), Math.max(p[2 + j], 1e-3)]) }));
+        const band = curve.points.filter((p) => p.length > 2);
+        if (band.length > 1) ['lower', 'upper'].forEach((end, j) => series.push({ name: curve.name, type: 'line', color: colour, symbol: 'none',
+          lineStyle: { width: 0.8, opacity: 0.45 }, silent: true, data: band.map((p) => [at(p[0]), Math.max(p[2 + j], 1e-3)]) }));
       });
       return frame({
         series, yAxis: axis('latency', { nameGap: 50, type: 'log', axisLabel: { formatter: time } }),

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.apache.commons.statistics.distribution.BinomialDistribution;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,8 +34,7 @@ class ComparisonPowerTest {
             a.add(fork(machine, spread));
             b.add(fork(machine * ratio, spread));
         }
-        return ComparisonRow.of(new TreeMap<>(), series(a), series(b), 0.5,
-                Comparison.Options.DEFAULT, drift > 0);
+        return ComparisonRow.of(new TreeMap<>(), series(a), series(b), 0.5, drift > 0);
     }
 
     private double[] fork(final double centre, final double spread) {
@@ -117,10 +117,49 @@ class ComparisonPowerTest {
         int different = 0;
         for (int i = 0; i < TABLES; i++) {
             different += isAnyDifferent(List.of(ComparisonRow.of(new TreeMap<>(), twoSpeeds(forks),
-                    twoSpeeds(forks), 0.5, Comparison.Options.DEFAULT, false))) ? 1 : 0;
+                    twoSpeeds(forks), 0.5, false))) ? 1 : 0;
         }
         assertTrue(different >= least * TABLES && different <= most * TABLES,
                 different + " of " + TABLES);
+    }
+
+    /** The level is 5 %, so a count of seeded tables may exceed it by what chance allows. */
+    @ParameterizedTest
+    @CsvSource({"5, 20", "10, 3"})
+    void aConfigurationIsCalledDifferentFromItselfInAtMostFivePercent(final int forks,
+            final int trials) {
+        final long different = failoverVerdicts(forks, trials, 1)
+                .filter(row -> row.verdict() == ComparisonVerdict.DIFFERENT).count();
+        assertTrue(different <= BinomialDistribution.of(TABLES, 0.05)
+                .inverseCumulativeProbability(0.999), different + " of " + TABLES);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 20", "10, 10"})
+    void aHundredTrialsFindASlowdownOfTwentyPercentNineTimesInTen(final int forks,
+            final int trials) {
+        final long found = failoverVerdicts(forks, trials, 1.2)
+                .filter(row -> row.verdict() == ComparisonVerdict.DIFFERENT && !row.isBetter())
+                .count();
+        assertTrue(found >= 0.9 * TABLES, found + " of " + TABLES);
+    }
+
+    /** Compares the median failovers of interleaved forks many times; B takes ratio as long. */
+    private Stream<ComparisonRow> failoverVerdicts(final int forks, final int trials,
+            final double ratio) {
+        return Stream.generate(() -> Comparison.judge(List.of(ComparisonRow.of(new TreeMap<>(),
+                failovers(forks, trials, 1), failovers(forks, trials, ratio), 0.5, true)),
+                Comparison.Options.DEFAULT).get(0)).limit(TABLES);
+    }
+
+    /** A failover ends with the earlier of two timeouts of 150 to 300 ms. */
+    private Series failovers(final int forks, final int trials, final double ratio) {
+        return new Series("a.Benchmark.method", new TreeMap<>(),
+                BenchmarkMetric.headline("failover"),
+                new SingleValueObservations(Stream.generate(() -> DoubleStream.generate(
+                        () -> ratio * 150
+                                * (1 + Math.min(random.nextDouble(), random.nextDouble())))
+                        .limit(trials).toArray()).limit(forks).toList()));
     }
 
     private Series twoSpeeds(final int forks) {

@@ -67,14 +67,4 @@ class ComparisonRowTest {
         assertTrue(row.isCalled("failover p99") && row.isCalled("nodes=5"));
         assertFalse(row.isCalled("failover p50"));
     }
-
-    @Test
-    void fewForksAreStretchedMost() {
-        double wider = Double.MAX_VALUE;
-        for (int forks = 2; forks < 40; forks++) {
-            final double stretch = BootstrapReplicates.stretchOfRatio(forks, forks);
-            assertTrue(stretch > 1 && stretch < wider, forks + ": " + stretch);
-            wider = stretch;
-        }
-    }
 }

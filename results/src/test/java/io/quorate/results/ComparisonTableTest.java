@@ -37,7 +37,7 @@ class ComparisonTableTest {
         final String csv = ComparisonCsv.render(comparison);
         assertEquals(1 + comparison.rows().size(), csv.lines().count());
         assertTrue(csv.lines().skip(1).findFirst().orElseThrow()
-                .startsWith("FailoverTime.failover,,failover,p50,ns,1.698"), csv);
+                .startsWith("FailoverTime.failover,,failover,p50,ns,1.700"), csv);
     }
 
     private static Path run(

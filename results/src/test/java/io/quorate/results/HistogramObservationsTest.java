@@ -43,7 +43,7 @@ class HistogramObservationsTest {
     void aHistogramsQuantileIsThatOfItsValues(final double q) {
         final SingleValueObservations same = new SingleValueObservations(values);
         assertEquals(same.quantile(q), counts.quantile(q));
-        assertEquals(same.quantile(q), counts.resampler(q).estimate());
+        assertEquals(same.quantile(q), counts.quantileOfForks(q, 0, 3));
     }
 
     @Test
@@ -55,12 +55,9 @@ class HistogramObservationsTest {
     }
 
     @Test
-    void whatIsDrawnAgainStaysAmongTheValues() {
-        final Resampler median = counts.resampler(0.5);
-        for (int i = 0; i < 200; i++) {
-            final double drawn = median.resample(random);
-            assertTrue(drawn >= 1000 && drawn <= 1590, "" + drawn);
-        }
+    void aForkHasItsOwnCountAndQuantile() {
+        assertEquals(400, counts.countOf(1));
+        assertEquals(Quantiles.of(values.get(1)).exact(0.9), counts.quantileOfForks(0.9, 1, 2));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.quorate.results;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -38,6 +39,12 @@ class PerformanceTargetTest {
             final double low, final double high, final PerformanceTarget.Verdict verdict) {
         assertEquals(verdict, new PerformanceTarget("share", isAtLeast, 0.5, measured,
                 new Interval(measured, low, high)).verdict());
+    }
+
+    @Test
+    void anIntervalOfAnotherEstimateIsRefused() {
+        assertThrows(IllegalArgumentException.class,
+                () -> new PerformanceTarget("share", true, 0.5, 0.7, new Interval(0.6, 0.5, 0.8)));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +17,8 @@ class SummaryTableTest {
             final double... values) {
         return new Series(
                 benchmark, new TreeMap<>(params), metric,
-                new SingleValueObservations(List.of(values, values)));
+                new SingleValueObservations(List.of(values,
+                        DoubleStream.of(values).map(value -> 1.02 * value).toArray())));
     }
 
     @Test
@@ -29,12 +31,12 @@ class SummaryTableTest {
                         BenchmarkMetric.throughput(), 1, 2, 3),
                 series("a.C.go", Map.of("window", "64", "nodes", "3"),
                         BenchmarkMetric.throughput(), 41_234)));
-        assertEquals("""
-                benchmark  parameters  metric      unit      p50    p90  p99    max  forks x trials
-                ---------  ----------  ----------  -----  ------  -----  ---  -----  --------------
-                F.go                   failover    ms      10.00  18.00    -  20.00          2 x 20
-                C.go       window=1    throughput  ops/s   2.000      -    -      -           2 x 3
-                C.go       window=64   throughput  ops/s  41.23k      -    -      -           2 x 1
-                """, table);
+        assertEquals(List.of(
+                "benchmark|parameters|metric|unit|p50|p90|p99|max|forks x trials",
+                "F.go|failover|ms|10.6 (9.4 to 12.0)|18.4|-|20.4|2 x 20",
+                "C.go|window=1|throughput|ops/s|2.02 (1.78 to 2.29)|-|-|-|2 x 3",
+                "C.go|window=64|throughput|ops/s|42k (37k to 47k)|-|-|-|2 x 1"),
+                table.lines().filter(line -> !line.startsWith("-"))
+                        .map(line -> line.replaceAll("  +", "|")).toList());
     }
 }

@@ -87,9 +87,6 @@ final class PerformanceGoalEvaluator {
      * observations.
      */
     private static Optional<Value> value(final Optional<Series> of, final double q) {
-        return of.map(one -> {
-            final double all = one.observations().quantile(q);
-            return new Value(all, one.byFork(q).orElse(new double[] {all}));
-        });
+        return of.map(one -> new Value(one.observations().quantile(q), one.byFork(q)));
     }
 }

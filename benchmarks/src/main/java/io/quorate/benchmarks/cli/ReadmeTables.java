@@ -1,6 +1,9 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.results.FigureFormat;
+import io.quorate.results.Interval;
 import io.quorate.results.Links;
+import io.quorate.results.Series;
 import io.quorate.results.TextTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,14 +69,28 @@ final class ReadmeTables {
                 .orElse(Links.LOOPBACK_64K.label());
         return row.figures(printed).map(figures -> Stream.of(
                 List.of("[" + row.title + "](" + PublishCommand.RECORDED + run.name() + ")"),
-                figures, List.of(row.ratio(printed), links)).flatMap(List::stream).toList());
+                figures, List.of(row.ratio(printed).or(() -> row.ratioOfTrials(run.series()))
+                        .orElse(""), links))
+                .flatMap(List::stream).toList());
     }
 
     /** Formats a cell of a printed line, with the interval that belongs to it if there is one. */
     private static String withInterval(final Map<String, String> line, final String column) {
         final String interval = line.getOrDefault(INTERVALS.getOrDefault(column, ""), "");
-        return line.getOrDefault(column, "")
-                + (interval.isEmpty() ? "" : " (" + interval.replace(" .. ", " to ") + ")");
+        final String estimate = line.getOrDefault(column, "");
+        final String[] ends = interval.split(" \\.\\. ", -1);
+        if (ends.length != 2) {
+            return estimate;
+        }
+        final String printed = estimate + " (" + ends[0] + " to " + ends[1] + ")";
+        final String rounded = FigureFormat.of(new Interval(FigureFormat.parse(estimate),
+                FigureFormat.parse(ends[0]), FigureFormat.parse(ends[1])));
+        // Older runs printed four digits whatever the interval. Rounding must never add a digit.
+        return decimals(rounded) <= decimals(printed) ? rounded : printed;
+    }
+
+    private static int decimals(final String cell) {
+        return cell.replaceFirst("^\\d+\\.?(\\d*).*", "$1").length();
     }
 
     /**
@@ -96,12 +113,23 @@ final class ReadmeTables {
         }
 
         /** Finds the ratio of the two figures with its interval; empty if the run printed none. */
-        String ratio(final List<Map<String, String>> printed) {
+        Optional<String> ratio(final List<Map<String, String>> printed) {
             return printed.stream()
                     .filter(line -> PEERS.get(0).equals(line.get("relative to Aeron Cluster"))
                             && line.entrySet().containsAll(where.entrySet()))
                     .map(line -> withInterval(line, figureColumn.replace(" us", "") + " ratio"))
-                    .findFirst().orElse("");
+                    .findFirst();
+        }
+
+        /** Estimates the ratio of the two systems' median trials; empty if either has none. */
+        Optional<String> ratioOfTrials(final List<Series> all) {
+            final List<Series> sides = PEERS.stream().flatMap(peer -> all.stream()
+                    .filter(series -> series.metric().name().equals(peerColumn)
+                            && peer.equals(series.params().get("peer"))
+                            && series.params().entrySet().containsAll(where.entrySet()))
+                    .limit(1)).toList();
+            return sides.size() < PEERS.size() ? Optional.empty() : Optional.of(
+                    FigureFormat.of(sides.get(0).relativeTo(sides.get(1), 0.5).interval()));
         }
     }
 }

@@ -5,7 +5,7 @@ import io.quorate.results.BenchmarkMetric;
 import io.quorate.results.DisplayUnit;
 import io.quorate.results.ElectionModel;
 import io.quorate.results.FigureFormat;
-import io.quorate.results.HistogramFiles;
+import io.quorate.results.Interval;
 import io.quorate.results.Links;
 import io.quorate.results.Measure;
 import io.quorate.results.NetworkSetup;
@@ -22,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -32,7 +31,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.HdrHistogram.Histogram;
 
 /**
  * The tables that end a run: elections and failovers by their quantiles, throughputs with their
@@ -40,6 +38,9 @@ import org.HdrHistogram.Histogram;
  */
 final class RunSummary {
     private static final double NANOS_PER_MILLI = 1e6;
+    private static final double PERCENT = 0.01;
+    private static final String BRACKETS = "Brackets hold the 95 % interval of a figure, which is"
+            + " the geometric mean of the forks.\n";
     private static final List<String> FLOORS_KEY = List.of("transport", "payload", "window");
     private static final String LEGS = "legs";            // of the network, that a command takes
     private static final String SCENARIO = "scenario.";
@@ -76,7 +77,19 @@ final class RunSummary {
         out.append(links().isEmpty() ? "" : links() + "\n");
         Stream.of(trials(), throughputs(), bars()).filter(table -> !table.isEmpty())
                 .forEach(table -> out.append(table.markdown()).append('\n'));
-        return out.toString();
+        return out.append(legend()).toString();
+    }
+
+    /** Explains the brackets; empty if no figure has any. */
+    private String legend() {
+        return Stream.concat(headlines().stream(), rates().stream())
+                .anyMatch(series -> series.figure(0.5).filter(Interval::isBounded).isPresent())
+                        ? BRACKETS : "";
+    }
+
+    /** Returns everything that the run observed. */
+    List<Series> series() {
+        return run.series();
     }
 
     /** The run's name, which is its folder's. */
@@ -130,6 +143,9 @@ final class RunSummary {
         out.println();
         printTrials(out);
         printThroughputs(out);
+        if (!legend().isEmpty()) {
+            out.println(legend());
+        }
         if (hasBars) {
             printBars(out);
         }
@@ -194,7 +210,7 @@ final class RunSummary {
             final List<Object> row = new ArrayList<>(List.of(series.metric().name(),
                     varying(series, headlines), series.observations().n(), quantile(series, 0.5),
                     quantile(series, 0.9), quantile(series, 0.99),
-                    millis(series.observations().max())));
+                    millis(Interval.unbounded(series.observations().max()))));
             if (isModelled) {
                 row.addAll(besideModel(series));
             }
@@ -208,14 +224,18 @@ final class RunSummary {
      * measured median minus that prediction.
      */
     private static List<String> besideModel(final Series series) {
-        final Quantile median = series.quantile(0.5);
+        final Optional<Interval> median = series.figure(0.5);
         final OptionalDouble model = ElectionModel.of(series.params()).stream()
                 .mapToDouble(one -> one.quantile(0.5)).findFirst();
-        if (model.isEmpty() || !median.isSupported()) {
+        if (model.isEmpty() || median.isEmpty()) {
             return List.of("-", "-");
         }
-        return List.of(FigureFormat.of(model.getAsDouble()), String.format(Locale.ROOT, "%+.2f",
-                median.value().getAsDouble() / NANOS_PER_MILLI - model.getAsDouble()));
+        final double modelMs = model.getAsDouble();
+        final Interval measured = median.get().dividedBy(NANOS_PER_MILLI);
+        final String residual = FigureFormat.estimate(new Interval(measured.estimate() - modelMs,
+                measured.low() - modelMs, measured.high() - modelMs));
+        return List.of(FigureFormat.ratio(modelMs),
+                (residual.startsWith("-") ? "" : "+") + residual);
     }
 
     private void printPhases(final Series headline, final String params,
@@ -234,12 +254,11 @@ final class RunSummary {
     }
 
     private static String quantile(final Series series, final double q) {
-        final Quantile quantile = series.quantile(q);
-        return quantile.isSupported() ? millis(quantile.value().getAsDouble()) : "-";
+        return series.figure(q).map(RunSummary::millis).orElse("-");
     }
 
-    private static String millis(final double nanos) {
-        return FigureFormat.of(nanos / NANOS_PER_MILLI);
+    private static String millis(final Interval nanos) {
+        return FigureFormat.of(nanos.dividedBy(NANOS_PER_MILLI));
     }
 
     // ---- throughputs ---------------------------------------------------------------------------
@@ -268,16 +287,17 @@ final class RunSummary {
 
     private TextTable throughputs() {
         final List<Series> throughputs = rates();
-        final TextTable table = new TextTable().left("").left("").right("ops/s").right("of floor")
+        final TextTable table = new TextTable().left("").left("").right("ops/s").right("% of floor")
                 .right("p50").right("p99").right("p99.9").right("max");
         for (final Series series : throughputs) {
-            final Optional<Histogram> latency = latency(series);
+            final Optional<Series> latency = latencies(series);
             table.row(HISTOGRAMS.getOrDefault(series.title(), series.title()),
                     varying(series, throughputs),
-                    FigureFormat.of(series.observations().quantile(0.5))
+                    FigureFormat.of(series.figure(0.5).orElseThrow())
                             + (series.missedItsRate() ? " FAILED" : ""),
-                    floor(series, throughputs), time(latency, 50), time(latency, 99),
-                    time(latency, 99.9), time(latency, 100));
+                    floor(series, throughputs), time(latency, 0.5), time(latency, 0.99),
+                    time(latency, 0.999),
+                    time(latency.map(all -> Interval.unbounded(all.observations().max()))));
         }
         return table;
     }
@@ -288,8 +308,8 @@ final class RunSummary {
                 .filter(other -> other.title().equals(PerformanceGoals.FLOOR)
                         && floorsKey(other).equals(key))
                 .findFirst()
-                .map(floor -> FigureFormat.percent(series.observations().quantile(0.5)
-                        / floor.observations().quantile(0.5)))
+                .map(floor -> floor.equals(series) ? "100" : FigureFormat.of(
+                        series.relativeTo(floor, 0.5).interval().dividedBy(PERCENT)))
                 .orElse("-");
     }
 
@@ -313,24 +333,15 @@ final class RunSummary {
                 .findFirst();
     }
 
-    private Optional<Histogram> latency(final Series series) {
-        final String prefix = HISTOGRAMS.get(series.title());
-        return JmhParamsConverter.recordedNames(prefix, series.params()).stream()
-                .map(name -> run.path().resolve("hist").resolve(name + ".hlog"))
-                .filter(log -> prefix != null && Files.exists(log)).findFirst().map(log -> {
-                    final Histogram sum = new Histogram(3);
-                    HistogramFiles.read(log).values().forEach(sum::add);
-                    return sum;
-                });
+    private static String time(final Optional<Series> latency, final double q) {
+        return time(latency.flatMap(series -> series.figure(q)));
     }
 
-    /**
-     * Formats a latency percentile with its own unit, as latencies span microseconds to seconds.
-     */
-    private static String time(final Optional<Histogram> latency, final double percentile) {
-        return latency.map(histogram -> histogram.getValueAtPercentile(percentile)).map(nanos -> {
-            final DisplayUnit scale = DisplayUnit.ofNanos(nanos);
-            return FigureFormat.of(scale.from(nanos)) + " " + scale.symbol();
+    /** Formats a latency with its own unit, as latencies span microseconds to seconds. */
+    private static String time(final Optional<Interval> latency) {
+        return latency.map(nanos -> {
+            final DisplayUnit scale = DisplayUnit.ofNanos(nanos.estimate());
+            return scale.format(nanos) + " " + scale.symbol();
         }).orElse("-");
     }
 

@@ -59,9 +59,9 @@ class PublishCommandTest {
                 Map.of("window", "1", "relative to Aeron Cluster", "quorate-deployed",
                         "commits/s ratio", "2.00", "95 % interval", "1.60 .. 2.50"));
 
-        assertEquals(Optional.of(List.of("18.00k (17.00k to 19.06k)", "9000")),
+        assertEquals(Optional.of(List.of("18.0k (17.0k to 19.1k)", "9000")),
                 row.figures(printed));
-        assertEquals("2.00 (1.60 to 2.50)", row.ratio(printed));
+        assertEquals(Optional.of("2.0 (1.6 to 2.5)"), row.ratio(printed));
     }
 
     @Test

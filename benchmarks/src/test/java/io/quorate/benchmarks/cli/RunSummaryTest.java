@@ -57,10 +57,10 @@ class RunSummaryTest {
 
         final List<String> lines = summary();
 
-        assertEquals(List.of("failover", "40", "20.00", "36.00", "-", "40.00"),
+        assertEquals(List.of("failover", "40", "20.0", "36.0", "-", "40.0"),
                 words(lines.get(2)));
-        assertTrue(lines.contains("failover by phases, medians in ms: detect 18.00, then drain"
-                + " 1.000"), "" + lines);
+        assertTrue(lines.contains("failover by phases, medians in ms: detect 18.0, then drain"
+                + " 1.00"), "" + lines);
         assertTrue(lines.contains("-: too few trials to speak of it; p99 needs 299"), "" + lines);
     }
 
@@ -76,9 +76,9 @@ class RunSummaryTest {
 
         final List<String> lines = summary();
 
-        assertEquals(List.of("failover", "40", "20.00", "36.00", "-", "40.00"),
+        assertEquals(List.of("failover", "40", "20.0", "36.0", "-", "40.0"),
                 words(lines.get(2)));
-        assertTrue(lines.contains("failover by phases, medians in ms: detect 18.00"), "" + lines);
+        assertTrue(lines.contains("failover by phases, medians in ms: detect 18.0"), "" + lines);
     }
 
     @Test
@@ -97,9 +97,9 @@ class RunSummaryTest {
         final List<String> lines = summary();
 
         assertTrue(lines.get(0).endsWith("residual"), lines.get(0));
-        assertEquals("failover fault=crash 40 66.00 66.00 - 66.00 64.89 +1.11",
+        assertEquals("failover fault=crash 40 66.0 66.0 - 66.0 64.9 +1.11",
                 String.join(" ", words(lines.get(2))));
-        assertEquals("failover fault=transfer 40 66.00 66.00 - 66.00 - -",
+        assertEquals("failover fault=transfer 40 66.0 66.0 - 66.0 - -",
                 String.join(" ", words(lines.get(3))));
     }
 
@@ -111,8 +111,8 @@ class RunSummaryTest {
 
         final List<String> lines = summary();
 
-        assertEquals("floor 4.000M 100 % - - - -", String.join(" ", words(lines.get(2))));
-        assertEquals("commit 1.000M 25 % 20.02 us 20.02 us 20.02 us 20.02 us",
+        assertEquals("floor 4.00M 100 - - - -", String.join(" ", words(lines.get(2))));
+        assertEquals("commit 1.00M 25.0 20.0 us 20.0 us - 20.0 us",
                 String.join(" ", words(lines.get(3))));
     }
 
@@ -130,15 +130,24 @@ class RunSummaryTest {
     }
 
     @Test
+    void severalForksGiveAThroughputAndItsShareOfTheFloorTheirIntervals() throws IOException {
+        measured("FloorBenchmark.floor", "4.0e6], [4.4e6], [3.6e6], [4.0e6",
+                "CommitThroughputBenchmark.commit", "1.0e6], [1.2e6], [0.9e6], [1.0e6");
+
+        assertEquals("commit 1.02M (0.84M to 1.24M) 25.5 (23.8 to 27.4) - - - -",
+                String.join(" ", words(summary().get(3))));
+    }
+
+    @Test
     void readsAreShownWithTheirLatencies() throws IOException {
         measured("ReadHandOffBenchmark.handOff", "9000000.0", "ReadBenchmark.read", "3000000.0");
         latencies("read", "handOff");
 
         final List<String> lines = summary();
 
-        assertEquals("handOff 9.000M - 20.02 us 20.02 us 20.02 us 20.02 us",
+        assertEquals("handOff 9.00M - 20.0 us 20.0 us - 20.0 us",
                 String.join(" ", words(lines.get(2))));
-        assertEquals("read 3.000M - 20.02 us 20.02 us 20.02 us 20.02 us",
+        assertEquals("read 3.00M - 20.0 us 20.0 us - 20.0 us",
                 String.join(" ", words(lines.get(3))));
     }
 
@@ -190,10 +199,10 @@ class RunSummaryTest {
                         "1000000.0") + "]");
 
         final List<String> shares = summary().stream().filter(line -> line.contains("commit"))
-                .map(line -> String.join(" ", words(line).subList(0, 5))).toList();
+                .map(line -> String.join(" ", words(line).subList(0, 4))).toList();
 
-        assertEquals(List.of("commit client=in-process 1.000M 25 %",
-                "commit client=network 1.000M 50 %"), shares.stream().sorted().toList());
+        assertEquals(List.of("commit client=in-process 1.00M 25.0",
+                "commit client=network 1.00M 50.0"), shares.stream().sorted().toList());
     }
 
     @Test

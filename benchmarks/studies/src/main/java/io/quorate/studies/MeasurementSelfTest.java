@@ -6,11 +6,12 @@ import io.quorate.benchmarks.load.StallingTarget;
 import io.quorate.benchmarks.virtual.VirtualClusterSettings;
 import io.quorate.benchmarks.virtual.VirtualElectionResult;
 import io.quorate.benchmarks.virtual.VirtualElectionRunner;
-import io.quorate.results.BootstrapReplicates;
 import io.quorate.results.Comparison;
 import io.quorate.results.ComparisonRow;
 import io.quorate.results.ComparisonVerdict;
 import io.quorate.results.Environment;
+import io.quorate.results.Interval;
+import io.quorate.results.IntervalCoverage;
 import io.quorate.results.Measure;
 import io.quorate.results.RunFolder;
 import io.quorate.results.RunPlan;
@@ -25,8 +26,8 @@ import org.apache.commons.statistics.distribution.BinomialDistribution;
 
 /**
  * Tests the instruments like code: equal things must not be told apart more often than chance
- * allows, a defect that was planted must be found and attributed, and a stall must be seen. Where
- * real time would be noise, time is virtual.
+ * allows, a defect that was planted must be found and attributed, a stall must be seen, and
+ * intervals must hold the truth. Where real time would be noise, time is virtual.
  */
 public final class MeasurementSelfTest {
     /** What was planted in the handling of votes, in milliseconds. */
@@ -35,6 +36,7 @@ public final class MeasurementSelfTest {
     public static final int STALL_MS = 200;
 
     private static final double FALSE_ALARM = 0.001;
+    private static final int SIMULATED_RUNS = 1000;
     private static final int FORKS = 8;
     private static final int TRIALS = 40;
     private static final int RATE = 10_000;
@@ -72,11 +74,23 @@ public final class MeasurementSelfTest {
             different += comparison.count(ComparisonVerdict.DIFFERENT) > 0 ? 1 : 0;
             rows += comparison.rows().size();
         }
-        final int most = BinomialDistribution.of(comparisons, 1 - BootstrapReplicates.CONFIDENCE)
+        final int most = BinomialDistribution.of(comparisons, 1 - Interval.CONFIDENCE)
                 .inverseCumulativeProbability(1 - FALSE_ALARM);
         return new Outcome("A/A: equal things, " + comparisons + " times", different
                 + " called different (" + rows + " rows); by chance up to " + most,
                 different <= most && rows > 0);
+    }
+
+    /**
+     * Checks that a kind of 95 % interval holds a known truth. It fails if significantly fewer than
+     * 95 % of the simulated runs do (p below 0.001).
+     */
+    public Outcome coverage(final IntervalCoverage.Kind kind) {
+        final int held = new IntervalCoverage(1).count(kind, SIMULATED_RUNS);
+        final int least = BinomialDistribution.of(SIMULATED_RUNS, Interval.CONFIDENCE)
+                .inverseCumulativeProbability(FALSE_ALARM);
+        return new Outcome("95 % interval of " + kind.description(), "holds the truth in " + held
+                + " of " + SIMULATED_RUNS + " runs; by chance at least " + least, held >= least);
     }
 
     /**

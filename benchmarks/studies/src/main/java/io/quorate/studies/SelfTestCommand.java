@@ -1,5 +1,6 @@
 package io.quorate.studies;
 
+import io.quorate.results.IntervalCoverage;
 import io.quorate.results.TextTable;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
@@ -14,14 +15,15 @@ import picocli.CommandLine.Option;
 
 /** {@code quorate selftest}: whether the instruments measure what they say. */
 @Command(name = "selftest",
-        header = "Tests the instruments: equal things, a planted delay, a planted stall.",
+        header = "Tests the instruments: equal things, planted faults, the intervals.",
         synopsisHeading = "%nUsage: ",
         description = """
 
         Equal things must not be called different more often than chance allows, which is one
         comparison in 20 on average; a delay planted in the handling of votes must be found, and
         attributed to the vote; a stall must show in the open loop's p99, and be missed by the
-        closed loop's, as such loops do. The exit code is 1 if any of it is not so.
+        closed loop's, as such loops do. Each kind of 95 % interval must hold the known truth of
+        simulated runs that often. The exit code is 1 if any of it is not so.
         """)
 final class SelfTestCommand extends Verb {
     @Option(names = "--comparisons", paramLabel = "N", defaultValue = "20",
@@ -33,9 +35,10 @@ final class SelfTestCommand extends Verb {
         final Path scratch = Files.createTempDirectory("quorate-selftest");
         try {
             final MeasurementSelfTest test = new MeasurementSelfTest(scratch);
-            final List<MeasurementSelfTest.Outcome> outcomes =
-                    List.of(test.equalThings(comparisons),
-                            test.plantedDelay(), test.plantedStall());
+            final List<MeasurementSelfTest.Outcome> outcomes = Stream.concat(
+                    Stream.of(test.equalThings(comparisons), test.plantedDelay(),
+                            test.plantedStall()),
+                    Stream.of(IntervalCoverage.Kind.values()).map(test::coverage)).toList();
             final TextTable table = new TextTable().left("control").left("found").left("");
             outcomes.forEach(outcome -> table.row(outcome.what(), outcome.found(),
                     outcome.passes() ? "as it must be" : "WRONG"));

@@ -2,6 +2,7 @@ package io.quorate.studies;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.results.IntervalCoverage;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -31,6 +32,15 @@ class MeasurementSelfTestTest {
     @Test
     void aDelayInTheHandlingOfVotesIsFoundAndAttributedToTheVote() {
         assertPasses(selfTest.plantedDelay());
+    }
+
+    @Test
+    void theCoverageOfAnIntervalIsCountedAndHeldAgainstChance() {
+        final MeasurementSelfTest.Outcome outcome = selfTest.coverage(IntervalCoverage.Kind.GOAL);
+        assertPasses(outcome);
+        assertTrue(outcome.found().matches(
+                "holds the truth in 9[3-7]\\d of 1000 runs; by chance at least 927"),
+                outcome.found());
     }
 
     @Test
