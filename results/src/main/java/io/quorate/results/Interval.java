@@ -28,7 +28,6 @@ public record Interval(double estimate, double low, double high) {
         return new Interval(estimate / size, low / size, high / size);
     }
 
-
     /** Whether {@code value} lies in the interval, ends included; false when NaN is involved. */
     public boolean contains(final double value) {
         return low <= value && value <= high;

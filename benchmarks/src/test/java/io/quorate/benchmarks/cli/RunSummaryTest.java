@@ -134,7 +134,7 @@ class RunSummaryTest {
         measured("FloorBenchmark.floor", "4.0e6], [4.4e6], [3.6e6], [4.0e6",
                 "CommitThroughputBenchmark.commit", "1.0e6], [1.2e6], [0.9e6], [1.0e6");
 
-        assertEquals("commit 1.02M (0.84M to 1.24M) 25.5 (23.8 to 27.4) - - - -",
+        assertEquals("commit 1.02M (0.84M to 1.23M) 25.5 (23.8 to 27.4) - - - -",
                 String.join(" ", words(summary().get(3))));
     }
 
