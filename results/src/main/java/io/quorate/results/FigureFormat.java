@@ -12,6 +12,8 @@ public final class FigureFormat {
     private static final int DIGITS_WITHOUT_INTERVAL = 3;
     /** The margin of an interval is at least this many units of the last digit. */
     private static final double STEPS_PER_MARGIN = 3;
+    /** Forks that agree this closely show the instrument's resolution, and earn no extra digit. */
+    private static final double NO_SPREAD = 1e-9;
 
     private FigureFormat() {
     }
@@ -54,11 +56,12 @@ public final class FigureFormat {
     private static String rounded(final double value, final Interval figure) {
         final int magnitude = magnitude(figure.estimate());
         final double unit = Math.pow(1000, magnitude);
-        if (!figure.isBounded() || value == 0 || !Double.isFinite(value)) {
-            return digits(value / unit, DIGITS_WITHOUT_INTERVAL) + MAGNITUDES[magnitude];
-        }
         final double margin = Math.min(figure.estimate() - figure.low(),
                 figure.high() - figure.estimate());
+        if (!figure.isBounded() || margin <= NO_SPREAD * Math.abs(figure.estimate()) || value == 0
+                || !Double.isFinite(value)) {
+            return digits(value / unit, DIGITS_WITHOUT_INTERVAL) + MAGNITUDES[magnitude];
+        }
         final double allowed = Math.max(exponent(margin / STEPS_PER_MARGIN),
                 exponent(figure.estimate()) - (DIGITS_MAX - 1));
         // The ends of a very wide interval keep one digit at least, and the usual four at most.

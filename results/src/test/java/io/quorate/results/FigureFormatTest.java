@@ -21,7 +21,7 @@ class FigureFormatTest {
         "1254, 1219, 1290, 1250 (1220 to 1290)",
         "0.2354, 0.2341, 0.2367, 0.2354 (0.2341 to 0.2367)",
         "1111000, 881100, 1400000, 1.11M (0.88M to 1.40M)",
-        "245400, 206800, 291200, 250k (210k to 290k)", "5, 5, 5, 5.000 (5.000 to 5.000)",
+        "245400, 206800, 291200, 250k (210k to 290k)", "5, 5, 5, 5.00 (5.00 to 5.00)",
         "5.2, 0.0031, 87234.5, 5 (0.003 to 87230)", "171.44, 0, Infinity, 171",
         "41234, 0, Infinity, 41.2k", "0, NaN, NaN, 0", "NaN, NaN, NaN, -"})
     void aFigureHasNoMoreDigitsThanItsIntervalAllows(final double estimate, final double low,
