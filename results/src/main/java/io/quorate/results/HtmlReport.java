@@ -54,7 +54,7 @@ public final class HtmlReport {
     }
 
     private List<ReportChart> data() {
-        final List<ReportChart> figures = new ArrayList<>();
+        final List<ReportChart> figures = new ArrayList<>(new ReportOverview(runs).charts());
         plots().forEach(plot -> figures.add(ReportChart.of(plot, ReportLabels.commands(runs))));
         figures.addAll(new HeadlineCharts(runs).all());
         figures.addAll(new TrialCharts(runs).all());
@@ -70,7 +70,7 @@ public final class HtmlReport {
         final Map<String, Object> page = new LinkedHashMap<>();
         page.put("title", runs.size() == 1 ? runs.get(0).info().name()
                 : String.join(" / ", runs.stream().map(run -> run.info().name()).toList()));
-        page.put("cards", ReportTextSections.cards(runs));
+        page.put("answer", new ReportOverview(runs).answer());
         page.put("tables", ReportTextSections.tables(runs));
         page.put("figures", data());
         page.put("environment", runs.stream().map(ReportTextSections::environment).toList());

@@ -14,8 +14,10 @@ import java.util.stream.DoubleStream;
  */
 final class PlotSvg {
     /** Those of Okabe and Ito, which the colour-blind tell apart; as in {@code report.js}. */
-    private static final List<String> COLOURS =
+    static final List<String> COLOURS =
             List.of("#0072b2", "#d55e00", "#009e73", "#b5568f", "#b88600", "#555555");
+    /** The index of the neutral one of the {@link #COLOURS}. */
+    static final int GREY = 5;
     private static final List<String> MARKERS = List.of("m-4,0a4,4 0 1,0 8,0a4,4 0 1,0 -8,0z",
             "m-4,-4h8v8h-8z", "m0,-5l5,9h-10z", "m0,-5l5,5l-5,5l-5,-5z", "m0,5l5,-9h-10z",
             "m-2,-5h4v3h3v4h-3v3h-4v-3h-3v-4h3z");
@@ -187,7 +189,7 @@ final class PlotSvg {
                 attributes, escaped(text)));
     }
 
-    private static String escaped(final String text) {
+    static String escaped(final String text) {
         return text.replace("&", "&amp;").replace("<", "&lt;");
     }
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The parts of a report that are text: headline figures, verdicts, the machine, the caveats. */
+/** The parts of a report that are text: tables, verdicts, the machine, the caveats. */
 final class ReportTextSections {
     private static final double NOISY_PERCENT = 1;
     private static final double PRESSED_PERCENT = 20;
@@ -16,61 +16,12 @@ final class ReportTextSections {
     private ReportTextSections() {
     }
 
-    /**
-     * Returns the data of the report's summary cards: one for each failover, election or throughput
-     * result of each run.
-     */
-    static List<Map<String, Object>> cards(final List<RecordedRun> runs) {
-        final List<Map<String, Object>> cards = new ArrayList<>();
-        for (final RecordedRun run : runs) {
-            for (final Series series : run.series()) {
-                final String name = series.metric().name();
-                if (name.equals("failover") || name.equals("election")
-                        && !hasFailover(run, series) || name.equals("throughput")) {
-                    cards.add(card(run, series));
-                }
-            }
-        }
-        return cards;
-    }
-
-    private static boolean hasFailover(final RecordedRun run, final Series election) {
-        return run.series().stream().anyMatch(series -> series.metric().name().equals("failover")
-                && series.benchmark().equals(election.benchmark()));
-    }
-
-    private static Map<String, Object> card(final RecordedRun run, final Series series) {
-        final Quantile median = series.quantile(0.5);
-        final DisplayUnit scale = DisplayUnit.of(series.metric().unit(),
-                median.value().orElse(series.observations().max()));
-        final Map<String, Object> card = new LinkedHashMap<>();
-        card.put("run", run.info().name());
-        card.put("name", series.title() + " " + series.metric().name());
-        card.put("params", ReportLabels.varying(run, series.benchmark(), series.params()));
-        card.put("figure", median.isSupported()
-                ? FigureFormat.of(scale.from(median.value().getAsDouble())) : "too few");
-        card.put("unit", scale.symbol());
-        card.put("tail", tail(series, scale));
-        card.put("size", SummaryTable.size(series.observations().forks(),
-                series.observations().n()) + " (forks x "
-                + (series.metric().isAverage() ? "iterations)" : "trials)"));
-        return card;
-    }
-
-    private static String tail(final Series series, final DisplayUnit scale) {
-        if (series.metric().isAverage()) {
-            return "median of iterations";
-        }
-        final Quantile p99 = series.quantile(0.99);
-        return "median; " + (p99.isSupported()
-                ? "p99 " + FigureFormat.of(scale.from(p99.value().getAsDouble())) : p99.reason())
-                + "; max " + FigureFormat.of(scale.from(series.observations().max()));
-    }
-
-    /** Returns text tables of each run's noise, and of each later run compared with the first. */
+    /** Returns text tables of each run's figures and noise, and of each run against the first. */
     static List<Map<String, String>> tables(final List<RecordedRun> runs) {
         final List<Map<String, String>> tables = new ArrayList<>();
         for (final RecordedRun run : runs) {
+            tables.add(table("All figures of " + run.info().name(),
+                    SummaryTable.render(run.series()), ReportLabels.commands(List.of(run))));
             final String noise = NoiseTable.render(run);
             if (!noise.isEmpty()) {
                 tables.add(table("What disturbed " + run.info().name(), noise,

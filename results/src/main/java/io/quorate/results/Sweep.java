@@ -134,7 +134,7 @@ public final class Sweep {
         final Path file = folder.resolve("report.html");
         final Map<String, Object> page = new LinkedHashMap<>();
         page.put("title", "sweep " + folder.getFileName());
-        page.put("cards", List.of());
+        page.put("answer", List.of());
         page.put("tables", List.of());
         page.put("figures", new SweepCharts(this, command).all());
         page.put("environment", List.of());

@@ -225,14 +225,7 @@
   const show = () => {
     document.title = page.title;
     document.querySelector('h1').textContent = page.title;
-    page.cards.forEach((card) => {
-      const box = element('div', null, 'card');
-      box.append(element('small', card.run + ' · ' + card.name + (card.params ? ' · ' + card.params : '')));
-      const figure = element('b', card.figure + ' ');
-      figure.append(element('span', card.unit));
-      box.append(figure, element('small', card.tail), element('small', card.size));
-      document.getElementById('cards').append(box);
-    });
+    document.getElementById('answer').append(...page.answer.map((sentence) => element('p', sentence)));
     const caveats = element('ul');
     page.caveats.forEach((caveat) => caveats.append(element('li', caveat)));
     document.getElementById('caveats').append(element('h2', 'What these figures cannot say'), caveats);
@@ -250,7 +243,7 @@
       const tools = element('div', null, 'tools');
       tools.append(tool('copy data', () => figure.data.table || JSON.stringify(figure.data)), tool('copy command', () => figure.command));
       section.append(element('h2', figure.title), element('p', figure.note), chart, tools);
-      document.getElementById('figures').append(section);
+      document.getElementById(figure.id === 'overview' ? 'opening' : 'figures').append(section);
       if (figure.kind === 'drawn') {
         chart.className = 'drawn';
         chart.innerHTML = figure.data.svg;

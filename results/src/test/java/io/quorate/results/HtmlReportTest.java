@@ -40,7 +40,7 @@ class HtmlReportTest {
     private Path report() {
         final HtmlReport report =
                 HtmlReport.of(List.of(run("raft-default", 50, 170), run("fast", 10, 40)));
-        assertEquals(10, report.figures());
+        assertEquals(11, report.figures());
         report.write(report.place());
         return report.place();
     }

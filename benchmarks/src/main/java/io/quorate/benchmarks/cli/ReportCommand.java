@@ -16,10 +16,10 @@ import picocli.CommandLine.Parameters;
         synopsisHeading = "%nUsage: ",
         description = """
 
-        Headlines, verdicts, distributions, phases, percentile curves, window sweep, and what the
-        figures cannot say; each figure with its data and the command that made it. Several runs
-        share the figures, and are compared with the first. Curves by heartbeat, by offered load and
-        by window are also written as SVG files beside the page.
+        The page opens with its answer and one figure of what is compared. Distributions, phases,
+        percentile curves and tables follow, each with its data and the command that made it.
+        Several runs share the figures, and are compared with the first. Curves by heartbeat, by
+        offered load and by window are also written as SVG files beside the page.
         """,
         footer = """
 
