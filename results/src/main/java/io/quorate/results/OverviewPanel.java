@@ -59,7 +59,7 @@ record OverviewPanel(String title, List<Side> sides) {
                     .allMatch(other -> other.metric().equals(metric));
             case "election" -> run.series().stream().noneMatch(other ->
                     other.metric().name().equals("failover")
-                            && other.benchmark().equals(series.benchmark()));
+                    && other.benchmark().equals(series.benchmark()));
             default -> metric.isAverage() || metric.quantiles().size() > 1;
         };
     }
