@@ -11,14 +11,17 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  */
 @BenchmarkQuestion("What do frequent leader checks cost in commits?")
 public class LeaderCheckCostBenchmark extends CommitThroughputBenchmark {
+    /** With 0 there are no checks. */
     @Param({"10"})
     public int checkIntervalMs;
 
     @Override
     Map<String, String> settings(final BenchmarkParams params) {
         final Map<String, String> settings = super.settings(params);
-        settings.put("detector", "leader-check");
-        settings.put("checkTimeoutMs", Integer.toString(electionTimeoutMinMs));
+        if (checkIntervalMs != 0) {
+            settings.put("detector", "leader-check");
+            settings.put("checkTimeoutMs", Integer.toString(electionTimeoutMinMs));
+        }
         return settings;
     }
 }

@@ -10,6 +10,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /**
  * The folder that a run under way writes; {@link RecordedRun} reads it when it is finished.
@@ -139,7 +140,8 @@ public final class RunFolder {
                     return false;
                 }
             }
-            return ForkOutputMerger.children(path.resolve(RunPart.PARTS)).isEmpty();
+            return ForkOutputMerger.children(path.resolve(RunPart.PARTS)).isEmpty()
+                    && !PendingFork.hasLeftParts(path);
         } catch (final IOException e) {
             return false;                    // unreadable: better not deleted
         }
@@ -152,15 +154,15 @@ public final class RunFolder {
         }
     }
 
-    /** The next free {@code jmh/NN.json}, to be handed to JMH as its result file. */
+    /** The file {@code jmh/NN.json} with that number, to be handed to JMH as its result file. */
+    public Path jmhFile(final int number) {
+        return path.resolve("jmh").resolve(String.format(Locale.ROOT, "%02d.json", number));
+    }
+
+    /** The first {@link #jmhFile} that does not exist. */
     public Path nextJmhFile() {
-        for (int i = 0;; i++) {
-            final Path file =
-                    path.resolve("jmh").resolve(String.format(Locale.ROOT, "%02d.json", i));
-            if (!Files.exists(file)) {
-                return file;
-            }
-        }
+        return IntStream.iterate(0, i -> i + 1).mapToObj(this::jmhFile).filter(Files::notExists)
+                .findFirst().orElseThrow();
     }
 
     /**

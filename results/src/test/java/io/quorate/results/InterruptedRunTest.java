@@ -32,7 +32,7 @@ class InterruptedRunTest {
         runs.failovers(run, PARAMS, 3, 5, 70);
         runs.throughput(run, PARAMS, 1, 1e6);
         runs.throughput(run, PARAMS, 1, 1e6);
-        Files.createFile(run.nextJmhFile());
+        PendingFork.begin(run.path(), Files.createFile(run.nextJmhFile()), 2);
         return run;
     }
 
@@ -50,7 +50,6 @@ class InterruptedRunTest {
         final RunFolder run = broken();
 
         final InterruptedRun interrupted = find("compare", WORDS, commit(run)).orElseThrow();
-        assertEquals(2, interrupted.forks());
         final RunFolder resumed = interrupted.resume();
         assertEquals(run.path(), resumed.path());
         assertEquals("02.json", resumed.nextJmhFile().getFileName().toString());

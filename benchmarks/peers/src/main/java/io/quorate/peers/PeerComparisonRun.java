@@ -5,8 +5,10 @@ import io.quorate.benchmarks.cli.JmhLauncher;
 import io.quorate.benchmarks.cli.ProgressLine;
 import io.quorate.benchmarks.cli.RunRecorder;
 import io.quorate.peers.quorate.QuorateVariant;
+import io.quorate.results.Git;
 import io.quorate.results.InterruptedRun;
 import io.quorate.results.NetworkSetup;
+import io.quorate.results.PendingFork;
 import io.quorate.results.RunFolder;
 import io.quorate.results.RunPlan;
 import io.quorate.server.BadInputException;
@@ -48,16 +50,16 @@ final class PeerComparisonRun implements AutoCloseable {
 
     /** Begins a run, and its folder. */
     static PeerComparisonRun begin(final List<String> commandLine, final PeerComparisonPlan side) {
-        return new PeerComparisonRun(side, RunRecorder.begin(
-                new RunPlan(NAME, commandLine, settings(side), SEED, JmhLauncher.flags()), "",
-                VERSIONS));
+        return new PeerComparisonRun(side, new RunRecorder(RunRecorder.newFolder(
+                new RunPlan(NAME, commandLine, settings(side), SEED, JmhLauncher.flags()),
+                VERSIONS, Map.of())));
     }
 
     /**
      * Resumes the newest unfinished run of that command line; successful forks are not run again.
      */
     static PeerComparisonRun resume(final List<String> commandLine, final PeerComparisonPlan side) {
-        final InterruptedRun run = RunRecorder.interrupted(NAME, commandLine);
+        final InterruptedRun run = RunRecorder.interrupted(NAME, commandLine, Git.ofThisBuild());
         final String release = run.settings().get(RELEASE);
         if (!Objects.equals(release, settings(side).get(RELEASE))) {
             throw new BadInputException(run.path() + " began with the release " + release
@@ -131,7 +133,7 @@ final class PeerComparisonRun implements AutoCloseable {
                 }
             }
         }
-        progress.end();
+        progress.endRun(List.of());
         return results;
     }
 
@@ -152,7 +154,7 @@ final class PeerComparisonRun implements AutoCloseable {
     /** Stores a fork's result. A failed fork is set aside, so that a resumed run repeats it. */
     private void keep(final ForkResult result, final Instant start, final Path record) {
         if (result.hasError()) {
-            InterruptedRun.setAside(folder.path(), start);
+            PendingFork.setAside(folder.path(), start);
             return;
         }
         try {

@@ -39,6 +39,11 @@ public final class BenchmarkCatalogue {
                 includes.isEmpty() ? ALL : includes, excludes);
     }
 
+    /** A benchmark's name for people, such as {@code FailoverTime.failover}. */
+    static String shortName(final BenchmarkListEntry benchmark) {
+        return benchmark.getUsername().replaceFirst(".*\\.(\\w+)Benchmark", "$1");
+    }
+
     /** The names of all parameters of all benchmarks. */
     static Set<String> paramNames() {
         final Set<String> names = new TreeSet<>();
@@ -220,7 +225,7 @@ public final class BenchmarkCatalogue {
         try {
             final RigConfig config = RigConfig.of(params);
             if (params.containsKey("warm")) {       // its trials fail the leader
-                FailoverTrial.requireMajorityWithoutOne(config.nodes());
+                FailoverTrial.requireFailoverPossible(config);
                 FailoverTrial.faultOf(params.getOrDefault("fault", "crash"));
             }
         } catch (final IllegalArgumentException e) {

@@ -6,13 +6,11 @@ import io.quorate.results.ComparisonCsv;
 import io.quorate.results.ComparisonSummary;
 import io.quorate.results.ComparisonTable;
 import io.quorate.results.ComparisonVerdict;
-import io.quorate.results.InterruptedRun;
 import io.quorate.results.Links;
 import io.quorate.server.BadInputException;
 import io.quorate.server.Durations;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
-import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -59,6 +57,8 @@ import picocli.CommandLine.Parameters;
           quorate compare results/runs/A results/runs/latest --fail-on slower""")
 final class CompareCommand extends Verb {
     private static final String RESUME = "--resume";
+    private static final List<String> OF_FORKS = List.of("--config", "--benchmark", "-p", "-wi",
+            "-i", "-w", "-r", "--trials", "--ab-forks", "--budget", "--seed");
 
     /** What makes the exit code 1. */
     enum FailOn {
@@ -106,7 +106,7 @@ final class CompareCommand extends Verb {
     private String budget;
 
     @Option(names = "--seed", paramLabel = "N", defaultValue = "42",
-            description = "Decides the order of the forks.")
+            description = "Decides the order of the forks, and their random choices.")
     private long seed;
 
     @Option(names = RESUME,
@@ -143,13 +143,15 @@ final class CompareCommand extends Verb {
                     + String.join(" ", sides) + " are some of both");
         }
         if (folders != 0) {
+            noteIdle("recorded runs are only read", OF_FORKS);
             return compare(sides.stream().map(Path::of).toList());
         }
-        final InterleavedRun interleaved = prepare();
+        final MeasurementPlan plan = prepare();
         // Other builds run by their own jars, and each of those moves to the hosts by itself.
         final OptionalInt onHosts = builds.isEmpty()
-                ? TestHostLauncher.runIfNeeded(interleaved.params(), typed()) : OptionalInt.empty();
-        return onHosts.isPresent() ? onHosts.getAsInt() : compare(run(interleaved));
+                ? TestHostLauncher.runIfNeeded(BenchmarkCase.params(plan.cases()), typed())
+                : OptionalInt.empty();
+        return onHosts.isPresent() ? onHosts.getAsInt() : compare(run(plan));
     }
 
     private int compare(final List<Path> runs) {
@@ -193,47 +195,79 @@ final class CompareCommand extends Verb {
     }
 
     /** Checks the input, builds what is compared, and settles the links. */
-    private InterleavedRun prepare() {
+    private MeasurementPlan prepare() {
         if (forks < 2) {
             throw new BadInputException("--ab-forks must be 2 or more: one JVM says nothing of the"
                     + " next");
         }
-        final InterleavedRun.Plan plan =
-                new InterleavedRun.Plan(forks, seed, Durations.parse(budget), stages.stages(sides));
-        final InterleavedRun asTyped = new InterleavedRun(named(), builds, plan, typedAtFirst());
-        asTyped.check();
+        final ComparisonRoundPlan round = stages.stages(sides);
+        final MeasurementPlan asTyped = plan(round, named());
+        asTyped.cases().forEach(each ->
+                BenchmarkCatalogue.check(List.of(each.benchmark()), each.ofOneFork(), List.of()));
         if (builds.isEmpty()) {
-            plan.stages().replacedDifferences(named()).forEach(key -> words().println("note: the"
-                    + " sides differ in " + key + ", but -p gives all of them the same"));
+            noteIdle("it is for builds, and these are configurations", List.of("--config"));
+            round.replacedDifferences(named()).forEach(key -> note("the sides differ in " + key
+                    + ", but -p gives all of them the same"));
         }
         for (final ComparedBuild build : builds) {
             words().println("building " + build.name());
             words().flush();
             build.prepare();
         }
-        final InterleavedRun run = defaultLinks(asTyped, plan.stages()).map(links ->
-                new InterleavedRun(named().stream().map(side -> withDefault(side, links)).toList(),
-                builds, plan, typedAtFirst())).orElse(asTyped);
-        for (int side = 0; side < builds.size(); side++) {
-            if (run.lackingParams(side).contains(Links.KEY)
-                    && run.hasProcesses()) {
-                words().println("note: the benchmarks of " + builds.get(side).name()
-                        + " do not notice a member that ends during a fork");
-            }
+        final MeasurementPlan plan = defaultLinks(asTyped, round).map(links -> plan(round,
+                named().stream().map(side -> withDefault(side, links)).toList())).orElse(asTyped);
+        round.notes(named()).forEach(this::note);
+        builds.forEach(build -> noteLimits(build, plan.cases()));
+        return plan;
+    }
+
+    private MeasurementPlan plan(final ComparisonRoundPlan round,
+            final List<ParameterPreset> presets) {
+        final List<MeasurementPlan.Side> planned = new ArrayList<>();
+        for (final ParameterPreset side : presets) {
+            planned.add(new MeasurementPlan.Side(side.name(),
+                    JmhStage.cases(round.of(side, presets, forks, seed)),
+                    builds.isEmpty() ? new JmhFork() : builds.get(planned.size())));
         }
-        return run;
+        return new MeasurementPlan(typedAtFirst(), planned, seed, Durations.parse(budget));
+    }
+
+    private void noteLimits(final ComparedBuild build, final List<BenchmarkCase> cases) {
+        if (build.lackingParams(cases).contains(Links.KEY) && TestHostLauncher.needHosts(cases
+                .stream().map(each -> BenchmarkCatalogue.defaults(each.benchmark())).toList())) {
+            note("the benchmarks of " + build.name()
+                    + " do not notice a member that ends during a fork");
+        }
+        if (!build.seedsItsForks() && cases.stream().anyMatch(BenchmarkCase::isOfTrials)) {
+            note("the forks of " + build.name() + " repeat each other's random draws, so the"
+                    + " intervals of its trials are too narrow");
+        }
+    }
+
+    private void noteIdle(final String why, final List<String> options) {
+        options.stream().filter(spec.commandLine().getParseResult()::hasMatchedOption)
+                .forEach(option -> note(option + " has no effect: " + why));
+    }
+
+    private void note(final String sentence) {
+        if (!TestHosts.isOnClient()) {                   // or it was said before the move there
+            spec.commandLine().getErr().println("note: " + sentence);
+            spec.commandLine().getErr().flush();
+        }
     }
 
     /** Returns the links that replace the benchmarks' own default, if that cannot be had. */
-    private Optional<Links> defaultLinks(final InterleavedRun run, final ComparisonRoundPlan plan) {
+    private Optional<Links> defaultLinks(final MeasurementPlan run,
+            final ComparisonRoundPlan plan) {
         final List<String> asked = Stream.concat(Stream.of(plan.typed()),
                 named().stream().map(ParameterPreset::params))
                 .flatMap(params -> params.getOrDefault(Links.KEY, List.of()).stream()).toList();
         final Optional<ComparedBuild> old = builds.stream().filter(build -> !build.hasLinks())
                 .findFirst();
         if (old.isEmpty()) {
-            final boolean fallsBack = TestHostLauncher.needHosts(run.params()) && TestHosts
-                    .orLoopback(asked.contains(Links.HOSTS.label()), words()) != Links.HOSTS;
+            final boolean fallsBack = TestHostLauncher.needHosts(BenchmarkCase.params(run.cases()))
+                    && TestHosts.orLoopback(asked.contains(Links.HOSTS.label()),
+                            words()) != Links.HOSTS;
             return fallsBack ? Optional.of(Links.LOOPBACK) : Optional.empty();
         }
         final String why = old.get().name() + " can only measure on "
@@ -256,22 +290,20 @@ final class CompareCommand extends Verb {
         return isJson ? new PrintWriter(System.err, true, StandardCharsets.UTF_8) : out();
     }
 
-    private List<Path> run(final InterleavedRun interleaved) {
-        final PrintStream said = isJson ? System.err : System.out;
+    private List<Path> run(final MeasurementPlan plan) {
         final PrintWriter words = words();
-        final List<InterruptedRun> interrupted = isResumed ? interleaved.interrupted() : List.of();
-        final ProgressLine progress =
-                new ProgressLine(said, !isJson && QuickCommand.isTerminal(),
-                        interleaved.allStages());
-        words.println("Interleaved, " + forks + " forks each, about " + interleaved.seconds()
-                + " s, at most about " + budget + ".");
-        words.flush();
-        final List<Path> runs =
-                isResumed ? interleaved.resume(interrupted, progress) : interleaved.run(progress);
-        if (!isCsv) {
-            runs.forEach(run -> words.println("recorded in " + run));
+        try (PlanRunner runner = PlanRunner.open(plan, isResumed)) {
+            words.println("Interleaved, " + forks + " forks each, about " + plan.seconds()
+                    + " s, at most about " + budget + ".");
+            words.flush();
+            runner.measure(new ProgressLine(isJson ? System.err : System.out,
+                    !isJson && QuickCommand.isTerminal(), runner.forksLeft()));
+            final List<Path> runs = runner.finish();
+            if (!isCsv) {
+                runs.forEach(run -> words.println("recorded in " + run));
+            }
+            return runs;
         }
-        return runs;
     }
 
     /** Returns the command line without {@code --resume}, to look up the interrupted comparison. */

@@ -1,26 +1,33 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.JvmFlags;
+import io.quorate.benchmarks.ForkSeed;
+import io.quorate.benchmarks.process.TempDataDirectory;
+import io.quorate.results.Environment;
 import io.quorate.results.Git;
-import io.quorate.results.JmhJson;
 import io.quorate.results.Links;
+import io.quorate.results.NetworkSetup;
 import io.quorate.results.RunFolder;
+import io.quorate.results.RunPlan;
 import io.quorate.server.BadInputException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.BenchmarkList;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
+import org.openjdk.jmh.runner.format.OutputFormat;
 
 /**
  * A build of Quorate that is compared with others: a jar of benchmarks, a checkout, or a commit of
@@ -31,9 +38,8 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
  * @param jar  its benchmarks
  * @param git  its commit, if that is known
  */
-record ComparedBuild(String name, Path home, Path jar, Git git) {
+record ComparedBuild(String name, Path home, Path jar, Git git) implements ForkStarter {
     private static final int TOLD_LINES = 15;
-    private static final String JMH_FAILURE = "<failure>";
     private static final String JAR = "benchmarks/target/benchmarks.jar";
 
     /** Returns the build that a command-line argument names; empty if it names none. */
@@ -92,25 +98,36 @@ record ComparedBuild(String name, Path home, Path jar, Git git) {
                 .anyMatch(each -> BenchmarkCatalogue.defaults(each).containsKey(Links.KEY));
     }
 
+    /** Returns whether the forks of this prepared build derive seeds of their own. */
+    boolean seedsItsForks() {
+        try (ZipFile classes = new ZipFile(jar.toFile())) {
+            return classes.getEntry(ForkSeed.class.getName().replace('.', '/') + ".class") != null;
+        } catch (final IOException e) {
+            throw new BadInputException(jar + " is no jar of benchmarks: " + e.getMessage(), e);
+        }
+    }
+
     /**
-     * Returns the parameters of a stage that this prepared build lacks. JMH would ignore them.
+     * Returns the parameters of these cases that this prepared build lacks. JMH would ignore them.
      *
-     * @throws BadInputException if it lacks the benchmark, or a parameter that is not at its
+     * @throws BadInputException if it lacks a benchmark, or a parameter that is not at its
      *                           default; but for {@code links}, which the comparison settles
      */
-    Set<String> lackingParams(final JmhStage stage) {
+    Set<String> lackingParams(final List<BenchmarkCase> cases) {
         final List<BenchmarkListEntry> own = benchmarks();
         final Set<String> lacking = new TreeSet<>();
-        for (final BenchmarkListEntry wanted : stage.chosen()) {
+        for (final BenchmarkCase wanted : cases) {
+            final String benchmark = wanted.benchmark().getUsername();
             final Set<String> known = BenchmarkCatalogue.defaults(own.stream()
-                    .filter(each -> each.getUsername().equals(wanted.getUsername())).findAny()
+                    .filter(each -> each.getUsername().equals(benchmark)).findAny()
                     .orElseThrow(() -> new BadInputException(name + " has no benchmark "
-                            + wanted.getUsername() + "; choose others with --benchmark"))).keySet();
-            final Map<String, List<String>> defaults = BenchmarkCatalogue.defaults(wanted);
+                            + benchmark + "; choose others with --benchmark"))).keySet();
+            final Map<String, List<String>> defaults =
+                    BenchmarkCatalogue.defaults(wanted.benchmark());
             defaults.keySet().removeAll(known);
             defaults.forEach((key, usual) -> {
-                if (!key.equals(Links.KEY)
-                        && !usual.containsAll(stage.params().getOrDefault(key, usual))) {
+                if (!key.equals(Links.KEY) && !key.equals("seed")
+                        && !usual.contains(wanted.params().get(key))) {
                     throw new BadInputException(name + " has no parameter " + key
                             + ", and would measure something else; leave it out");
                 }
@@ -130,36 +147,37 @@ record ComparedBuild(String name, Path home, Path jar, Git git) {
         }
     }
 
-    /**
-     * Runs one fork of a stage by the jar's own command line, into a run's folder.
-     *
-     * @throws IllegalStateException if the fork has failed or left no result
-     */
-    void run(final JmhStage stage, final RunFolder folder) {
-        final Path json = folder.nextJmhFile().toAbsolutePath();
+    @Override
+    public RunFolder newFolder(final MeasurementPlan plan, final MeasurementPlan.Side side) {
+        final SortedMap<String, String> settings =
+                BenchmarkCatalogue.common(BenchmarkCase.params(side.cases()));
+        final Set<String> lacking = lackingParams(side.cases());
+        settings.keySet().removeAll(lacking);
+        if (lacking.contains(Links.KEY)) {               // it is recorded like the runs of its time
+            settings.keySet().removeAll(
+                    Set.of(NetworkSetup.DATAGRAM_BYTES, NetworkSetup.DRIVER_THREADING));
+        }
+        return RunFolder.create(RunRecorder.results(),
+                new RunPlan(side.name(), plan.commandLine(), settings, plan.seed(),
+                        JmhLauncher.flags()),
+                Environment.capture(TempDataDirectory.parent(settings.getOrDefault("dir", ""))),
+                git);
+    }
+
+    /** Runs one fork by the jar's own command line. */
+    @Override
+    public Collection<RunResult> run(final BenchmarkCase of, final List<String> flags,
+            final Path result, final OutputFormat output) {
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(JvmFlags.list());
         if (jar.endsWith(JAR)) {                         // some benchmarks start its server
             command.add("-Dquorate.home=" + jar.getParent().getParent().getParent());
         }
-        command.addAll(List.of("-jar", jar.toString(), stage.benchmark(), "-f", "1", "-foe", "true",
-                "-wi", "" + stage.warmups(), "-i", "" + stage.iterations(),
-                "-w", millis(stage.warmupSeconds()), "-r", millis(stage.seconds()), "-rf", "json",
-                "-rff", json.toString(), "-jvmArgsPrepend", String.join(" ", folder.jvmArgs())));
-        stage.params().forEach((key, values) ->
-                command.addAll(List.of("-p", key + "=" + String.join(",", values))));
-        final List<String> lines = new ArrayList<>();
-        final int exitCode = call(folder.path(), lines, command);
-        if (exitCode != 0 || !JmhJson.isWhole(json)) {
-            throw new IllegalStateException(stage.title() + " has failed; " + folder.path()
-                    + " stays INCOMPLETE" + RunRecorder.resumeHint(folder.commandLine())
-                    + "\nIt ended with exit code " + exitCode + ": " + told(command, lines));
-        }
-    }
-
-    private static String millis(final double seconds) {
-        return Math.round(1000 * seconds) + "ms";
+        command.addAll(List.of("-jar", jar.toString()));
+        command.addAll(JmhProcess.arguments(of, flags, result));
+        JmhProcess.run(new ProcessBuilder(command), result, output);
+        return List.of();
     }
 
     private static void require(final String what, final Path directory,
@@ -172,13 +190,10 @@ record ComparedBuild(String name, Path home, Path jar, Git git) {
         }
     }
 
-    /** A failed command, and its output from JMH's report of a failure on, or else its end. */
+    /** A failed command, and the end of its output. */
     private static String told(final List<String> command, final List<String> lines) {
-        final int from = IntStream.range(0, lines.size())
-                .filter(i -> lines.get(i).endsWith(JMH_FAILURE)).findFirst()
-                .orElse(Math.max(0, lines.size() - TOLD_LINES));
-        return String.join(" ", command) + "\n"
-                + String.join("\n", lines.subList(from, Math.min(lines.size(), from + TOLD_LINES)));
+        return String.join(" ", command) + "\n" + String.join("\n",
+                lines.subList(Math.max(0, lines.size() - TOLD_LINES), lines.size()));
     }
 
     /**

@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.server.BadInputException;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Mode;
@@ -25,12 +25,14 @@ import org.openjdk.jmh.runner.options.TimeValue;
  */
 record ComparisonRoundPlan(String benchmark, Map<String, List<String>> typed,
         Iterations iterations) {
-    private static final double TRIAL_SECONDS = 0.5;    // of bringing a member back, and the like
+    private static final double TRIAL_SECONDS = BenchmarkCase.TRIAL_SECONDS;
     private static final int COMMIT_TIMEOUT_MS = 1000;
     private static final int TRIALS = 40;
     private static final String REMOTE = "\\.remote\\.";
     private static final String FAILOVER = "FailoverTimeBenchmark";
     private static final String COMMITS = "CommitThroughputBenchmark";
+    private static final String CHECKED_COMMITS = "LeaderCheckCostBenchmark";
+    private static final String CHECK_INTERVAL = "checkIntervalMs";
 
     /**
      * JMH's options for iterations, as they were typed; each is null if it was not.
@@ -41,12 +43,12 @@ record ComparisonRoundPlan(String benchmark, Map<String, List<String>> typed,
     record Iterations(Integer trials, Integer warmups, Integer measured, Double warmupSeconds,
             Double seconds) {
         /** Returns a copy of {@code stage} with the command line's options applied. */
-        JmhStage applyTo(final JmhStage stage, final boolean isOfTrials) {
+        JmhStage applyTo(final JmhStage stage, final boolean isOfTrials, final int forks) {
             if (isOfTrials && trials != null) {
-                return new JmhStage(stage.title(), stage.benchmark(), stage.params(), 1,
+                return new JmhStage(stage.title(), stage.benchmark(), stage.params(), forks,
                         stage.warmups(), trials, stage.seconds());
             }
-            return new JmhStage(stage.title(), stage.benchmark(), stage.params(), 1,
+            return new JmhStage(stage.title(), stage.benchmark(), stage.params(), forks,
                     requireNonNullElse(warmups, stage.warmups()),
                     requireNonNullElse(measured, stage.iterations()),
                     isOfTrials ? stage.seconds() : requireNonNullElse(seconds, stage.seconds()),
@@ -56,11 +58,14 @@ record ComparisonRoundPlan(String benchmark, Map<String, List<String>> typed,
     }
 
     /**
-     * Returns the stages of one side of the comparison, each with one fork.
+     * Returns the stages of one side of the comparison.
      *
+     * @param all  the sides, this one among them
+     * @param seed of the benchmarks that have one, unless it is given as a parameter
      * @throws BadInputException for a parameter that none of the benchmarks has
      */
-    List<JmhStage> of(final ParameterPreset side) {
+    List<JmhStage> of(final ParameterPreset side, final List<ParameterPreset> all, final int forks,
+            final long seed) {
         final Set<BenchmarkListEntry> chosen = BenchmarkCatalogue.matching(
                 benchmark == null ? List.of(FAILOVER, COMMITS) : List.of(benchmark),
                 List.of(REMOTE));
@@ -68,10 +73,52 @@ record ComparisonRoundPlan(String benchmark, Map<String, List<String>> typed,
             throw JmhLauncher.noBenchmark(List.of(benchmark), null);
         }
         BenchmarkCatalogue.requireKnown(chosen, typed.keySet());
+        final Map<String, List<String>> params = effective(side);
+        params.putIfAbsent("seed",                       // the parameter is an int
+                List.of(Long.toString(seed == (int) seed ? seed : Long.hashCode(seed))));
+        return benchmark == null
+                ? failoverAndCommits(side.name(), params, forks,
+                        all.stream().map(this::effective).anyMatch(ComparisonRoundPlan::hasChecks))
+                : chosen.stream().flatMap(each -> chosen(each, side.name(), params, forks))
+                        .toList();
+    }
+
+    private Map<String, List<String>> given(final ParameterPreset side) {
         final Map<String, List<String>> params = new TreeMap<>(side.params());
         params.putAll(typed);
-        return benchmark == null ? failoverAndCommits(side.name(), params)
-                : chosen.stream().flatMap(each -> chosen(each, side.name(), params)).toList();
+        return params;
+    }
+
+    private Map<String, List<String>> effective(final ParameterPreset side) {
+        final Map<String, List<String>> params = given(side);
+        ParameterEffects.impliedDetector(params.keySet())
+                .ifPresent(detector -> params.put(ParameterEffects.DETECTOR, List.of(detector)));
+        return params;
+    }
+
+    private static boolean hasChecks(final Map<String, List<String>> params) {
+        return params.getOrDefault(ParameterEffects.DETECTOR, List.of()).stream()
+                .anyMatch(ParameterEffects::hasChecks);
+    }
+
+    /** Returns a sentence for each thing that is run otherwise than it was given, or not at all. */
+    List<String> notes(final List<ParameterPreset> sides) {
+        final Set<String> notes = new LinkedHashSet<>();
+        for (final ParameterPreset side : sides) {
+            final Set<String> given = given(side).keySet();
+            final List<BenchmarkCase> cases = JmhStage.cases(of(side, sides, 1, 0));
+            if (cases.stream()
+                    .anyMatch(each -> each.params().containsKey(ParameterEffects.DETECTOR))) {
+                ParameterEffects.impliedDetector(given).ifPresent(detector -> notes.add(
+                        side.name() + ": " + ParameterEffects.selection(given, detector)));
+            }
+            notes.addAll(ParameterEffects.notes(cases, given));
+            if (benchmark == null && given.contains("electionTimeoutMinMs")) {
+                notes.add("commits are measured with election timeouts of " + COMMIT_TIMEOUT_MS
+                        + " ms or more, so that no pause of the machine deposes the leader");
+            }
+        }
+        return List.copyOf(notes);
     }
 
     /** The typed parameters that take away a difference between the sides. */
@@ -81,7 +128,7 @@ record ComparisonRoundPlan(String benchmark, Map<String, List<String>> typed,
     }
 
     private Stream<JmhStage> chosen(final BenchmarkListEntry entry, final String side,
-            final Map<String, List<String>> params) {
+            final Map<String, List<String>> params, final int forks) {
         final String only = "^" + Pattern.quote(entry.getUsername()) + "$";
         final Map<String, List<String>> all = BenchmarkCatalogue.defaults(entry);
         all.putAll(BenchmarkCatalogue.known(params, only));
@@ -89,29 +136,35 @@ record ComparisonRoundPlan(String benchmark, Map<String, List<String>> typed,
         final boolean isOfTrials = entry.getMode() == Mode.SingleShotTime;
         final double seconds = isOfTrials ? TRIAL_SECONDS : seconds(entry.getMeasurementTime());
         return singles(all).map(one -> iterations.applyTo(new JmhStage(
-                entry.getUsername().replaceFirst(".*\\.(\\w+)Benchmark", "$1") + " with " + side,
+                BenchmarkCatalogue.shortName(entry) + " with " + side,
                 only, one, 1, entry.getWarmupIterations().orElse(0),
                 entry.getMeasurementIterations().orElse(TRIALS), seconds,
-                isOfTrials ? seconds : seconds(entry.getWarmupTime())), isOfTrials));
+                isOfTrials ? seconds : seconds(entry.getWarmupTime())), isOfTrials, forks));
     }
 
     private static double seconds(final org.openjdk.jmh.util.Optional<TimeValue> time) {
-        return time.orElse(TimeValue.seconds(1)).convertTo(TimeUnit.MILLISECONDS) / 1e3;
+        return BenchmarkCase.seconds(time.orElse(TimeValue.seconds(1)));
     }
 
+    /** If any side has leader checks, all measure commits with the benchmark that can have them. */
     private List<JmhStage> failoverAndCommits(final String side,
-            final Map<String, List<String>> params) {
+            final Map<String, List<String>> params, final int forks, final boolean hasAnyChecks) {
+        final String commits = hasAnyChecks ? CHECKED_COMMITS : COMMITS;
         final Map<String, List<String>> commit = new TreeMap<>(params);
         commit.putIfAbsent("window", List.of("64"));
+        if (!hasChecks(params)) {
+            commit.put(CHECK_INTERVAL, List.of("0"));
+        }
         // a leader that a neighbour's burst deposes measures no throughput
         raise(commit, "electionTimeoutMinMs", COMMIT_TIMEOUT_MS);
         raise(commit, "electionTimeoutMaxMs", 2 * COMMIT_TIMEOUT_MS);
         return Stream.concat(
                 singles(BenchmarkCatalogue.known(params, FAILOVER)).map(one -> iterations.applyTo(
                         new JmhStage("failover with " + side, FAILOVER, one, 1, 0, TRIALS,
-                                TRIAL_SECONDS + detectionSeconds(side, one)), true)),
-                singles(BenchmarkCatalogue.known(commit, COMMITS)).map(one -> iterations.applyTo(
-                        new JmhStage("commits with " + side, COMMITS, one, 1, 2, 3, 1), false)))
+                                TRIAL_SECONDS + detectionSeconds(side, one)), true, forks)),
+                singles(BenchmarkCatalogue.known(commit, commits)).map(one -> iterations.applyTo(
+                        new JmhStage("commits with " + side, commits, one, 1, 2, 3, 1), false,
+                        forks)))
                 .toList();
     }
 

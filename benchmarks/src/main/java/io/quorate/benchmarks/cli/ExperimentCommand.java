@@ -9,8 +9,6 @@ import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -64,11 +62,13 @@ final class ExperimentCommand extends Verb {
 
     @Override
     public Integer call() {
-        final StagedRun run = new StagedRun(stages());
-        out().println(run.stages().size() + " forks in turns, about " + run.seconds() + " s.");
+        final MeasurementPlan plan = MeasurementPlan.of(RunPlotBuilder.EXPERIMENT,
+                typed().stream().filter(word -> !word.equals(RESUME)).toList(), stages());
+        ParameterEffects.notes(plan.cases(), BenchmarkCatalogue.parse(params).keySet())
+                .forEach(note -> out().println("note: " + note));
+        out().println(plan.turns().size() + " forks in turns, about " + plan.seconds() + " s.");
         out().flush();
-        final Path folder = run.record(RunPlotBuilder.EXPERIMENT,
-                typed().stream().filter(word -> !word.equals(RESUME)).toList(), isResumed);
+        final Path folder = PlanRunner.record(plan, isResumed).get(0);
         final HtmlReport report = HtmlReport.of(List.of(folder));
         report.write(report.place());
         for (final Plot plot : report.plots()) {
@@ -80,10 +80,7 @@ final class ExperimentCommand extends Verb {
         return ExitCode.OK;
     }
 
-    /**
-     * Returns the stages of all rounds. Every second round runs in reverse, so that a drift of the
-     * machine affects all cells alike.
-     */
+    /** Returns a stage for each benchmark in each cell. */
     List<JmhStage> stages() {
         final int rounds = requireNonNullElse(forks, isShort ? 3 : 5);
         if (rounds < 1) {
@@ -93,17 +90,11 @@ final class ExperimentCommand extends Verb {
         if (isShort) {
             typed.putIfAbsent("storage", List.of("mapped"));     // its forks start sooner
         }
-        final List<JmhStage> round = new ExperimentGrid(
+        return new ExperimentGrid(
                 requireNonNullElse(heartbeatsMs,
                         isShort ? List.of(5, 15, 40) : List.of(5, 10, 25, 50, 100)),
                 requireNonNullElse(checksMs, isShort ? List.of(0, 10) : List.of(0, 10, 50)),
                 requireNonNullElse(trials, isShort ? 5 : 15), isShort ? 1 : 3, typed)
-                .round();
-        final List<JmhStage> stages = new ArrayList<>();
-        for (int i = 0; i < rounds; i++) {
-            stages.addAll(round);
-            Collections.reverse(round);
-        }
-        return stages;
+                .stages(rounds);
     }
 }

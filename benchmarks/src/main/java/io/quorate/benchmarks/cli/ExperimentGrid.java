@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The forks of one round of {@code quorate experiment}: for each heartbeat and each interval of
+ * The cells of {@code quorate experiment}: for each heartbeat and each interval of
  * checks, elections of an idle cluster, failovers under load, and commits.
  *
  * @param checksMs intervals of leader checks; 0 is none, so that the election timeout decides
@@ -45,17 +45,14 @@ record ExperimentGrid(List<Integer> heartbeatsMs, List<Integer> checksMs, int tr
         });
     }
 
-    /**
-     * Returns the stages of one round, each with one fork; throws a {@link BadInputException} if a
-     * stage cannot run.
-     */
-    List<JmhStage> round() {
+    /** Returns the stages; throws a {@link BadInputException} if one cannot run. */
+    List<JmhStage> stages(final int forks) {
         final List<JmhStage> stages = new ArrayList<>();
         for (final int heartbeatMs : heartbeatsMs) {
             for (final int checkMs : checksMs) {
-                stages.add(crashes("election", "ElectionLatency", heartbeatMs, checkMs));
-                stages.add(crashes("failover", "FailoverTime", heartbeatMs, checkMs));
-                stages.add(commits(heartbeatMs, checkMs));
+                stages.add(crashes("election", "ElectionLatency", heartbeatMs, checkMs, forks));
+                stages.add(crashes("failover", "FailoverTime", heartbeatMs, checkMs, forks));
+                stages.add(commits(heartbeatMs, checkMs, forks));
             }
         }
         BenchmarkCatalogue.requireKnown(BenchmarkCatalogue.matching(
@@ -66,7 +63,7 @@ record ExperimentGrid(List<Integer> heartbeatsMs, List<Integer> checksMs, int tr
     }
 
     private JmhStage crashes(final String what, final String benchmark, final int heartbeatMs,
-            final int checkMs) {
+            final int checkMs, final int forks) {
         final int timeoutMs = HEARTBEATS_IN_A_TIMEOUT * heartbeatMs;
         final Map<String, List<String>> params = params(benchmark, heartbeatMs, timeoutMs);
         if (checkMs > 0) {
@@ -75,11 +72,11 @@ record ExperimentGrid(List<Integer> heartbeatsMs, List<Integer> checksMs, int tr
             params.put("checkTimeoutMs", List.of(Integer.toString(checkMs)));
         }
         final double waitedMs = 2.5 * heartbeatMs + (checkMs > 0 ? 6 * checkMs : 1.3 * timeoutMs);
-        return new JmhStage(title(what, heartbeatMs, checkMs), benchmark + "Benchmark", params, 1,
-                0, trials, RESTART_SECONDS + waitedMs / 1000);
+        return new JmhStage(title(what, heartbeatMs, checkMs), benchmark + "Benchmark", params,
+                forks, 0, trials, RESTART_SECONDS + waitedMs / 1000);
     }
 
-    private JmhStage commits(final int heartbeatMs, final int checkMs) {
+    private JmhStage commits(final int heartbeatMs, final int checkMs, final int forks) {
         final String benchmark = checkMs == 0 ? "CommitThroughput" : "LeaderCheckCost";
         final Map<String, List<String>> params = params(benchmark, heartbeatMs,
                 Math.max(COMMIT_TIMEOUT_MS, HEARTBEATS_IN_A_TIMEOUT * heartbeatMs));
@@ -88,7 +85,7 @@ record ExperimentGrid(List<Integer> heartbeatsMs, List<Integer> checksMs, int tr
             params.put("checkIntervalMs", List.of(Integer.toString(checkMs)));
         }
         return new JmhStage(title("commits", heartbeatMs, checkMs), benchmark + "Benchmark", params,
-                1, seconds, seconds, 1);
+                forks, seconds, seconds, 1);
     }
 
     private Map<String, List<String>> params(final String benchmark, final int heartbeatMs,

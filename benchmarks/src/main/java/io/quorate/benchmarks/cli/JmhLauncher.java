@@ -73,7 +73,11 @@ public final class JmhLauncher {
             return onHosts.getAsInt();
         }
         try {
-            new Runner(withFlags(options, List.of()).build()).run();
+            if (new Runner(withFlags(options, List.of()).build()).run().size()
+                    < BenchmarkCase.of(options).size()) {
+                throw new IllegalStateException("a benchmark has failed, and has no row in the"
+                        + " table; the reason is above");
+            }
             return 0;
         } catch (final RunnerException e) {
             throw failed(e);

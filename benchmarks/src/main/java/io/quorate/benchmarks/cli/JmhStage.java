@@ -10,7 +10,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 
 /**
- * One invocation of JMH within a longer run, such as {@code quick} or {@code compare}.
+ * Benchmarks with their parameters and iterations, as a command such as {@code quick} plans them.
  *
  * @param title      what it measures, for the line of progress
  * @param benchmark  which benchmark, by a pattern
@@ -23,8 +23,6 @@ import org.openjdk.jmh.runner.options.TimeValue;
  */
 public record JmhStage(String title, String benchmark, Map<String, List<String>> params, int forks,
         int warmups, int iterations, double seconds, double warmupSeconds) {
-    private static final double START_SECONDS = 2;     // of a JVM and its cluster
-
     /** A stage whose iterations all have one length. */
     public JmhStage(final String title, final String benchmark,
             final Map<String, List<String>> params, final int forks, final int warmups,
@@ -32,19 +30,16 @@ public record JmhStage(String title, String benchmark, Map<String, List<String>>
         this(title, benchmark, params, forks, warmups, iterations, seconds, seconds);
     }
 
-    /** The number of all iterations, over all forks and parameters. */
-    public int allIterations() {
-        return combinations() * forks * (warmups + iterations);
+    /** Returns a case for each benchmark and each combination of its parameters. */
+    public List<BenchmarkCase> cases() {
+        return BenchmarkCase.of(options()).stream().map(each -> each.describedAs(title,
+                BenchmarkCase.START_SECONDS + warmups * warmupSeconds + iterations * seconds))
+                .toList();
     }
 
-    /** Estimates how many seconds this stage takes. */
-    public int allSeconds() {
-        return (int) Math.ceil(combinations() * forks
-                * (START_SECONDS + warmups * warmupSeconds + iterations * seconds));
-    }
-
-    private int combinations() {
-        return params.values().stream().mapToInt(List::size).reduce(1, (a, b) -> a * b);
+    /** Returns the cases of all these stages. */
+    public static List<BenchmarkCase> cases(final List<JmhStage> stages) {
+        return stages.stream().flatMap(stage -> stage.cases().stream()).toList();
     }
 
     /** Returns the benchmarks that this stage runs. */
@@ -53,7 +48,7 @@ public record JmhStage(String title, String benchmark, Map<String, List<String>>
     }
 
     /** The options for JMH. */
-    public Options options() {
+    Options options() {
         final ChainedOptionsBuilder options = new OptionsBuilder()
                 .include(benchmark)
                 .forks(forks)

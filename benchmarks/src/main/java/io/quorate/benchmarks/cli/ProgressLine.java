@@ -74,14 +74,6 @@ public final class ProgressLine implements OutputFormat {
         }
     }
 
-    /** Ends the last stage's line. */
-    public void end() {
-        if (isTerminal) {
-            out.print("\r" + " ".repeat(78) + "\r");
-        }
-        out.flush();
-    }
-
     /** Counts one more iteration. */
     public void tick() {
         done++;
@@ -170,7 +162,10 @@ public final class ProgressLine implements OutputFormat {
 
     @Override
     public void endRun(final Collection<RunResult> results) {
-        // shown in the table at the end
+        if (isTerminal) {
+            out.print("\r" + " ".repeat(78) + "\r");
+        }
+        out.flush();
     }
 
     @Override

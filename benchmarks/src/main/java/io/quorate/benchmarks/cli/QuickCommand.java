@@ -46,14 +46,13 @@ final class QuickCommand extends Verb {
 
     @Override
     public Integer call() {
-        final StagedRun run = new StagedRun(stages());
+        final MeasurementPlan plan = MeasurementPlan.of(isSmoke ? "smoke" : "quick",
+                isSmoke ? List.of("quick", "--smoke") : List.of("quick"), stages());
         final PrintWriter out = out();
         out.println("Three nodes in one JVM, Aeron UDP, Chronicle Queue, 32-byte commands; about "
-                + run.seconds() + " s.");
+                + plan.seconds() + " s.");
         out.flush();
-        final String name = isSmoke ? "smoke" : "quick";
-        final List<String> words = isSmoke ? List.of("quick", "--smoke") : List.of("quick");
-        new RunSummary(run.record(name, words, isResumed)).printFigures(out);
+        new RunSummary(PlanRunner.record(plan, isResumed).get(0)).printFigures(out);
         out.println(AFTERWORD);
         out.flush();
         return ExitCode.OK;

@@ -59,6 +59,7 @@ import picocli.CommandLine.Parameters;
 final class RunCommand extends Verb {
     private static final Set<String> BARRED = Set.of(FloorBenchmark.class.getName(),
             CommitThroughputBenchmark.class.getName());
+    private static final String FLAMES = "flames";
     private static final String TIMEOUT_MIN = "electionTimeoutMinMs";
     private static final String TIMEOUT_MAX = "electionTimeoutMaxMs";
     private static final int HEARTBEATS_IN_A_TIMEOUT = 3;
@@ -103,6 +104,7 @@ final class RunCommand extends Verb {
         if (config != null) {
             all.addAll(configured(ParameterPreset.of(config)));
         }
+        selectDetector(all);
         final List<String> timeouts = timeoutsThatFit(all);
         if (!timeouts.isEmpty() && !TestHosts.isOnClient()) {
             out().println("# The default timeouts are too short for these heartbeats; running with "
@@ -118,49 +120,62 @@ final class RunCommand extends Verb {
         final Set<BenchmarkListEntry> chosen =
                 BenchmarkCatalogue.matching(typed.getIncludes(), typed.getExcludes());
         check(typed, chosen);
+        noteIdle(typed);
         if (isFlame) {
             flameGraphs();                           // throws before anything is recorded
         }
         final CommandLineOptions options = TestHostLauncher.parseWithFallback(all, out());
         final OptionalInt onHosts =
                 TestHostLauncher.runIfNeeded(BenchmarkCatalogue.params(chosen, options), typed());
-        return onHosts.isPresent() ? onHosts.getAsInt() : record(options, chosen);
+        return onHosts.isPresent() ? onHosts.getAsInt() : record(options);
     }
 
-    private int record(final CommandLineOptions typed, final Set<BenchmarkListEntry> chosen)
-            throws IOException {
-        try (BenchmarkRun run = isResumed ? BenchmarkRun.resume(name, commandLine())
-                : new BenchmarkRun(name, commandLine(), BenchmarkCatalogue.params(chosen, typed),
-                        typed)) {
-            final Path flames = run.path().resolve("flames");
-            run(run, ForkSchedule.of(isFlame ? withFlames(typed, flames) : typed, chosen),
-                    format(typed));
-            run.finish();
-            new RunSummary(run.path()).print(out());
-            AsyncProfilerSetup.in(flames).forEach(flame -> out().println("flame graph " + flame));
-            ProfileFiles.in(JfrProfiler.in(run.path()), "jfr")
+    private void selectDetector(final List<String> all) {
+        final List<String> given = paramNames(all);
+        final boolean hasDetector = BenchmarkCase.of(JmhLauncher.parse(all.toArray(String[]::new)))
+                .stream().anyMatch(each -> each.params().containsKey(ParameterEffects.DETECTOR));
+        ParameterEffects.impliedDetector(given).filter(detector -> hasDetector)
+                .ifPresent(detector -> {
+                    note(ParameterEffects.selection(given, detector));
+                    all.addAll(List.of("-p", ParameterEffects.DETECTOR + "=" + detector));
+                });
+    }
+
+    private void noteIdle(final Options typed) {
+        final List<BenchmarkCase> cases = BenchmarkCase.of(typed);
+        final Set<String> given = new TreeSet<>(paramNames(arguments));
+        if (config != null && !config.equals(ParameterPreset.BARS)) {
+            given.addAll(ParameterPreset.of(config).params().keySet());
+        }
+        ParameterEffects.notes(cases, given).forEach(this::note);
+        if ((typed.getMeasurementTime().hasValue() || typed.getWarmupTime().hasValue())
+                && cases.stream().anyMatch(BenchmarkCase::isOfTrials)) {
+            note("-r and -w have no effect where an iteration is one trial; -i counts the trials");
+        }
+    }
+
+    private void note(final String sentence) {
+        if (!TestHosts.isOnClient()) {                   // or it was said before the move there
+            out().println("# Note: " + sentence);
+            out().flush();
+        }
+    }
+    private int record(final CommandLineOptions typed) throws IOException {
+        final ForkStarter starter = new JmhFork(typed, (fork, folder) ->
+                isFlame ? withFlames(fork, folder.resolve(FLAMES)) : fork);
+        final MeasurementPlan plan = MeasurementPlan.of(commandLine(),
+                new MeasurementPlan.Side(name, BenchmarkCase.of(typed), starter));
+        try (PlanRunner runner = PlanRunner.open(plan, isResumed)) {
+            runner.measure(format(typed));
+            final Path folder = runner.finish().get(0);
+            new RunSummary(folder).print(out());
+            AsyncProfilerSetup.in(folder.resolve(FLAMES))
+                    .forEach(flame -> out().println("flame graph " + flame));
+            ProfileFiles.in(JfrProfiler.in(folder), "jfr")
                     .forEach(file -> out().println("flight recording " + file));
             out().flush();
         }
         return ExitCode.OK;
-    }
-
-    private static void run(final BenchmarkRun run, final List<Options> forks,
-            final OutputFormat format) {
-        if (forks.size() > 1) {
-            format.println("# " + forks.size() + " forks; a fork of each benchmark, then the next"
-                    + " of each, so that a drift of this machine falls on all alike");
-        }
-        final ForkSchedule results = new ForkSchedule();
-        try {
-            for (int fork = run.ended(); fork < forks.size(); fork++) {
-                format.println("# Fork " + (fork + 1) + " of " + forks.size());
-                results.add(run.run(forks.get(fork), format));
-                run.check();
-            }
-        } finally {
-            format.endRun(results.all());
-        }
     }
 
     private static Options withFlames(final Options typed, final Path flames) {

@@ -2,6 +2,7 @@ package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.results.Environment;
+import io.quorate.results.Git;
 import io.quorate.results.InterruptedRun;
 import io.quorate.results.RunFolder;
 import io.quorate.results.RunPlan;
@@ -31,35 +32,30 @@ public final class RunRecorder implements AutoCloseable {
     }
 
     /**
-     * Creates the folder of a new run, and returns its recorder.
+     * Creates the folder of a new run of this build.
      *
-     * @param plan     what is to be run
-     * @param dir      where the members keep their logs; empty for the usual place
      * @param versions the resource that says what this jar is made of
+     * @param jvm      facts about the JVM of the forks; none if it is like this one
      */
-    public static RunRecorder begin(final RunPlan plan, final String dir, final String versions) {
-        return begin(plan, dir, versions, Map.of());
-    }
-
-    /** Creates the folder of a new run; {@code jvm} holds facts about the JVM of the forks. */
-    static RunRecorder begin(final RunPlan plan, final String dir, final String versions,
+    public static RunFolder newFolder(final RunPlan plan, final String versions,
             final Map<String, String> jvm) {
-        final Environment here = Environment.capture(TempDataDirectory.parent(dir), read(versions));
+        final Environment here = Environment.capture(
+                TempDataDirectory.parent(plan.settings().getOrDefault("dir", "")), read(versions));
         final Map<String, Map<String, String>> sections = new LinkedHashMap<>(here.sections());
         if (!jvm.isEmpty()) {
             sections.put("jvm", jvm);
         }
-        return new RunRecorder(RunFolder.create(results(), plan, new Environment(sections)));
+        return RunFolder.create(results(), plan, new Environment(sections));
     }
 
     /**
-     * Finds the newest interrupted run with this name and command line that was made at the current
-     * commit.
+     * Finds the newest interrupted run with this name and command line, of a build of that commit.
      *
      * @throws BadInputException if there is none
      */
-    public static InterruptedRun interrupted(final String name, final List<String> commandLine) {
-        return InterruptedRun.newest(results(), name, commandLine)
+    public static InterruptedRun interrupted(final String name, final List<String> commandLine,
+            final Git git) {
+        return InterruptedRun.newest(results(), name, commandLine, git)
                 .orElseThrow(() -> new BadInputException("no " + typed(commandLine)
                         + " was interrupted at this commit; run it without --resume"));
     }
@@ -95,16 +91,16 @@ public final class RunRecorder implements AutoCloseable {
 
     /** Whether the command writes several run folders, which can only be resumed together. */
     private static boolean isOneOfSeveral(final List<String> commandLine) {
-        return !commandLine.isEmpty() && List.of("compare", "sweep").contains(commandLine.get(0));
+        return !commandLine.isEmpty() && commandLine.get(0).equals("compare");
     }
 
     /** Returns a hint on how to resume the run, to append to a message; empty if there is none. */
     public static String resumeHint(final List<String> commandLine) {
         return switch (commandLine.isEmpty() ? "" : commandLine.get(0)) {
-            case "compare", "peers", "quick", "run" ->
+            case "compare", "experiment", "peers", "quick", "run" ->
                 "; resume it with: " + typed(commandLine) + " --resume";
             case "sweep" -> "; " + typed(commandLine)
-                    + " resumes after the cells that are measured";
+                    + " resumes after the forks that have ended";
             default -> "";
         };
     }

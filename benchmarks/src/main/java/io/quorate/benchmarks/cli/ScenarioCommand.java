@@ -175,19 +175,23 @@ final class ScenarioCommand extends Verb {
     private int record(final Scenario scenario, final ClusterUnderTest target) {
         final SortedMap<String, List<String>> params = new TreeMap<>();
         params(scenario).forEach((key, value) -> params.put(key, List.of(value)));
-        try (BenchmarkRun session = new BenchmarkRun("scenario-" + scenario.name(), commandLine(),
-                List.of(params))) {
-            System.setProperty(RunFolder.PROPERTY, session.path().toString());
+        final RunFolder folder = new JmhFork().newFolder("scenario-" + scenario.name(),
+                commandLine(), List.of(params));
+        final RunRecorder recorder = new RunRecorder(folder);
+        try (recorder) {
+            System.setProperty(RunFolder.PROPERTY, folder.path().toString());
             try (RunPart part = RunPart.ofThisJvm()) {
                 this.part = part;
                 final int code = run(scenario, target);
-                Files.writeString(session.path().resolve("scenario.txt"), told.toString());
-                session.finish();
-                say("recorded: " + session.path());
+                Files.writeString(folder.path().resolve("scenario.txt"), told.toString());
+                folder.finish();
+                say("recorded: " + folder.path());
                 return code;
             }
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot record the scenario", e);
+        } finally {
+            folder.discardIfEmpty();
         }
     }
 

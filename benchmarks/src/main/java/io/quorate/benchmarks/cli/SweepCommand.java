@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
         are those that a sample of this host's pauses would cause; cells are ranked by the most
         that the sample allows in an hour (95 %%).
 
-        Cells are kept as they come in: the same command goes on where it was interrupted. Cells
+        Real cells take turns, and the same command goes on where it was interrupted. Cells
         that cannot be run, or that the budget has no time for, are named. For one answer instead
         of a grid see quorate tune.
         """,
@@ -51,7 +51,7 @@ final class SweepCommand extends Verb {
     private boolean isSimulated;
 
     @Option(names = "--budget", paramLabel = "TIME", defaultValue = "15m",
-            description = "No cell begins later than that.")
+            description = "Cells that would begin later than that are left out.")
     private String budget;
 
     @Option(names = "--elections", paramLabel = "N", defaultValue = "2000",
@@ -81,26 +81,29 @@ final class SweepCommand extends Verb {
 
     @Override
     public Integer call() {
-        final long endNs = System.nanoTime() + Durations.parse(budget).toNanos();
+        final Duration limit = Durations.parse(budget);
         final SweepGrid grid = new SweepGrid(words);
         final String mode = isSimulated ? "sim" : "real";
         final Sweep sweep = Sweep.open(Path.of(System.getProperty("quorate.home", ""), "results",
                 "runs", "sweeps", mode + "_" + grid.name()));
-        final SweepCellRunner runner = new SweepCellRunner(isSimulated, isSimulated ? elections
-                : trials,
-                seed, pauses(sweep.folder()), typed());
+        final String idle = isSimulated ? "--trials" : "--elections";
+        if (spec.commandLine().getParseResult().hasMatchedOption(idle)) {
+            out().println("note: " + idle + " has no effect " + (isSimulated
+                    ? "with --sim; use --elections" : "without --sim; use --trials"));
+        }
+        final GridMeasurement cells = new GridMeasurement(isSimulated,
+                isSimulated ? elections : trials, seed, pauses(sweep.folder()), typed());
+        final List<SweepGrid.Point> points = grid.points().stream().distinct().toList();
+        cells.measure(points.stream().filter(point -> point.obstacle().isEmpty()
+                && !sweep.has(cells.key(point))).toList(), limit, sweep::add);
         final List<String> keys = new ArrayList<>();
-        for (final SweepGrid.Point point : grid.points()) {
-            final String key = runner.key(point);
+        for (final SweepGrid.Point point : points) {
             if (!point.obstacle().isEmpty()) {
                 dropped.add(point + " (" + point.obstacle() + ")");
-            } else if (sweep.has(key)) {
-                keys.add(key);
-            } else if (System.nanoTime() - endNs > 0) {
-                dropped.add(point + " (no time left)");
+            } else if (sweep.has(cells.key(point))) {
+                keys.add(cells.key(point));
             } else {
-                sweep.add(runner.measure(point));
-                keys.add(key);
+                dropped.add(point + " (no time left)");
             }
         }
         print(sweep.only(keys));

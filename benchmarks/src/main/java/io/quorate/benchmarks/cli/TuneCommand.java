@@ -117,12 +117,12 @@ final class TuneCommand extends Verb {
         kept.fill(wanted);
         final HostPauseLog pauses = kept.read();
         final int chosen = withinProvisionalBounds(choose(pauses), pauses);
-        final SweepCellRunner virtual = new SweepCellRunner(true, elections, 42, pauses,
+        final GridMeasurement virtual = new GridMeasurement(true, elections, 42, pauses,
                 List.of("tune"));
         final SweepCell answer = printChoices(chosen, pauses, virtual);
         printAnswer(answer, pauses);
         if (measured > 0) {
-            final SweepCell real = new SweepCellRunner(false, measured, 42, pauses, List.of("tune",
+            final SweepCell real = new GridMeasurement(false, measured, 42, pauses, List.of("tune",
                     "--measured", "" + measured)).measure(point(TIMEOUTS_MS[chosen]));
             out().println("Measured on this machine: " + FigureFormat.of(real.p50Ms())
                     + " ms at the median of " + real.n() + ", " + FigureFormat.of(real.maxMs())
@@ -162,7 +162,7 @@ final class TuneCommand extends Verb {
     }
 
     private SweepCell printChoices(final int chosen, final HostPauseLog pauses,
-            final SweepCellRunner virtual) {
+            final GridMeasurement virtual) {
         final TextTable table = new TextTable().right("heartbeat ms").right("timeout ms")
                 .right("replaced p50 ms").right("p99 ms").right("needless: in the sample")
                 .right("likely a day").right("at most a day").left("");

@@ -131,12 +131,18 @@ public record RigConfig(int nodes, int observers, int spares, int heartbeatMs,
                         ElectionSettings.Kind.values(), ElectionSettings.Kind::label);
         return new Detection(new DetectorSettings(
                 detector(params.getOrDefault("detector", "election-timeout")),
-                TimeUnit.MILLISECONDS.toNanos(number(params, "checkIntervalMs", 10)),
+                TimeUnit.MILLISECONDS.toNanos(checkIntervalMs(params)),
                 TimeUnit.MILLISECONDS.toNanos(number(params, "checkTimeoutMs", 30)),
                 number(params, "checkRetries", 3), number(params, "phiThreshold", 8), 0,
                 number(params, "rttLosses", 3)),
                 new ElectionSettings(election, raft.initialNs(), raft.backOffNs(), raft.maxNs(),
                         raft.durationNs()));
+    }
+
+    /** Where no detector is named, 0 stands for no checks, and the interval is not used. */
+    private static int checkIntervalMs(final Map<String, String> params) {
+        final int ms = number(params, "checkIntervalMs", 10);
+        return ms == 0 && !params.containsKey("detector") ? 10 : ms;
     }
 
     private static List<DetectorKind> detector(final String text) {

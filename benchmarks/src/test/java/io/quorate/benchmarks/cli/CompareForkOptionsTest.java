@@ -16,7 +16,8 @@ class CompareForkOptionsTest {
     private static List<JmhStage> stages(final String words) {
         final CompareForkOptions options = new CompareForkOptions();
         new CommandLine(options).parseArgs(words.split(" ", -1));
-        return options.stages(List.of("nodes=3", "nodes=5")).of(ParameterPreset.of("nodes=5"));
+        final ParameterPreset side = ParameterPreset.of("nodes=5");
+        return options.stages(List.of("nodes=3", "nodes=5")).of(side, List.of(side), 1, 42);
     }
 
     @Test

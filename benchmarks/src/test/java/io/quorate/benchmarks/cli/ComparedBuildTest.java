@@ -5,9 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.results.Environment;
-import io.quorate.results.RunFolder;
-import io.quorate.results.RunPlan;
 import io.quorate.server.BadInputException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -76,22 +73,21 @@ class ComparedBuildTest {
                 FailedJmh.class.getProtectionDomain().getCodeSource().getLocation().toString());
         final Path jar = directory.resolve("failing.jar");
         new JarOutputStream(Files.newOutputStream(jar), manifest).close();
-        final RunFolder folder = RunFolder.create(directory,
-                new RunPlan("a", List.of("compare"), Map.of(), 0, List.of()),
-                new Environment(Map.of()));
+        final BenchmarkCase commits =
+                new JmhStage("commits", "CommitThroughput", Map.of(), 1, 0, 1, 1).cases().get(0);
 
-        final String message = assertThrows(IllegalStateException.class,
-                () -> ComparedBuild.of(jar.toString()).orElseThrow()
-                        .run(new JmhStage("commits", "Commit", Map.of(), 1, 0, 1, 1), folder))
-                .getMessage();
+        final String message = assertThrows(ForkStarter.Failure.class,
+                () -> ComparedBuild.of(jar.toString()).orElseThrow().run(commits, List.of(),
+                        directory.resolve("00.json"), ProgressLine.of(1)))
+                .output();
 
-        assertTrue(message.contains("stays INCOMPLETE"), message);
         assertTrue(message.contains("\nmember 2 has died"), message);
     }
 
     @Test
     void aParameterThatAnOlderBuildLacksMayOnlyHaveItsDefault() throws IOException {
         final JmhStage usual = new JmhStage("commits", "DeployedCommits", Map.of(), 1, 0, 1, 1);
+        final List<BenchmarkCase> cases = usual.cases();
         final Path jar = directory.resolve("old.jar");
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
             out.putNextEntry(new ZipEntry("META-INF/BenchmarkList"));
@@ -102,11 +98,11 @@ class ComparedBuildTest {
         }
         final ComparedBuild old = ComparedBuild.of(jar.toString()).orElseThrow();
 
-        assertEquals(Set.of("driver"), old.lackingParams(usual));
+        assertEquals(Set.of("driver"), old.lackingParams(cases));
         assertEquals("old has no parameter driver, and would measure something else; leave it out",
                 assertThrows(BadInputException.class, () -> old.lackingParams(new JmhStage("own",
-                        "DeployedCommits", Map.of("driver", List.of("own-thread")), 1, 0, 1, 1)))
-                        .getMessage());
+                        "DeployedCommits", Map.of("driver", List.of("own-thread")), 1, 0, 1, 1)
+                        .cases())).getMessage());
     }
 
     @ParameterizedTest

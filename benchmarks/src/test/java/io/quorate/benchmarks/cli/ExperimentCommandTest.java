@@ -28,8 +28,9 @@ class ExperimentCommandTest {
                 "failover, heartbeat 20 ms, checks 30 ms",
                 "commits, heartbeat 20 ms, checks 30 ms");
 
-        final List<String> titles = new ArrayList<>(stages("--heartbeats 20 --checks 0,30 -f 2")
-                .stream().map(JmhStage::title).toList());
+        final List<String> titles = new ArrayList<>(MeasurementPlan
+                .of("a", List.of(), stages("--heartbeats 20 --checks 0,30 -f 2")).turns().stream()
+                .map(turn -> turn.of().title()).toList());
 
         assertEquals(round, titles.subList(0, round.size()));
         Collections.reverse(titles);

@@ -15,9 +15,7 @@ import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -26,10 +24,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.openjdk.jmh.runner.BenchmarkListEntry;
-import org.openjdk.jmh.runner.format.OutputFormatFactory;
-import org.openjdk.jmh.runner.options.CommandLineOptions;
-import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** A run records what its forks were and did, by running a benchmark of a few milliseconds. */
 @ExtendWith(OneJmhAtATime.class)
@@ -127,24 +121,31 @@ class RecordedForksTest {
 
     @Test
     void anInterruptedRunGoesOnAfterItsLastWholeFork() throws IOException {
-        final List<String> words = words("-f", "2").toList();
-        final CommandLineOptions typed =
-                JmhLauncher.parse(words.stream().skip(1).toArray(String[]::new));
-        final Set<BenchmarkListEntry> chosen =
-                BenchmarkCatalogue.matching(typed.getIncludes(), typed.getExcludes());
-        final List<String> recorded = new ArrayList<>(List.of("run", "--name", "run"));
-        recorded.addAll(words.subList(1, words.size()));
-        try (BenchmarkRun first = new BenchmarkRun("run", recorded,
-                BenchmarkCatalogue.params(chosen, typed), typed)) {
-            first.run(ForkSchedule.of(typed, chosen).get(0),
-                    OutputFormatFactory.createFormatInstance(System.out, VerboseMode.SILENT));
-        }
+        final Path once = home.resolve("once");
+        // A JVM that fails the first time that it is the second fork.
+        final Path java = Files.writeString(home.resolve("java"), "#!/bin/sh\ncase \"$*\" in"
+                + " *quorate.fork=2*) mkdir " + once + " 2> /dev/null && exit 1;; esac\nexec "
+                + Path.of(System.getProperty("java.home"), "bin", "java") + " \"$@\"\n");
+        assertTrue(java.toFile().setExecutable(true));
+        assertEquals(ExitCode.FAILED, run("-f", "2", "-jvm", java.toString()), err.toString());
         final List<Path> interrupted = runs();
+        final Path first = interrupted.get(0).resolve("jmh/00.json");
+        final String measured = Files.readString(first);
 
-        assertEquals(ExitCode.OK, run("-f", "2", "--resume"), err.toString());
+        assertEquals(ExitCode.OK, run("-f", "2", "-jvm", java.toString(), "--resume"),
+                err.toString());
 
         assertEquals(interrupted, runs());
+        assertEquals(measured, Files.readString(first));
         assertEquals(2, RecordedRun.open(runs().get(0)).series().get(0).observations().forks());
+    }
+
+    @Test
+    void plainJmhFailsIfABenchmarkHasNoResult() {
+        assertEquals(ExitCode.FAILED,
+                new Quorate(new PrintWriter(out, true), new PrintWriter(err, true))
+                        .run("ElectionLatency", "-p", "heartbeatMs=100", "-f", "1"));
+        assertTrue(err.toString().contains("a benchmark has failed"), err.toString());
     }
 
     @Test

@@ -1,9 +1,8 @@
 package io.quorate.studies;
 
-import io.quorate.benchmarks.cli.BenchmarkCatalogue;
-import io.quorate.benchmarks.cli.BenchmarkRun;
 import io.quorate.benchmarks.cli.JmhStage;
-import io.quorate.benchmarks.cli.ProgressLine;
+import io.quorate.benchmarks.cli.MeasurementPlan;
+import io.quorate.benchmarks.cli.PlanRunner;
 import io.quorate.benchmarks.cli.TypoSuggestion;
 import io.quorate.results.FigureFormat;
 import io.quorate.results.RecordedRun;
@@ -16,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /** {@code quorate paper thesis-open}: questions that the Raft thesis leaves open, one by one. */
@@ -77,36 +75,17 @@ final class ThesisQuestionsStudy {
             throw new BadInputException("only virtual time can answer " + String.join(", ",
                     virtual) + "; run it without --real");
         }
-        final int seconds = stages.stream().mapToInt(JmhStage::allSeconds).sum();
-        out.println("On this machine, about " + seconds + " s."
+        final MeasurementPlan plan = MeasurementPlan.of("thesis-open", commandLine, stages);
+        out.println("On this machine, about " + plan.seconds() + " s."
                 + (virtual.isEmpty() ? "" : " Only virtual time answers "
                         + String.join(", ", virtual) + "."));
         out.flush();
-        final List<SortedMap<String, List<String>>> params = stages.stream()
-                .flatMap(stage -> BenchmarkCatalogue.params(BenchmarkCatalogue.matching(
-                        List.of(stage.benchmark()), List.of()), stage.options()).stream())
-                .toList();
-        try (BenchmarkRun session = new BenchmarkRun("thesis-open", commandLine, params)) {
-            run(stages, session, seconds);
-            session.finish();
-            out.println();
-            out.println(SummaryTable.render(RecordedRun.open(session.path()).series()));
-            out.println("recorded in " + session.path());
-            out.flush();
-            return session.path();
-        }
-    }
-
-    private static void run(final List<JmhStage> stages, final BenchmarkRun session,
-            final int allSeconds) {
-        final ProgressLine progress = ProgressLine.of(stages.size());
-        int left = allSeconds;
-        for (final JmhStage stage : stages) {
-            left -= stage.allSeconds();
-            progress.begin(stage.title(), stage.allIterations(), stage.allSeconds(), left);
-            session.run(stage.options(), progress);
-        }
-        progress.end();
+        final Path folder = PlanRunner.record(plan, false).get(0);
+        out.println();
+        out.println(SummaryTable.render(RecordedRun.open(folder).series()));
+        out.println("recorded in " + folder);
+        out.flush();
+        return folder;
     }
 
     private List<JmhStage> stages() {

@@ -8,11 +8,14 @@ import io.quorate.results.RecordedRun;
 import io.quorate.results.Series;
 import io.quorate.results.SpuriousElectionEstimate;
 import io.quorate.results.SweepCell;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
- * Measures one heartbeat and election timeout, in virtual time or on this machine, and how often
+ * Measures heartbeats and election timeouts, in virtual time or on this machine, and how often
  * this host's pauses would depose a healthy leader with them.
  *
  * @param isSimulated whether elections are those of virtual time
@@ -21,13 +24,13 @@ import java.util.Map;
  * @param pauses      by which needless elections are counted
  * @param commandLine what was typed, for the records of real elections
  */
-record SweepCellRunner(boolean isSimulated, int elections, long seed, HostPauseLog pauses,
+record GridMeasurement(boolean isSimulated, int elections, long seed, HostPauseLog pauses,
         List<String> commandLine) {
     private static final double DELAY_MS = 0.05;
     private static final double NANOS_PER_MILLI = 1e6;
     private static final int SIMULATED_BESIDE = 500;
 
-    /** Returns the key of the cell that this runner would measure for {@code point}. */
+    /** Returns the key of the cell that would be measured for {@code point}. */
     String key(final SweepGrid.Point point) {
         return cell(point, 0, Double.NaN, Double.NaN, Double.NaN, Double.NaN).key();
     }
@@ -41,8 +44,31 @@ record SweepCellRunner(boolean isSimulated, int elections, long seed, HostPauseL
                 "bursts=" + pauses.id());
     }
 
+    /** Measures one point. */
     SweepCell measure(final SweepGrid.Point point) {
-        return isSimulated ? simulated(point) : real(point);
+        return isSimulated ? simulated(point) : real(List.of(point)).get(0);
+    }
+
+    /**
+     * Measures the points that can begin within the budget, and passes on each cell once it is
+     * known. Real ones take turns, a fork at a time.
+     */
+    void measure(final List<SweepGrid.Point> points, final Duration budget,
+            final Consumer<SweepCell> onCell) {
+        if (isSimulated) {
+            final long startNs = System.nanoTime();
+            points.stream().takeWhile(point -> System.nanoTime() - startNs < budget.toNanos())
+                    .forEach(point -> onCell.accept(simulated(point)));
+            return;
+        }
+        int count = 0;
+        while (count < points.size()
+                && plan(points.subList(0, count)).seconds() < budget.toMillis() / 1e3) {
+            count++;
+        }
+        if (count > 0) {
+            real(points.subList(0, count)).forEach(onCell);
+        }
     }
 
     /**
@@ -71,32 +97,37 @@ record SweepCellRunner(boolean isSimulated, int elections, long seed, HostPauseL
                 needless.hours(), needless.atMost());
     }
 
-    /**
-     * Measures a grid point in real time: elections if its command rate is 0, otherwise failovers
-     * under load.
-     */
-    private SweepCell real(final SweepGrid.Point point) {
+    private List<SweepCell> real(final List<SweepGrid.Point> points) {
+        final MeasurementPlan plan = plan(points);
+        final RecordedRun run =
+                RecordedRun.open(PlanRunner.record(plan, PlanRunner.canResume(plan)).get(0));
+        return points.stream().map(point -> measured(point, run)).toList();
+    }
+
+    private MeasurementPlan plan(final List<SweepGrid.Point> points) {
+        return MeasurementPlan.of("sweep", commandLine, points.stream().map(this::stage).toList());
+    }
+
+    /** Elections if the point's command rate is 0, otherwise failovers under load. */
+    private JmhStage stage(final SweepGrid.Point point) {
         final Map<String, List<String>> params = point.params();
         params.put("seed", List.of("" + seed));
-        final JmhStage stage = new JmhStage(point.toString(),
+        final int forks = IntStream.of(3, 4, 5, 2).filter(count -> elections % count == 0
+                && elections / count >= Quantile.needed(0.5)).findFirst().orElse(1);
+        return new JmhStage(point.toString(),
                 point.rate() == 0 ? "ElectionLatencyBenchmark" : "FailoverTimeBenchmark",
-                params, 1, 0, elections, 0.4 + point.timeoutMaxMs() / 1000.0);
-        try (BenchmarkRun session = new BenchmarkRun("sweep", commandLine,
-                BenchmarkCatalogue.params(stage.chosen(),
-                        stage.options()))) {
-            final ProgressLine progress = ProgressLine.of(1);
-            progress.begin(stage.title(), stage.allIterations(), stage.allSeconds(), 0);
-            session.run(stage.options(), progress);
-            progress.end();
-            session.finish();
-            return measured(point, RecordedRun.open(session.path()));
-        }
+                params, forks, 0, elections / forks, 0.4 + point.timeoutMaxMs() / 1000.0);
     }
 
     private SweepCell measured(final SweepGrid.Point point, final RecordedRun run) {
+        final BenchmarkCase of = stage(point).cases().get(0);
         final Series election = run.series().stream()
-                .filter(series -> series.metric().name().equals("election")).findFirst()
-                .orElseThrow(() -> new IllegalStateException(run.path() + " has no election"));
+                .filter(series -> series.metric().name().equals("election")
+                        && series.benchmark().equals(of.benchmark().getUsername())
+                        && point.params().keySet().stream().allMatch(key ->
+                                of.params().get(key).equals(series.params().get(key))))
+                .findFirst().orElseThrow(() -> new IllegalStateException(run.path()
+                        + " has no election of " + point));
         return cell(point, election.observations().n(),
                 election.observations().quantile(0.5) / NANOS_PER_MILLI,
                 election.quantile(0.99).value().orElse(Double.NaN) / NANOS_PER_MILLI,

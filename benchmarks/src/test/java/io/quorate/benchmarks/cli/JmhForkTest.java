@@ -6,10 +6,10 @@ import io.quorate.benchmarks.noise.NoiseProfiler;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class BenchmarkRunTest {
+class JmhForkTest {
     @Test
     void aProfilerThatTheUserNamesIsNotAddedASecondTime() {
         assertEquals(List.of(NoiseProfiler.class.getName()),
-                BenchmarkRun.missingProfilers(JmhLauncher.parse("-prof", "latency")));
+                JmhFork.missingProfilers(JmhLauncher.parse("-prof", "latency")));
     }
 }

@@ -1,0 +1,61 @@
+package io.quorate.benchmarks.cli;
+
+import io.quorate.results.Git;
+import io.quorate.results.RunFolder;
+import io.quorate.server.BadInputException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import org.openjdk.jmh.results.RunResult;
+import org.openjdk.jmh.runner.format.OutputFormat;
+
+/** Has JMH run the forks of one side of a {@link MeasurementPlan}. */
+public interface ForkStarter {
+    /** A fork has failed. */
+    final class Failure extends IllegalStateException {
+        private static final long serialVersionUID = 1;
+
+        /** The user has seen the fork's output. */
+        Failure() {
+            super("");
+        }
+
+        /** With the output that the user has not seen yet. */
+        Failure(final String output) {
+            super("\n" + output);
+        }
+
+        /** Returns what is to follow the sentence about this failure; may be empty. */
+        String output() {
+            return getMessage();
+        }
+    }
+
+    /**
+     * Creates the side's folder, with a record of the build, the JVM and the settings.
+     *
+     * @throws BadInputException if the forks' JVM refuses its flags
+     */
+    RunFolder newFolder(MeasurementPlan plan, MeasurementPlan.Side side);
+
+    /** The commit that the forks run. */
+    default Git git() {
+        return Git.ofThisBuild();
+    }
+
+    /** Runs JMH's warm-up forks for a case, of which nothing is recorded. */
+    default void warmUp(final BenchmarkCase of, final OutputFormat output) {
+        // there are none unless they were asked for
+    }
+
+    /**
+     * Runs one fork.
+     *
+     * @param flags  for the fork's JVM, besides the starter's own
+     * @param result where JMH writes its JSON
+     * @return the results, if JMH ran in this JVM; else none
+     * @throws Failure if the fork has failed
+     */
+    Collection<RunResult> run(BenchmarkCase of, List<String> flags, Path result,
+            OutputFormat output);
+}

@@ -1,0 +1,115 @@
+package io.quorate.benchmarks.cli;
+
+import io.quorate.benchmarks.load.LatencyProfiler;
+import io.quorate.benchmarks.noise.NoiseProfiler;
+import io.quorate.benchmarks.profile.ProfileFiles;
+import io.quorate.results.RunFolder;
+import io.quorate.results.RunPlan;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.openjdk.jmh.results.RunResult;
+import org.openjdk.jmh.results.format.ResultFormatType;
+import org.openjdk.jmh.runner.Runner;
+import org.openjdk.jmh.runner.RunnerException;
+import org.openjdk.jmh.runner.format.OutputFormat;
+import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
+import org.openjdk.jmh.runner.options.Options;
+import org.openjdk.jmh.runner.options.OptionsBuilder;
+
+/** Starts forks of this build by a JMH that runs in this JVM. */
+final class JmhFork implements ForkStarter {
+    private static final String VERSIONS = "/io/quorate/benchmarks/versions.properties";
+
+    private final Options typed;
+    private final BiFunction<Options, Path, Options> completion;
+
+    /** Starts forks with Quorate's JVM flags alone. */
+    JmhFork() {
+        this(new OptionsBuilder().build(), (fork, folder) -> fork);
+    }
+
+    /**
+     * Starts forks with the typed JVM, flags and threads.
+     *
+     * @param completion adds to each fork's options what depends on the run's folder
+     */
+    JmhFork(final Options typed, final BiFunction<Options, Path, Options> completion) {
+        this.typed = typed;
+        this.completion = completion;
+    }
+
+    @Override
+    public RunFolder newFolder(final MeasurementPlan plan, final MeasurementPlan.Side side) {
+        return newFolder(side.name(), plan.commandLine(), BenchmarkCase.params(side.cases()));
+    }
+
+    /** Creates the folder of a run whose benchmarks have these parameters. */
+    RunFolder newFolder(final String name, final List<String> commandLine,
+            final List<SortedMap<String, List<String>>> params) {
+        final ForkJvmProbe jvm = ForkJvmProbe.of(typed);
+        jvm.check();
+        final SortedMap<String, String> settings = BenchmarkCatalogue.common(params);
+        if (typed.getThreads().hasValue()) {
+            settings.put("threads", typed.getThreads().get().toString());
+        }
+        return RunRecorder.newFolder(
+                new RunPlan(name, commandLine, settings, seed(params), jvm.flags()),
+                VERSIONS, jvm.facts());
+    }
+
+    /** The seed of the benchmarks that have one; 0 if there is none, or if there are several. */
+    private static long seed(final List<SortedMap<String, List<String>>> all) {
+        final List<String> seeds = all.stream()
+                .flatMap(params -> params.getOrDefault("seed", List.of()).stream())
+                .distinct().toList();
+        return seeds.size() == 1 && seeds.get(0).matches("-?\\d{1,18}")
+                ? Long.parseLong(seeds.get(0)) : 0;
+    }
+
+    @Override
+    public void warmUp(final BenchmarkCase of, final OutputFormat output) {
+        final int forks = of.options().getWarmupForkCount().orElse(0);
+        if (forks > 0) {
+            run(JmhLauncher.withFlags(of.ofOneFork(), List.of(ProfileFiles.WARM_UP_FLAG))
+                    .forks(forks).build(), output);
+        }
+    }
+
+    @Override
+    public Collection<RunResult> run(final BenchmarkCase of, final List<String> flags,
+            final Path result, final OutputFormat output) {
+        final Options fork = completion.apply(of.ofOneFork(), result.getParent().getParent());
+        final ChainedOptionsBuilder all = JmhLauncher.withFlags(fork, flags)
+                .resultFormat(ResultFormatType.JSON).result(result.toString());
+        missingProfilers(fork).forEach(all::addProfiler);
+        return run(all.build(), output);
+    }
+
+    private static Collection<RunResult> run(final Options options, final OutputFormat output) {
+        final BenchmarkFailureCounter tally = new BenchmarkFailureCounter(output);
+        try {
+            final Collection<RunResult> results = new Runner(options, tally.format()).run();
+            if (tally.failed() > 0) {
+                throw new Failure();
+            }
+            return results;
+        } catch (final RunnerException e) {
+            if (tally.failed() > 0) {                    // with -foe
+                throw new Failure();
+            }
+            throw JmhLauncher.failed(e);
+        }
+    }
+
+    /** The standard profilers, for latency and noise, that {@code options} does not name yet. */
+    static List<String> missingProfilers(final Options options) {
+        return Stream.of(LatencyProfiler.class, NoiseProfiler.class).map(Class::getName)
+                .filter(name -> options.getProfilers().stream()
+                        .noneMatch(typed -> typed.getKlass().equals(name)))
+                .toList();
+    }
+}

@@ -1,0 +1,86 @@
+package io.quorate.benchmarks.cli;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What a command measures, and in which order; {@link PlanRunner} runs it.
+ *
+ * <p>Forks are dealt out in rounds: a fork of each case of each side, then the next of each. JMH by
+ * itself runs all forks of one benchmark first, and a drift of the machine would look like a
+ * difference between benchmarks. Every second round runs backwards.
+ *
+ * @param commandLine the words that were typed, by which an interrupted run is found again
+ * @param sides       each is recorded in a folder of its own
+ * @param seed        decides the order of the sides
+ * @param budget      no round begins that would end later, but for the first two
+ */
+public record MeasurementPlan(List<String> commandLine, List<Side> sides, long seed,
+        Duration budget) {
+    /** The seed of a run for which none is given. */
+    public static final long SEED = 42;
+
+    private static final Duration UNLIMITED = Duration.ofNanos(Long.MAX_VALUE);
+
+    /**
+     * One configuration or build.
+     *
+     * @param name for its folder: letters, digits, dots and dashes
+     */
+    public record Side(String name, List<BenchmarkCase> cases, ForkStarter starter) {
+    }
+
+    /**
+     * One fork.
+     *
+     * @param side   the index of its side
+     * @param round  from 0
+     * @param number from 1, in the order of the whole plan; the fork's seed is derived from it
+     */
+    record Turn(int side, BenchmarkCase of, int round, int number) {
+    }
+
+    /** A plan with one side and no budget. */
+    public static MeasurementPlan of(final List<String> commandLine, final Side side) {
+        return new MeasurementPlan(commandLine, List.of(side), SEED, UNLIMITED);
+    }
+
+    /** A plan that runs these stages with this build, into one folder. */
+    public static MeasurementPlan of(final String name, final List<String> commandLine,
+            final List<JmhStage> stages) {
+        return of(commandLine, new Side(name, JmhStage.cases(stages), new JmhFork()));
+    }
+
+    /** Returns all forks in the order in which they run. */
+    List<Turn> turns() {
+        final AbbaOrder order = new AbbaOrder(sides.size(), seed);
+        final int rounds = cases().stream().mapToInt(BenchmarkCase::forks).max().orElse(0);
+        final int places = sides.stream().mapToInt(side -> side.cases().size()).max().orElse(0);
+        final List<Turn> turns = new ArrayList<>();
+        for (int round = 0; round < rounds; round++) {
+            final List<Integer> inTurn = order.next();
+            for (int step = 0; step < places; step++) {
+                final int place = round % 2 == 0 ? step : places - 1 - step;
+                for (final int side : inTurn) {
+                    final List<BenchmarkCase> cases = sides.get(side).cases();
+                    if (place < cases.size() && round < cases.get(place).forks()) {
+                        turns.add(new Turn(side, cases.get(place), round, turns.size() + 1));
+                    }
+                }
+            }
+        }
+        return turns;
+    }
+
+    /** Returns the cases of all sides. */
+    List<BenchmarkCase> cases() {
+        return sides.stream().flatMap(side -> side.cases().stream()).toList();
+    }
+
+    /** Estimates how many seconds all forks take, unless the budget ends the run early. */
+    public int seconds() {
+        return (int) Math.ceil(
+                cases().stream().mapToDouble(each -> each.forks() * each.seconds()).sum());
+    }
+}

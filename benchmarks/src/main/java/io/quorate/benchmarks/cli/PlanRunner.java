@@ -1,0 +1,202 @@
+package io.quorate.benchmarks.cli;
+
+import io.quorate.benchmarks.ForkSeed;
+import io.quorate.benchmarks.cli.MeasurementPlan.Turn;
+import io.quorate.results.InterruptedRun;
+import io.quorate.results.JmhJson;
+import io.quorate.results.PendingFork;
+import io.quorate.results.ResultsException;
+import io.quorate.results.RunFolder;
+import io.quorate.server.BadInputException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.openjdk.jmh.infra.BenchmarkParams;
+import org.openjdk.jmh.results.BenchmarkResult;
+import org.openjdk.jmh.results.RunResult;
+import org.openjdk.jmh.runner.format.OutputFormat;
+
+/**
+ * Runs the forks of a {@link MeasurementPlan} in its order, gives each a seed of its own, and
+ * records them. Each fork has a result file of its own, so an interrupted run can go on without
+ * repeating any.
+ */
+public final class PlanRunner implements AutoCloseable {
+    private static final int ROUNDS_MIN = 2;
+
+    private final MeasurementPlan plan;
+    private final List<Turn> turns;
+    private final List<RunRecorder> recorders = new ArrayList<>();
+    private final Map<BenchmarkParams, List<BenchmarkResult>> results = new LinkedHashMap<>();
+    private double plannedSeconds;                       // of the forks that this runner has run
+    private double usedSeconds;
+
+    private PlanRunner(final MeasurementPlan plan) {
+        this.plan = plan;
+        turns = plan.turns();
+    }
+
+    /**
+     * Creates the plan's folders, or reopens those of its newest interrupted run.
+     *
+     * @throws BadInputException if there is nothing to resume
+     */
+    public static PlanRunner open(final MeasurementPlan plan, final boolean isResumed) {
+        final PlanRunner runner = new PlanRunner(plan);
+        try {
+            if (isResumed) {
+                runner.resume();
+            } else {
+                plan.sides().forEach(side -> runner.recorders.add(
+                        new RunRecorder(side.starter().newFolder(plan, side))));
+            }
+            return runner;
+        } catch (final RuntimeException e) {
+            runner.close();
+            throw e;
+        }
+    }
+
+    /** Runs or resumes a plan with a line of progress, and returns the folder of each side. */
+    public static List<Path> record(final MeasurementPlan plan, final boolean isResumed) {
+        try (PlanRunner runner = open(plan, isResumed)) {
+            runner.measure(ProgressLine.of(runner.forksLeft()));
+            return runner.finish();
+        }
+    }
+
+    /** Returns whether each side has an interrupted run of the plan's command line. */
+    static boolean canResume(final MeasurementPlan plan) {
+        return plan.sides().stream().allMatch(side -> InterruptedRun.newest(RunRecorder.results(),
+                side.name(), plan.commandLine(), side.starter().git()).isPresent());
+    }
+
+    private void resume() {
+        final List<InterruptedRun> runs = plan.sides().stream().map(side -> RunRecorder
+                .interrupted(side.name(), plan.commandLine(), side.starter().git())).toList();
+        runs.forEach(run -> recorders.add(new RunRecorder(run.resume())));
+    }
+
+    /** Returns how many forks are still to run. */
+    public int forksLeft() {
+        return left().size();
+    }
+
+    private List<Turn> left() {
+        return turns.stream().filter(turn -> !JmhJson.isWhole(resultFile(turn))).toList();
+    }
+
+    /**
+     * Runs the forks that are left.
+     *
+     * @throws IllegalStateException at the first that fails; the folders stay incomplete
+     */
+    public void measure(final OutputFormat output) {
+        final List<Turn> left = left();
+        try {
+            for (int i = 0; i < left.size() && !isOverBudget(left.get(i)); i++) {
+                announce(left.get(i), left.subList(i + 1, left.size()), output);
+                run(left.get(i), output);
+            }
+        } finally {
+            output.endRun(results.entrySet().stream()
+                    .map(each -> new RunResult(each.getKey(), each.getValue())).toList());
+        }
+    }
+
+    /** Returns whether a fork would begin a round that ends after the budget. */
+    private boolean isOverBudget(final Turn next) {
+        return next.round() >= ROUNDS_MIN && turns.get(next.number() - 2).round() < next.round()
+                && usedSeconds + seconds(turns.stream()
+                        .filter(turn -> turn.round() == next.round()).toList())
+                        > plan.budget().toMillis() / 1e3;
+    }
+
+    /** Estimates the time of these forks, by how the estimates have turned out so far. */
+    private int seconds(final List<Turn> forks) {
+        final double pace = plannedSeconds == 0 ? 1 : usedSeconds / plannedSeconds;
+        return (int) Math.ceil(
+                pace * forks.stream().mapToDouble(fork -> fork.of().seconds()).sum());
+    }
+
+    private void announce(final Turn turn, final List<Turn> later, final OutputFormat output) {
+        final int seconds = seconds(List.of(turn));
+        if (output instanceof ProgressLine progress) {
+            progress.begin(turn.of().title(), turn.of().iterations(), seconds, seconds(later));
+        } else {
+            output.println("# Fork " + turn.number() + " of " + turns.size() + ", about "
+                    + (seconds + seconds(later)) + " s left");
+        }
+    }
+
+    private void run(final Turn turn, final OutputFormat output) {
+        final ForkStarter starter = plan.sides().get(turn.side()).starter();
+        final RunFolder folder = folder(turn);
+        final long startNs = System.nanoTime();
+        final List<String> flags = new ArrayList<>(folder.jvmArgs());
+        flags.add("-D" + ForkSeed.PROPERTY + "=" + turn.number());
+        final PendingFork pending = PendingFork.begin(folder.path(), resultFile(turn));
+        try (pending) {
+            if (turn.round() == 0) {
+                starter.warmUp(turn.of(), output);
+            }
+            final Collection<RunResult> measured =
+                    starter.run(turn.of(), flags, resultFile(turn), output);
+            requireWhole(resultFile(turn), folder);
+            pending.keep();
+            measured.forEach(result -> results
+                    .computeIfAbsent(result.getParams(), params -> new ArrayList<>())
+                    .addAll(result.getBenchmarkResults()));
+        } catch (final ForkStarter.Failure failure) {
+            throw new IllegalStateException(turn.of().title() + " has failed; " + folder.path()
+                    + " stays INCOMPLETE" + RunRecorder.resumeHint(plan.commandLine())
+                    + failure.output());
+        }
+        plannedSeconds += turn.of().seconds();
+        usedSeconds += (System.nanoTime() - startNs) / 1e9;
+    }
+
+    private void requireWhole(final Path result, final RunFolder folder) {
+        if (!JmhJson.isWhole(result)) {
+            throw new ResultsException(result + " is not whole: JMH could not write it, as on a"
+                    + " full disk, so make room there; " + folder.path() + " stays INCOMPLETE"
+                    + RunRecorder.resumeHint(plan.commandLine()));
+        }
+    }
+
+    private RunFolder folder(final Turn turn) {
+        return recorders.get(turn.side()).folder();
+    }
+
+    private Path resultFile(final Turn turn) {
+        return folder(turn).jmhFile(turn.number() - 1);
+    }
+
+    /** Returns the folder of each side. */
+    public List<Path> folders() {
+        return recorders.stream().map(recorder -> recorder.folder().path()).toList();
+    }
+
+    /** Completes the folders and returns them. A full disk leaves all of them incomplete. */
+    public List<Path> finish() {
+        recorders.forEach(recorder -> recorder.folder().seal());
+        recorders.forEach(recorder -> recorder.folder().finish());
+        return folders();
+    }
+
+    /** Ends the recording, and deletes the folders if nothing was measured in any of them. */
+    @Override
+    public void close() {
+        final boolean isNothing =
+                recorders.stream().allMatch(recorder -> recorder.folder().isEmpty());
+        for (final RunRecorder recorder : recorders) {
+            recorder.close();
+            if (isNothing) {
+                recorder.folder().discardIfEmpty();
+            }
+        }
+    }
+}

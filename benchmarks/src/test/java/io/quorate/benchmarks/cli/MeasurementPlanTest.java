@@ -1,0 +1,57 @@
+package io.quorate.benchmarks.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.openjdk.jmh.runner.options.Options;
+
+class MeasurementPlanTest {
+    private static MeasurementPlan.Side side(final String typed) {
+        return new MeasurementPlan.Side("a",
+                BenchmarkCase.of(JmhLauncher.parse(typed.split(" ", -1))), new JmhFork());
+    }
+
+    private static List<MeasurementPlan.Turn> turns(final String typed) {
+        return MeasurementPlan.of(List.of(), side(typed)).turns();
+    }
+
+    @Test
+    void eachCombinationHasAForkInEachRoundAndEverySecondRoundRunsBackwards() {
+        assertEquals(List.of("1", "64", "64", "1", "1", "64"),
+                turns("CommitThroughput -f 3 -p window=1,64").stream()
+                        .map(turn -> turn.of().params().get("window")).toList());
+    }
+
+    @Test
+    void aBenchmarkOfFewerForksLeavesTheLaterRoundsToTheOthers() {
+        assertEquals(List.of(true, false, false, true, true, true, true),
+                turns("FloorBenchmark|FailoverTime -p window=1").stream()
+                        .map(turn -> turn.of().isOfTrials()).toList());
+    }
+
+    @Test
+    void aForkRunsOneBenchmarkOnce() {
+        for (final MeasurementPlan.Turn turn : turns("FloorBenchmark|CommitThroughput -f 3")) {
+            final Options fork = turn.of().ofOneFork();
+
+            assertEquals(List.of(turn.of().params()),
+                    BenchmarkCase.of(fork).stream().map(BenchmarkCase::params).toList());
+            assertEquals(1, fork.getForkCount().get());
+        }
+    }
+
+    @Test
+    void sidesTakeTurnsAndNoTwoForksHaveTheSameNumber() {
+        final MeasurementPlan.Side side = side("FailoverTime -f 2");
+        final List<MeasurementPlan.Turn> turns =
+                new MeasurementPlan(List.of(), List.of(side, side), 7, Duration.ZERO).turns();
+        final int first = turns.get(0).side();
+
+        assertEquals(List.of(first, 1 - first, 1 - first, first),
+                turns.stream().map(MeasurementPlan.Turn::side).toList());
+        assertEquals(List.of(1, 2, 3, 4),
+                turns.stream().map(MeasurementPlan.Turn::number).toList());
+    }
+}
