@@ -26,7 +26,7 @@ class MeasurementPlanTest {
 
     @Test
     void aBenchmarkOfFewerForksLeavesTheLaterRoundsToTheOthers() {
-        assertEquals(List.of(true, false, false, true, true, true, true),
+        assertEquals(List.of(false, true, true, false, true, true, true),
                 turns("FloorBenchmark|FailoverTime -p window=1").stream()
                         .map(turn -> turn.of().isOfTrials()).toList());
     }
