@@ -33,9 +33,9 @@ public record ForkEstimate(double log, double variance, double freedom) {
 
     /**
      * Estimates the ratio of two sides whose forks ran alternately. It divides the forks pair by
-     * pair, which cancels the machine's drift. With fewer than {@link #PAIRS_MIN} pairs, or with more
-     * forks on one side, it treats the sides as independent samples. Either way the estimate is the
-     * quotient of the two sides' own estimates.
+     * pair, which cancels the machine's drift. With fewer than {@link #PAIRS_MIN} pairs, or with
+     * more forks on one side, it treats the sides as independent samples. Either way the estimate
+     * is the quotient of the two sides' own estimates.
      */
     public static ForkEstimate ofTurns(final double[] numerators, final double... denominators) {
         final int pairs = numerators.length;
