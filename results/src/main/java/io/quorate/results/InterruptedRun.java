@@ -70,15 +70,6 @@ public final class InterruptedRun {
      */
     public RunFolder resume() {
         PendingFork.setAside(run);
-        for (final Path file : RecordedRun.jmhFiles(run)) {
-            try {
-                if (!JmhJson.isWhole(file)) {
-                    Files.delete(file);      // JMH makes it first; a full disk takes half of it
-                }
-            } catch (final IOException e) {
-                throw new ResultsException("cannot go on with " + run + ": " + Json.reason(e), e);
-            }
-        }
         return RunFolder.reopened(run, RunInfo.read(run));
     }
 

@@ -113,6 +113,7 @@ class DiskFullErrorsTest {
         final RunFolder run = measured();
         final Path last = run.path().resolve("jmh/01.json");
         final String text = Files.readString(last);
+        PendingFork.begin(run.path(), last, 1);
         Files.writeString(last, text.substring(0, text.length() / 2));
 
         assertEquals("01.json", resumed(run).nextJmhFile().getFileName().toString());

@@ -214,11 +214,26 @@ final class CompareCommand extends Verb {
             words().flush();
             build.prepare();
         }
-        final MeasurementPlan plan = defaultLinks(asTyped, round).map(links -> plan(round,
-                named().stream().map(side -> withDefault(side, links)).toList())).orElse(asTyped);
+        final List<ParameterPreset> able = withoutLackingDelay(named());
+        final MeasurementPlan plan = plan(round, defaultLinks(asTyped, round)
+                .map(links -> able.stream().map(side -> withDefault(side, links)).toList())
+                .orElse(able));
         round.notes(named()).forEach(this::note);
         builds.forEach(build -> noteLimits(build, plan.cases()));
         return plan;
+    }
+
+    /** The preset {@code wan} had no delay in older builds, and must still run with them. */
+    private List<ParameterPreset> withoutLackingDelay(final List<ParameterPreset> presets) {
+        if (!"wan".equals(config) || builds.stream().allMatch(ComparedBuild::delaysFailovers)) {
+            return presets;
+        }
+        note("one of the builds cannot delay a failover, so all run wan without its round trip");
+        return presets.stream().map(side -> {
+            final SortedMap<String, List<String>> params = new TreeMap<>(side.params());
+            params.remove(ComparedBuild.ROUND_TRIP);
+            return new ParameterPreset(side.name(), params);
+        }).toList();
     }
 
     private MeasurementPlan plan(final ComparisonRoundPlan round,

@@ -39,6 +39,8 @@ import org.openjdk.jmh.runner.format.OutputFormat;
  * @param git  its commit, if that is known
  */
 record ComparedBuild(String name, Path home, Path jar, Git git) implements ForkStarter {
+    static final String ROUND_TRIP = "roundTripMs";
+
     private static final int TOLD_LINES = 15;
     private static final String JAR = "benchmarks/target/benchmarks.jar";
 
@@ -96,6 +98,12 @@ record ComparedBuild(String name, Path home, Path jar, Git git) implements ForkS
     boolean hasLinks() {
         return benchmarks().stream()
                 .anyMatch(each -> BenchmarkCatalogue.defaults(each).containsKey(Links.KEY));
+    }
+
+    /** Returns whether this prepared build can delay the messages of a failover. */
+    boolean delaysFailovers() {
+        return benchmarks().stream().anyMatch(each -> each.getUsername().contains("FailoverTime")
+                && BenchmarkCatalogue.defaults(each).containsKey(ROUND_TRIP));
     }
 
     /** Returns whether the forks of this prepared build derive seeds of their own. */
@@ -176,7 +184,9 @@ record ComparedBuild(String name, Path home, Path jar, Git git) implements ForkS
         }
         command.addAll(List.of("-jar", jar.toString()));
         command.addAll(JmhProcess.arguments(of, flags, result));
-        JmhProcess.run(new ProcessBuilder(command), result, output);
+        // Elsewhere, a jar without a home would find the server of whatever checkout this is.
+        JmhProcess.run(new ProcessBuilder(command).directory(result.getParent().toFile()), result,
+                output);
         return List.of();
     }
 

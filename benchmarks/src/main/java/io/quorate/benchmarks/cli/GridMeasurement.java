@@ -8,10 +8,8 @@ import io.quorate.results.RecordedRun;
 import io.quorate.results.Series;
 import io.quorate.results.SpuriousElectionEstimate;
 import io.quorate.results.SweepCell;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -44,31 +42,8 @@ record GridMeasurement(boolean isSimulated, int elections, long seed, HostPauseL
                 "bursts=" + pauses.id());
     }
 
-    /** Measures one point. */
     SweepCell measure(final SweepGrid.Point point) {
-        return isSimulated ? simulated(point) : real(List.of(point)).get(0);
-    }
-
-    /**
-     * Measures the points that can begin within the budget, and passes on each cell once it is
-     * known. Real ones take turns, a fork at a time.
-     */
-    void measure(final List<SweepGrid.Point> points, final Duration budget,
-            final Consumer<SweepCell> onCell) {
-        if (isSimulated) {
-            final long startNs = System.nanoTime();
-            points.stream().takeWhile(point -> System.nanoTime() - startNs < budget.toNanos())
-                    .forEach(point -> onCell.accept(simulated(point)));
-            return;
-        }
-        int count = 0;
-        while (count < points.size()
-                && plan(points.subList(0, count)).seconds() < budget.toMillis() / 1e3) {
-            count++;
-        }
-        if (count > 0) {
-            real(points.subList(0, count)).forEach(onCell);
-        }
+        return isSimulated ? simulated(point) : real(point);
     }
 
     /**
@@ -97,15 +72,9 @@ record GridMeasurement(boolean isSimulated, int elections, long seed, HostPauseL
                 needless.hours(), needless.atMost());
     }
 
-    private List<SweepCell> real(final List<SweepGrid.Point> points) {
-        final MeasurementPlan plan = plan(points);
-        final RecordedRun run =
-                RecordedRun.open(PlanRunner.record(plan, PlanRunner.canResume(plan)).get(0));
-        return points.stream().map(point -> measured(point, run)).toList();
-    }
-
-    private MeasurementPlan plan(final List<SweepGrid.Point> points) {
-        return MeasurementPlan.of("sweep", commandLine, points.stream().map(this::stage).toList());
+    private SweepCell real(final SweepGrid.Point point) {
+        return measured(point, RecordedRun.open(PlanRunner.record(
+                MeasurementPlan.of("sweep", commandLine, List.of(stage(point))), false).get(0)));
     }
 
     /** Elections if the point's command rate is 0, otherwise failovers under load. */
@@ -120,14 +89,9 @@ record GridMeasurement(boolean isSimulated, int elections, long seed, HostPauseL
     }
 
     private SweepCell measured(final SweepGrid.Point point, final RecordedRun run) {
-        final BenchmarkCase of = stage(point).cases().get(0);
         final Series election = run.series().stream()
-                .filter(series -> series.metric().name().equals("election")
-                        && series.benchmark().equals(of.benchmark().getUsername())
-                        && point.params().keySet().stream().allMatch(key ->
-                                of.params().get(key).equals(series.params().get(key))))
-                .findFirst().orElseThrow(() -> new IllegalStateException(run.path()
-                        + " has no election of " + point));
+                .filter(series -> series.metric().name().equals("election")).findFirst()
+                .orElseThrow(() -> new IllegalStateException(run.path() + " has no election"));
         return cell(point, election.observations().n(),
                 election.observations().quantile(0.5) / NANOS_PER_MILLI,
                 election.quantile(0.99).value().orElse(Double.NaN) / NANOS_PER_MILLI,

@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.quorate.JvmFlags;
+import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.benchmarks.load.LatencyProfiler;
 import io.quorate.benchmarks.profile.ElectionPhasesProfiler;
 import io.quorate.benchmarks.profile.JfrProfiler;
@@ -73,8 +74,10 @@ public final class JmhLauncher {
             return onHosts.getAsInt();
         }
         try {
-            if (new Runner(withFlags(options, List.of()).build()).run().size()
-                    < BenchmarkCase.of(options).size()) {
+            if (new Runner(withFlags(options, List.of()).build()).run().stream()
+                    .map(result -> result.getParams().getBenchmark()
+                            + JmhParamsConverter.of(result.getParams()))
+                    .distinct().count() < BenchmarkCase.of(options).size()) {
                 throw new IllegalStateException("a benchmark has failed, and has no row in the"
                         + " table; the reason is above");
             }

@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.agrona.CloseHelper;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.results.RunResult;
@@ -68,15 +69,10 @@ public final class PlanRunner implements AutoCloseable {
         }
     }
 
-    /** Returns whether each side has an interrupted run of the plan's command line. */
-    static boolean canResume(final MeasurementPlan plan) {
-        return plan.sides().stream().allMatch(side -> InterruptedRun.newest(RunRecorder.results(),
-                side.name(), plan.commandLine(), side.starter().git()).isPresent());
-    }
-
     private void resume() {
         final List<InterruptedRun> runs = plan.sides().stream().map(side -> RunRecorder
                 .interrupted(side.name(), plan.commandLine(), side.starter().git())).toList();
+        CloseHelper.quietClose(JmhLauncher.lockMachine());       // they may still be under way
         runs.forEach(run -> recorders.add(new RunRecorder(run.resume())));
     }
 

@@ -91,7 +91,7 @@ public final class RunRecorder implements AutoCloseable {
 
     /** Whether the command writes several run folders, which can only be resumed together. */
     private static boolean isOneOfSeveral(final List<String> commandLine) {
-        return !commandLine.isEmpty() && commandLine.get(0).equals("compare");
+        return !commandLine.isEmpty() && List.of("compare", "sweep").contains(commandLine.get(0));
     }
 
     /** Returns a hint on how to resume the run, to append to a message; empty if there is none. */
@@ -100,7 +100,7 @@ public final class RunRecorder implements AutoCloseable {
             case "compare", "experiment", "peers", "quick", "run" ->
                 "; resume it with: " + typed(commandLine) + " --resume";
             case "sweep" -> "; " + typed(commandLine)
-                    + " resumes after the forks that have ended";
+                    + " resumes after the cells that are measured";
             default -> "";
         };
     }

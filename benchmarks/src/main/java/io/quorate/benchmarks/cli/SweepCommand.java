@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
         are those that a sample of this host's pauses would cause; cells are ranked by the most
         that the sample allows in an hour (95 %%).
 
-        Real cells take turns, and the same command goes on where it was interrupted. Cells
+        Cells are kept as they come in: the same command goes on where it was interrupted. Cells
         that cannot be run, or that the budget has no time for, are named. For one answer instead
         of a grid see quorate tune.
         """,
@@ -51,7 +51,7 @@ final class SweepCommand extends Verb {
     private boolean isSimulated;
 
     @Option(names = "--budget", paramLabel = "TIME", defaultValue = "15m",
-            description = "Cells that would begin later than that are left out.")
+            description = "No cell begins later than that.")
     private String budget;
 
     @Option(names = "--elections", paramLabel = "N", defaultValue = "2000",
@@ -81,7 +81,7 @@ final class SweepCommand extends Verb {
 
     @Override
     public Integer call() {
-        final Duration limit = Durations.parse(budget);
+        final long endNs = System.nanoTime() + Durations.parse(budget).toNanos();
         final SweepGrid grid = new SweepGrid(words);
         final String mode = isSimulated ? "sim" : "real";
         final Sweep sweep = Sweep.open(Path.of(System.getProperty("quorate.home", ""), "results",
@@ -91,19 +91,21 @@ final class SweepCommand extends Verb {
             out().println("note: " + idle + " has no effect " + (isSimulated
                     ? "with --sim; use --elections" : "without --sim; use --trials"));
         }
-        final GridMeasurement cells = new GridMeasurement(isSimulated,
-                isSimulated ? elections : trials, seed, pauses(sweep.folder()), typed());
-        final List<SweepGrid.Point> points = grid.points().stream().distinct().toList();
-        cells.measure(points.stream().filter(point -> point.obstacle().isEmpty()
-                && !sweep.has(cells.key(point))).toList(), limit, sweep::add);
+        final GridMeasurement runner = new GridMeasurement(isSimulated, isSimulated ? elections
+                : trials,
+                seed, pauses(sweep.folder()), typed());
         final List<String> keys = new ArrayList<>();
-        for (final SweepGrid.Point point : points) {
+        for (final SweepGrid.Point point : grid.points()) {
+            final String key = runner.key(point);
             if (!point.obstacle().isEmpty()) {
                 dropped.add(point + " (" + point.obstacle() + ")");
-            } else if (sweep.has(cells.key(point))) {
-                keys.add(cells.key(point));
-            } else {
+            } else if (sweep.has(key)) {
+                keys.add(key);
+            } else if (System.nanoTime() - endNs > 0) {
                 dropped.add(point + " (no time left)");
+            } else {
+                sweep.add(runner.measure(point));
+                keys.add(key);
             }
         }
         print(sweep.only(keys));
